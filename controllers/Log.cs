@@ -150,17 +150,6 @@ internal static partial class Log
         int broker
     );
 
-    [LoggerMessage(
-        2010,
-        LogLevel.Warning,
-        "Failed to reconcile the certificates of {ResourceKey}; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void CertificateReconcileFailed(
-        this ILogger logger,
-        Exception exception,
-        ResourceKey resourceKey
-    );
-
     [LoggerMessage(2011, LogLevel.Warning, "Certificates of {ResourceKey}: {Warning}")]
     public static partial void CertificateWarning(this ILogger logger, ResourceKey resourceKey, string warning);
 
@@ -180,13 +169,6 @@ internal static partial class Log
 
     [LoggerMessage(2013, LogLevel.Information, "{ResourceKey} is being deleted: {Step}")]
     public static partial void TeardownStageStarted(this ILogger logger, ResourceKey resourceKey, string step);
-
-    [LoggerMessage(
-        2014,
-        LogLevel.Warning,
-        "Failed to tear down {ResourceKey}; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void TeardownFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
 
     [LoggerMessage(
         2040,
@@ -266,20 +248,6 @@ internal static partial class Log
         ResourceKey resourceKey,
         string pod
     );
-
-    [LoggerMessage(
-        2020,
-        LogLevel.Warning,
-        "Failed to query the cluster id of {ResourceKey}; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void ClusterIdQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
-
-    [LoggerMessage(
-        2050,
-        LogLevel.Warning,
-        "Failed to finalize the deletion of {ResourceKey}; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void ResourceRemovalFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
 
     [LoggerMessage(2052, LogLevel.Debug, "Failed to query the connectors of {ResourceKey}; retrying")]
     public static partial void ConnectorQueryFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);

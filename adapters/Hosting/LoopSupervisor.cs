@@ -56,9 +56,11 @@ public sealed class LoopSupervisor(IMeterFactory meters, TimeProvider time, ILog
     }
 
     /// <summary>Counts and logs a failure. A loop that recovers on its own calls this method directly.</summary>
-    public void ReportFailure(string name, Exception failure)
+    /// <param name="subject">The object for which the loop failed, if it continues for the others.</param>
+    public void ReportFailure(string loop, Exception failure, string? subject = null)
     {
-        _failures.Add(1, LoopLabel(name));
+        _failures.Add(1, LoopLabel(loop));
+        var name = NameOf(loop, subject);
         if (
             _lastLogged.TryGetValue(name, out var last)
             && last.Reason == failure.Message
@@ -68,6 +70,11 @@ public sealed class LoopSupervisor(IMeterFactory meters, TimeProvider time, ILog
         _lastLogged[name] = (failure.Message, time.GetTimestamp());
         logger.LoopFailed(failure, name);
     }
+
+    /// <summary>Discards the last failure for an object that a loop no longer reconciles.</summary>
+    public void Forget(string loop, string subject) => _lastLogged.TryRemove(NameOf(loop, subject), out _);
+
+    private static string NameOf(string loop, string? subject) => subject is null ? loop : $"{loop} for {subject}";
 
     private static KeyValuePair<string, object?> LoopLabel(string name) => new("loop", name);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Ports;
@@ -20,6 +21,7 @@ public sealed class ConsumerLagPoller(IKafkaAdminProvider admins, TimeProvider t
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
 
     private readonly Lock _gate = new();
+    private readonly ConcurrentDictionary<ResourceKey, ClusterLagReader> _readers = new();
     private volatile ImmutableDictionary<ResourceKey, LagSnapshot> _snapshots = ImmutableDictionary<
         ResourceKey,
         LagSnapshot
@@ -58,6 +60,35 @@ public sealed class ConsumerLagPoller(IKafkaAdminProvider admins, TimeProvider t
         }
     }
 
+    /// <summary>Returns the time from the start of the last poll of a cluster to the start of the next.</summary>
+    public TimeSpan IntervalOf(ResourceKey cluster, LagSettings settings) =>
+        _snapshots.GetValueOrDefault(cluster)?.IsStale == true && RetryDelay < settings.Interval
+            ? RetryDelay
+            : settings.Interval;
+
+    /// <summary>Polls one cluster, for a caller that has its own schedule. Its polls must not overlap.</summary>
+    public async Task PollAsync(ResourceKey cluster, LagSettings settings, CancellationToken cancellationToken)
+    {
+        var reader = _readers.GetOrAdd(cluster, _ => new ClusterLagReader(admins.For(cluster), time));
+        var previous = _snapshots.GetValueOrDefault(cluster);
+        var previousProblem = previous?.Problem;
+        var snapshot = await reader.ReadAsync(settings, cancellationToken);
+        if (snapshot.Problem is not null && previousProblem is null)
+            logger.LagIsIncomplete(cluster, snapshot.Problem);
+        else if (snapshot.Problem is null && previousProblem is not null)
+            logger.LagIsKnown(cluster);
+        if (snapshot.Denied.Except(previous?.Denied ?? []).ToList() is [var first, ..] denied)
+            logger.GroupsSkipped(cluster, denied.Count, first);
+        Publish(cluster, snapshot);
+    }
+
+    /// <summary>Discards the snapshot and the history of a cluster that is no longer polled.</summary>
+    public void Discard(ResourceKey cluster)
+    {
+        if (_readers.TryRemove(cluster, out _))
+            Publish(cluster, null);
+    }
+
     private async Task PollIfDueAsync(
         ResourceKey cluster,
         LagSettings settings,
@@ -66,7 +97,7 @@ public sealed class ConsumerLagPoller(IKafkaAdminProvider admins, TimeProvider t
     {
         if (!polls.TryGetValue(cluster, out var poll))
         {
-            poll = new ClusterPoll(new ClusterLagReader(admins.For(cluster), time));
+            poll = new ClusterPoll();
             polls[cluster] = poll;
         }
 
@@ -80,31 +111,10 @@ public sealed class ConsumerLagPoller(IKafkaAdminProvider admins, TimeProvider t
             await running;
         }
 
-        var hasFailed = _snapshots.GetValueOrDefault(cluster)?.IsStale == true;
-        var interval = hasFailed && RetryDelay < settings.Interval ? RetryDelay : settings.Interval;
-        if (poll.StartedAt is { } startedAt && time.GetElapsedTime(startedAt) < interval)
+        if (poll.StartedAt is { } startedAt && time.GetElapsedTime(startedAt) < IntervalOf(cluster, settings))
             return;
         poll.StartedAt = time.GetTimestamp();
-        poll.Running = PollAsync(cluster, poll.Reader, settings, poll.Stopping.Token);
-    }
-
-    private async Task PollAsync(
-        ResourceKey cluster,
-        ClusterLagReader reader,
-        LagSettings settings,
-        CancellationToken cancellationToken
-    )
-    {
-        var previous = _snapshots.GetValueOrDefault(cluster);
-        var previousProblem = previous?.Problem;
-        var snapshot = await reader.ReadAsync(settings, cancellationToken);
-        if (snapshot.Problem is not null && previousProblem is null)
-            logger.LagIsIncomplete(cluster, snapshot.Problem);
-        else if (snapshot.Problem is null && previousProblem is not null)
-            logger.LagIsKnown(cluster);
-        if (snapshot.Denied.Except(previous?.Denied ?? []).ToList() is [var first, ..] denied)
-            logger.GroupsSkipped(cluster, denied.Count, first);
-        Publish(cluster, snapshot);
+        poll.Running = PollAsync(cluster, settings, poll.Stopping.Token);
     }
 
     private async Task StopAsync(ResourceKey cluster, Dictionary<ResourceKey, ClusterPoll> polls)
@@ -121,7 +131,7 @@ public sealed class ConsumerLagPoller(IKafkaAdminProvider admins, TimeProvider t
         // The result is discarded, so it does not matter how the poll ends.
         if (poll.Running is { } running)
             await Task.WhenAny(running);
-        Publish(cluster, null);
+        Discard(cluster);
     }
 
     private void Publish(ResourceKey cluster, LagSnapshot? snapshot)
@@ -131,10 +141,8 @@ public sealed class ConsumerLagPoller(IKafkaAdminProvider admins, TimeProvider t
         Changed?.Invoke(cluster);
     }
 
-    private sealed class ClusterPoll(ClusterLagReader reader)
+    private sealed class ClusterPoll
     {
-        public ClusterLagReader Reader => reader;
-
         public CancellationTokenSource Stopping { get; } = new();
 
         public long? StartedAt { get; set; }

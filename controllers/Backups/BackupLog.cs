@@ -7,13 +7,6 @@ namespace GitOpsKafka.Controllers.Backups;
 internal static partial class BackupLog
 {
     [LoggerMessage(
-        2080,
-        LogLevel.Warning,
-        "Failed to monitor {ResourceKey}; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void BackupMonitorFailed(this ILogger logger, Exception exception, ResourceKey resourceKey);
-
-    [LoggerMessage(
         2081,
         LogLevel.Warning,
         "Failed to read the worker's image from {StatefulSet}; backup pods keep their image"

@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Backups;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Configuration;

@@ -8,15 +8,13 @@ namespace GitOpsKafka.Controllers.Backups;
 /// <summary>
 /// What a worker remembers between two polls of one resource. Losing it at most repeats an event. Not thread-safe.
 /// </summary>
-internal sealed class MonitorState(string uid)
+internal sealed class MonitorState
 {
     /// <summary>The stored status from which <see cref="Published"/> follows; null before the first poll.</summary>
     private string? _basis;
 
     /// <summary>The status that this worker has written since, which the cache may not have yet.</summary>
     private string? _written;
-
-    public string Uid => uid;
 
     /// <summary>The latest status whose events were published. The cache and the API server may be behind it.</summary>
     public BackupPodsStatus? Published { get; set; }
@@ -26,9 +24,6 @@ internal sealed class MonitorState(string uid)
 
     /// <summary>The last report of the pod, and the timestamp at which it arrived; null before the first.</summary>
     public (JobReport Report, long At)? LastReport { get; set; }
-
-    /// <summary>The poll that is in progress or has just ended.</summary>
-    public Task Poll { get; set; } = Task.CompletedTask;
 
     /// <summary>
     /// Returns whether <see cref="Published"/> follows from a stored status. If it does not, either another worker has

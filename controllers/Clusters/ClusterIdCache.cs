@@ -10,14 +10,14 @@ internal sealed class ClusterIdCache
 {
     private readonly ConcurrentDictionary<string, string> _ids = new(StringComparer.Ordinal);
 
-    /// <summary>Raised after an id is set, on the thread that set it.</summary>
-    public event Action? Changed;
+    /// <summary>Raised with the UID after an id is set.</summary>
+    public event Action<string>? Changed;
 
     public string? Get(string uid) => _ids.GetValueOrDefault(uid);
 
     public void Set(string uid, string clusterId)
     {
         _ids[uid] = clusterId;
-        Changed?.Invoke();
+        Changed?.Invoke(uid);
     }
 }

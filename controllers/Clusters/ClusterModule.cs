@@ -10,6 +10,7 @@ using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Status;
@@ -17,9 +18,9 @@ namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>Keeps the status of every KafkaCluster up to date.</summary>
 internal sealed class ClusterStatusLoop(
-    WatchCaches caches,
     WorkTracker workTracker,
     WorkerAssignment assignment,
+    UncachedObserver observer,
     ClusterIdCache ids,
     MetadataFactsCache metadata,
     HealthResultCache health,
@@ -28,39 +29,54 @@ internal sealed class ClusterStatusLoop(
     PodProblemLoop podProblems,
     TimeProvider time,
     ILogger<ClusterStatusLoop> logger
-) : StatusLoop(caches, workTracker, assignment, status, podProblems, time, logger)
+) : StatusLoop(workTracker, assignment, status, podProblems)
 {
     private readonly MessageDeduplicator _unreadable = new(time);
 
-    protected override IReadOnlyList<ResourceType> Types { get; } = [ResourceKinds.Clusters];
+    public override LoopSettings Settings { get; } = SettingsFor([ResourceKinds.Clusters], WatchCaches.IsWorkloadType);
 
-    public override async Task RunAsync(CancellationToken cancellationToken)
+    public override bool DependsOn(KubeObject live, ObjectKey changed) => ClusterLoop.CanAffect(changed, live);
+
+    public override void Subscribe(Action<Predicate<KubeObject>> trigger)
     {
-        ids.Changed += RequestPass;
-        metadata.Changed += RequestPass;
-        health.Changed += RequestPass;
-        sla.Changed += RequestPass;
-        try
-        {
-            await base.RunAsync(cancellationToken);
-        }
-        finally
-        {
-            ids.Changed -= RequestPass;
-            metadata.Changed -= RequestPass;
-            health.Changed -= RequestPass;
-            sla.Changed -= RequestPass;
-        }
+        base.Subscribe(trigger);
+        ids.Changed += OnChanged;
+        metadata.Changed += OnChanged;
+        health.Changed += OnChanged;
+        sla.Changed += OnChanged;
+
+        void OnChanged(string uid) => trigger(live => live.Uid == uid);
     }
 
-    protected override object? StatusOf(KubeObject live, ObservedState observed)
+    /// <summary>
+    /// First clears a retried failure if the cluster became ready after its change timed out. No further change is
+    /// requested in that case, so nothing else would clear it. The API server must confirm the cached cluster, because
+    /// a version from before the failed change also has no remaining work.
+    /// </summary>
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var (cluster, observed) = (item.Live, item.Observed);
+        if (
+            WorkTracker.Get(item.Resource) is { IsRetried: true } failed
+            && !cluster.IsTerminating
+            && ReadableClusters.Contains(cluster)
+            && ClusterStatus.IsDone(cluster, observed)
+            && !AwaitsConfirmation(failed, cluster, observed)
+            && await observer.GetLiveAsync(item.Resource, cancellationToken) is { } latest
+            && latest.ResourceVersion == cluster.ResourceVersion
+        )
+            WorkTracker.Remove(item.Resource, failed);
+        return await base.ReconcileAsync(item, cancellationToken);
+    }
+
+    protected override object? StatusOf(KubeObject live, ObservedState observed, DateTimeOffset now)
     {
         // This includes a terminating cluster, which is not torn down because its generated objects are unknown.
         if (!ReadableClusters.Contains(live))
         {
             if (_unreadable.IsNew(live, $"{live.Generation}"))
-                Logger.ClusterUnreadable(ResourceKinds.ResourceOf(live.Key));
-            return ClusterStatus.ForUnreadable(live, Time.GetUtcNow());
+                logger.ClusterUnreadable(ResourceKinds.ResourceOf(live.Key));
+            return ClusterStatus.ForUnreadable(live, now);
         }
 
         // The teardown writes the status of a terminating cluster.
@@ -75,29 +91,13 @@ internal sealed class ClusterStatusLoop(
         return ClusterStatus.Of(
             live,
             observed,
-            GetCurrentWork(live, observed),
-            Time.GetUtcNow(),
+            WorkTracker.Get(ResourceKinds.ResourceOf(live.Key)) ?? UnmanagedClusterWork.Of(live, observed),
+            now,
             ids.Get(live.Uid),
             health.Get(live.Uid),
             metadata.GetUnreported(live),
             sla.GetStatus(live.Uid)
         );
-    }
-
-    /// <summary>
-    /// Returns the current work, and clears a retried failure if the cluster became ready after its change timed out.
-    /// No further change is requested in that case, so nothing else would clear it.
-    /// </summary>
-    private Work? GetCurrentWork(KubeObject cluster, ObservedState observed)
-    {
-        var key = ResourceKinds.ResourceOf(cluster.Key);
-        if (
-            WorkTracker.Get(key) is { IsRetried: true } failed
-            && ClusterStatus.IsDone(cluster, observed)
-            && !AwaitsConfirmation(failed, cluster, observed)
-        )
-            WorkTracker.Remove(key, failed);
-        return WorkTracker.Get(key) ?? UnmanagedClusterWork.Of(cluster, observed);
     }
 
     /// <summary>

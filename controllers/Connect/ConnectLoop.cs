@@ -1,9 +1,7 @@
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -21,58 +19,29 @@ namespace GitOpsKafka.Controllers.Connect;
 /// writes these statuses. It queries the Connect workers once for all their connectors.
 /// </summary>
 internal sealed class ConnectLoop(
-    WatchCaches caches,
-    WorkerAssignment assignment,
     WorkTracker workTracker,
     IConnectApiProvider connects,
     ConnectorMonitor connectors,
     StatusWriter status,
-    TimeProvider time,
     ILogger<ConnectLoop> logger
-) : ILoop
+) : ControlLoop
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+    public override LoopSettings Settings { get; } =
+        new("update the status of", ResourceKinds.Connects) { Interval = TimeSpan.FromSeconds(5) };
 
-    /// <summary>
-    /// The installed plugins by UID of the KafkaConnect, with the template revision for which the Connect workers
-    /// reported them.
-    /// </summary>
-    private readonly ConcurrentDictionary<string, (string Revision, ImmutableArray<ConnectorPlugin> Plugins)> _plugins =
-        new(StringComparer.Ordinal);
-
-    private readonly MessageDeduplicator _statusFailures = new(time);
-
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
-        while (!cancellationToken.IsCancellationRequested)
-        {
-            var observed = ObservedState.Unknown with { Objects = caches.Observe() };
-            var owned = observed
-                .OfType(ResourceKinds.Connects)
-                .Values.Where(live => !live.IsTerminating && assignment.Owns(ResourceKinds.ResourceOf(live.Key)))
-                .ToList();
-            foreach (
-                var removed in _plugins.Keys.Except(owned.Select(live => live.Uid), StringComparer.Ordinal).ToList()
-            )
-                _plugins.TryRemove(removed, out _);
-            // Process the Connect clusters concurrently, so that an unreachable one does not delay the others.
-            await Task.WhenAll(owned.Select(live => ReconcileAsync(live, observed, cancellationToken)));
-            await Task.Delay(Interval, time, cancellationToken);
-        }
-    }
-
-    private async Task ReconcileAsync(KubeObject live, ObservedState observed, CancellationToken cancellationToken)
-    {
+        var (live, observed) = (item.Live, item.Observed);
+        var installed = item.State<InstalledPlugins>();
         if (ResourceJson.TryRead<KafkaConnect>(live.Json) is not { } connect)
-            return;
+            return LoopResult.Done;
         try
         {
             if (
                 observed.Find(ConnectRenderer.StatefulSetKeyOf(connect.Key)) is { } workers
                 && workers.At("status", "readyReplicas") is not null
             )
-                await QueryWorkersAsync(live, connect, workers, observed, cancellationToken);
+                await QueryWorkersAsync(installed, connect, workers, observed, cancellationToken);
             else
                 await connectors.ReportOutageAsync(
                     connect.Key,
@@ -86,27 +55,10 @@ internal sealed class ConnectLoop(
             logger.ConnectorQueryFailed(exception, connect.Key);
         }
 
-        try
-        {
-            await status.WriteIfUnchangedAsync(
-                live,
-                ConnectStatus.Of(
-                    live,
-                    connect,
-                    observed,
-                    GetCurrentWork(connect, observed),
-                    _plugins.TryGetValue(live.Uid, out var cached) ? cached.Plugins : null,
-                    time.GetUtcNow()
-                ),
-                cancellationToken
-            );
-            _statusFailures.Clear(live);
-        }
-        catch (KubernetesApiException rejection)
-        {
-            if (_statusFailures.IsNew(live, rejection.Message))
-                logger.StatusUpdateFailed(rejection, $"{connect.Key}");
-        }
+        var work = GetCurrentWork(connect, observed);
+        var next = ConnectStatus.Of(live, connect, observed, work, installed.Plugins, status.Now);
+        await status.WriteIfUnchangedAsync(live, next, cancellationToken);
+        return LoopResult.Done;
     }
 
     /// <summary>
@@ -124,7 +76,7 @@ internal sealed class ConnectLoop(
     }
 
     private async Task QueryWorkersAsync(
-        KubeObject live,
+        InstalledPlugins installed,
         KafkaConnect connect,
         KubeObject workers,
         ObservedState observed,
@@ -135,10 +87,15 @@ internal sealed class ConnectLoop(
         await connectors.ReconcileAsync(connect.Key, api, observed, cancellationToken);
         // The plugins change with the image and the configuration of the workers.
         var revision = workers.At("status", "updateRevision")?.GetString() ?? "";
-        if (
-            ConnectStatus.AreRolledOut(connect, workers)
-            && (!_plugins.TryGetValue(live.Uid, out var cached) || cached.Revision != revision)
-        )
-            _plugins[live.Uid] = (revision, await api.DescribePluginsAsync(cancellationToken));
+        if (ConnectStatus.AreRolledOut(connect, workers) && installed.Revision != revision)
+            (installed.Revision, installed.Plugins) = (revision, await api.DescribePluginsAsync(cancellationToken));
+    }
+
+    private sealed class InstalledPlugins
+    {
+        /// <summary>The template revision for which the Connect workers reported the plugins.</summary>
+        public string? Revision { get; set; }
+
+        public ImmutableArray<ConnectorPlugin>? Plugins { get; set; }
     }
 }

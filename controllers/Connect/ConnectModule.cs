@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Connect;

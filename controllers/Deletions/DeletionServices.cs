@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.DependencyInjection;
 

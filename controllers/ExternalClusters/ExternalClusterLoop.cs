@@ -1,36 +1,44 @@
+using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
 
 /// <summary>Checks the connection of each external cluster that this worker owns, and less often its access.</summary>
-internal sealed class ExternalClusterLoop(ConnectionChecks checks, ExternalClusterChecker checker, TimeProvider time)
-    : ILoop
+internal sealed class ExternalClusterLoop(
+    IOptions<HealthOptions> options,
+    ExternalClusterChecker checker,
+    SlaEvaluator sla,
+    TimeProvider time
+) : ServerCheckLoop(options, ResourceKinds.ExternalClusters)
 {
     /// <summary>Kafka logs every denied request, so permissions are checked less often than the connection.</summary>
     private static readonly TimeSpan AccessInterval = TimeSpan.FromMinutes(1);
 
-    /// <summary>The timestamps of the recent access checks, by UID.</summary>
-    private readonly Dictionary<string, long> _accessChecks = new(StringComparer.Ordinal);
-
-    public Task RunAsync(CancellationToken cancellationToken) =>
-        checks.RunAsync(
-            ResourceKinds.ExternalClusters,
-            live => checker.CheckAsync(live, StartsAccessCheck(live), cancellationToken),
-            cancellationToken
-        );
-
-    private bool StartsAccessCheck(KubeObject live)
+    public override Task ReleaseAsync(WorkItem item)
     {
-        foreach (
-            var (uid, _) in _accessChecks.Where(check => time.GetElapsedTime(check.Value) >= AccessInterval).ToList()
-        )
-            _accessChecks.Remove(uid);
-        if (_accessChecks.ContainsKey(live.Uid) && ConnectionChecks.IsReported(live) && live.IsConditionTrue("Ready"))
-            return false;
+        sla.Remove(item.Live);
+        return Task.CompletedTask;
+    }
 
-        _accessChecks[live.Uid] = time.GetTimestamp();
+    protected override Task CheckAsync(WorkItem item, CancellationToken cancellationToken) =>
+        checker.CheckAsync(item.Live, StartsAccessCheck(item.Live, item.State<LastAccessCheck>()), cancellationToken);
+
+    private bool StartsAccessCheck(KubeObject live, LastAccessCheck last)
+    {
+        var isRecent = last.At is { } at && time.GetElapsedTime(at) < AccessInterval;
+        if (isRecent && IsReported(live) && live.IsConditionTrue("Ready"))
+            return false;
+        last.At = time.GetTimestamp();
         return true;
+    }
+
+    private sealed class LastAccessCheck
+    {
+        public long? At { get; set; }
     }
 }

@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.ExternalClusters.Undeclared;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
@@ -10,7 +11,6 @@ internal static class ExternalClusterModule
     public static IServiceCollection AddExternalClusterModule(this IServiceCollection services) =>
         services
             .AddKindController<ExternalClusterController>()
-            .AddSingleton<ConnectionChecks>()
             .AddSingleton<ConnectionReporter>()
             .AddSingleton<RecentRejections>()
             .AddSingleton<ExternalClusterReader>()
@@ -22,7 +22,6 @@ internal static class ExternalClusterModule
             .AddSingleton<RetiredResources>()
             .AddSingleton<ScanFailureReporter>()
             .AddSingleton<UndeclaredChangeScanner>()
-            .AddSingleton<ScanSchedule>()
             .AddLoop<ClusterScanLoop>()
             .AddLoop<ExternalClusterLoop>()
             .AddLoop<ClusterRetryLoop>();

@@ -1,11 +1,11 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
+using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
 
@@ -13,62 +13,31 @@ namespace GitOpsKafka.Controllers.ExternalClusters;
 /// Marks the resources that an external server rejected as RetryPending when their
 /// <see cref="RejectionBackoff"/> ends. The reconciler then requests their changes again.
 /// </summary>
+/// <param name="serverType">The kind of the external servers.</param>
+/// <param name="types">The kinds that are applied on those servers.</param>
 internal abstract class RejectionRetryLoop(
-    WatchCaches caches,
-    WorkerAssignment assignment,
     StatusWriter status,
-    TimeProvider time,
-    ILogger logger
-) : ILoop
+    ResourceType serverType,
+    params ImmutableArray<ResourceType> types
+) : ControlLoop
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+    public override LoopSettings Settings { get; } =
+        new("update the status of", types) { Interval = TimeSpan.FromSeconds(5), IsSequential = true };
 
-    private readonly LoopStatusWriter _writer = new(status, time, logger);
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        live.IsConditionTrue("Stalled") && ResourceKinds.ParentOf(live)?.Kind == serverType.Kind;
 
-    /// <summary>The kind of the external servers.</summary>
-    protected abstract ResourceType ServerType { get; }
-
-    /// <summary>The kinds that are applied on those servers.</summary>
-    protected abstract IEnumerable<Dependent> Dependents { get; }
-
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
-        var servers = caches.Of(ServerType);
-        while (!cancellationToken.IsCancellationRequested)
-        {
-            var version = servers.Version;
-            if (servers.Snapshot.IsEmpty)
-            {
-                await servers.WaitForChangeAsync(version, cancellationToken);
-                continue;
-            }
-
-            foreach (var dependent in Dependents)
-                await RetryAsync(dependent, cancellationToken);
-            await Task.Delay(Interval, time, cancellationToken);
-        }
+        var live = item.Live;
+        if (
+            item.Observed.Find(ResourceKinds.ObjectOf(ResourceKinds.ParentOf(live)!)) is { } server
+            && RejectionBackoff.DueRetry(live, server, status.Now) is { } health
+        )
+            await status.WriteIfUnchangedAsync(live, StatusOf(live, health, status.Now), cancellationToken);
+        return LoopResult.Done;
     }
 
-    private async Task RetryAsync(Dependent dependent, CancellationToken cancellationToken)
-    {
-        var servers = caches.Of(ServerType).Snapshot;
-        foreach (var live in caches.Of(dependent.Type).Snapshot.Values.Where(live => live.IsConditionTrue("Stalled")))
-        {
-            if (
-                ResourceKinds.ParentOf(live) is { } parent
-                && servers.GetValueOrDefault(ResourceKinds.ObjectOf(parent)) is { } server
-                && assignment.Owns(ResourceKinds.ResourceOf(live.Key))
-                && RejectionBackoff.DueRetry(live, server, status.Now) is { } health
-            )
-                await _writer.TryWriteIfUnchangedAsync(
-                    live,
-                    dependent.StatusOf(live, health, status.Now),
-                    cancellationToken
-                );
-        }
-    }
-
-    /// <param name="StatusOf">Returns the status of a live resource with another health.</param>
-    protected sealed record Dependent(ResourceType Type, Func<KubeObject, Health, DateTimeOffset, object> StatusOf);
+    /// <summary>Returns the status of a live resource with another health.</summary>
+    protected abstract object StatusOf(KubeObject live, Health health, DateTimeOffset now);
 }

@@ -2,17 +2,19 @@ using GitOpsKafka.Controllers.ExternalClusters.Undeclared;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
 
 /// <summary>Reports the changes of the connectors on an external Connect cluster that have no KafkaConnector.</summary>
-internal sealed class ConnectScanLoop(ScanSchedule schedule, IConnectApiProvider connects) : ILoop
+internal sealed class ConnectScanLoop(
+    UndeclaredChangeScanner scanner,
+    IConnectApiProvider connects,
+    IOptions<WorkerOptions> options,
+    TimeProvider time
+) : ScanLoop(ResourceKinds.ExternalConnects, scanner, options, time)
 {
-    public Task RunAsync(CancellationToken cancellationToken) =>
-        schedule.RunAsync(
-            ResourceKinds.ExternalConnects,
-            async (server, inventory, _, token) =>
-                inventory.AddConnectors(await connects.For(server).DescribeConnectorsAsync(token)),
-            cancellationToken
-        );
+    protected override InventoryReader Reader =>
+        async (server, inventory, _, token) =>
+            inventory.AddConnectors(await connects.For(server).DescribeConnectorsAsync(token));
 }

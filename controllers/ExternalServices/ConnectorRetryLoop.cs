@@ -1,25 +1,17 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
 
 /// <summary>Retries the connectors that an external Connect cluster rejected.</summary>
-internal sealed class ConnectorRetryLoop(
-    WatchCaches caches,
-    WorkerAssignment assignment,
-    StatusWriter status,
-    TimeProvider time,
-    ILogger<ConnectorRetryLoop> logger
-) : RejectionRetryLoop(caches, assignment, status, time, logger)
+internal sealed class ConnectorRetryLoop(StatusWriter status)
+    : RejectionRetryLoop(status, ResourceKinds.ExternalConnects, ResourceKinds.Connectors)
 {
-    protected override ResourceType ServerType => ResourceKinds.ExternalConnects;
-
-    protected override IEnumerable<Dependent> Dependents => [new(ResourceKinds.Connectors, ConnectorStatus.Of)];
+    protected override object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
+        ConnectorStatus.Of(live, health, now);
 }

@@ -1,28 +1,27 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
 
 /// <summary>Reports the connection of each ExternalKafkaConnect, and the tasks of its connectors.</summary>
 internal sealed class ExternalConnectLoop(
-    ConnectionChecks checks,
+    IOptions<HealthOptions> options,
     ConnectionReporter reporter,
     WatchCaches caches,
     IConnectApiProvider connects,
     ConnectorMonitor connectors
-) : ILoop
+) : ServerCheckLoop(options, ResourceKinds.ExternalConnects)
 {
-    public Task RunAsync(CancellationToken cancellationToken) =>
-        checks.RunAsync(
-            ResourceKinds.ExternalConnects,
-            live => reporter.CheckServiceAsync(live, key => MonitorAsync(key, cancellationToken), cancellationToken),
-            cancellationToken
-        );
+    protected override Task CheckAsync(WorkItem item, CancellationToken cancellationToken) =>
+        reporter.CheckServiceAsync(item.Live, key => MonitorAsync(key, cancellationToken), cancellationToken);
 
     private async Task MonitorAsync(ResourceKey connect, CancellationToken cancellationToken)
     {

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.ExternalServices;

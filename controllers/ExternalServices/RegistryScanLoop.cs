@@ -2,17 +2,19 @@ using GitOpsKafka.Controllers.ExternalClusters.Undeclared;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
 
 /// <summary>Reports the subjects that are added to or removed from an external registry without a Schema.</summary>
-internal sealed class RegistryScanLoop(ScanSchedule schedule, IKafkaAdminProvider kafka) : ILoop
+internal sealed class RegistryScanLoop(
+    UndeclaredChangeScanner scanner,
+    IKafkaAdminProvider kafka,
+    IOptions<WorkerOptions> options,
+    TimeProvider time
+) : ScanLoop(ResourceKinds.ExternalRegistries, scanner, options, time)
 {
-    public Task RunAsync(CancellationToken cancellationToken) =>
-        schedule.RunAsync(
-            ResourceKinds.ExternalRegistries,
-            async (server, inventory, _, token) =>
-                inventory.AddSubjects(await kafka.ForRegistry(server).ListSubjectsAsync(token)),
-            cancellationToken
-        );
+    protected override InventoryReader Reader =>
+        async (server, inventory, _, token) =>
+            inventory.AddSubjects(await kafka.ForRegistry(server).ListSubjectsAsync(token));
 }

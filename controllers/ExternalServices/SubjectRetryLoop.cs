@@ -1,25 +1,17 @@
-using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
 
 /// <summary>Retries the Schemas that an external registry rejected.</summary>
-internal sealed class SubjectRetryLoop(
-    WatchCaches caches,
-    WorkerAssignment assignment,
-    StatusWriter status,
-    TimeProvider time,
-    ILogger<SubjectRetryLoop> logger
-) : RejectionRetryLoop(caches, assignment, status, time, logger)
+internal sealed class SubjectRetryLoop(StatusWriter status)
+    : RejectionRetryLoop(status, ResourceKinds.ExternalRegistries, ResourceKinds.Schemas)
 {
-    protected override ResourceType ServerType => ResourceKinds.ExternalRegistries;
-
-    protected override IEnumerable<Dependent> Dependents => [new(ResourceKinds.Schemas, SubjectStatus.Of)];
+    protected override object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
+        SubjectStatus.Of(live, health, now);
 }

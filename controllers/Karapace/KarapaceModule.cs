@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.RestProxies;
 using Microsoft.Extensions.DependencyInjection;

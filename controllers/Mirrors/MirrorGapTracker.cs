@@ -34,12 +34,8 @@ internal sealed class MirrorGapTracker(
     /// <summary>The state of each mirror, by its UID.</summary>
     private readonly ConcurrentDictionary<string, MirrorState> _states = new(StringComparer.Ordinal);
 
-    /// <summary>Discards what is cached for all other mirrors.</summary>
-    public void Retain(IEnumerable<string> uids)
-    {
-        foreach (var uid in _states.Keys.Except(uids, StringComparer.Ordinal).ToList())
-            _states.TryRemove(uid, out _);
-    }
+    /// <summary>Discards what is cached for a mirror.</summary>
+    public void Remove(string uid) => _states.TryRemove(uid, out _);
 
     /// <summary>Removes the accepted gaps, and adds those that the reading reveals.</summary>
     /// <param name="reading">Null if the offsets are unknown.</param>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
@@ -9,7 +10,7 @@ internal sealed class MirrorMetrics
 {
     public const string Name = "GitOpsKafka.Mirrors";
 
-    private volatile IReadOnlyList<KubeObject> _mirrors = [];
+    private readonly ConcurrentDictionary<ObjectKey, KubeObject> _mirrors = new();
 
     public MirrorMetrics(IMeterFactory meters) =>
         meters
@@ -21,10 +22,12 @@ internal sealed class MirrorMetrics
                 "Offset ranges that a mirror has skipped or may have skipped, and that have not been accepted"
             );
 
-    public void Set(IReadOnlyList<KubeObject> mirrors) => _mirrors = mirrors;
+    public void Set(KubeObject mirror) => _mirrors[mirror.Key] = mirror;
+
+    public void Remove(KubeObject mirror) => _mirrors.TryRemove(mirror.Key, out _);
 
     private IEnumerable<Measurement<int>> Measure() =>
-        _mirrors.Select(live => new Measurement<int>(
+        _mirrors.Values.Select(live => new Measurement<int>(
             MirrorStatus.Read(live).GapCount ?? 0,
             new("namespace", live.Key.Namespace),
             new("mirror", live.Key.Name)

@@ -24,15 +24,12 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
 
     private readonly ConcurrentDictionary<string, GroupRewinds> _rewinds = new(StringComparer.Ordinal);
 
-    /// <summary>Discards what is cached for all other mirrors.</summary>
-    public void Retain(IEnumerable<string> uids)
+    /// <summary>Discards what is cached for a mirror.</summary>
+    public void Remove(string uid)
     {
-        foreach (var uid in _listings.Keys.Except(uids, StringComparer.Ordinal).ToList())
-        {
-            _listings.TryRemove(uid, out _);
-            _idle.TryRemove(uid, out _);
-            _rewinds.TryRemove(uid, out _);
-        }
+        _listings.TryRemove(uid, out _);
+        _idle.TryRemove(uid, out _);
+        _rewinds.TryRemove(uid, out _);
     }
 
     /// <returns>Unknown if a server does not report all offsets, because a partial lag would be too low.</returns>

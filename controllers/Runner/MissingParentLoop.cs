@@ -1,9 +1,8 @@
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Runner;
 
@@ -11,56 +10,36 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Reports in the status of a resource that its parent does not exist or is being deleted. No change reports that,
 /// because the resource itself has not changed.
 /// </summary>
-internal sealed class MissingParentLoop(
-    WatchCaches caches,
-    KindControllers controllers,
-    StatusWriter status,
-    TimeProvider time,
-    ILogger<MissingParentLoop> logger
-) : ILoop
+internal sealed class MissingParentLoop : ControlLoop
 {
-    private readonly LoopStatusWriter _writer = new(status, time, logger);
+    private readonly Dictionary<ResourceType, DependentController> _controllers;
+    private readonly StatusWriter _status;
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public MissingParentLoop(KindControllers controllers, StatusWriter status)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
-        var byType = controllers
+        _status = status;
+        _controllers = controllers
             .All.OfType<DependentController>()
             .ToDictionary(controller => ResourceKinds.Get(controller.Kind).Type);
-        using var queue = new DependentQueue(caches, byType.Keys);
-        while (!cancellationToken.IsCancellationRequested)
+        Settings = new("update the status of", [.. _controllers.Keys])
         {
-            await queue.WaitAsync(cancellationToken);
-            await Task.Delay(StatusLoop.DebounceDelay, time, cancellationToken);
-            if (!await WriteQueuedAsync(queue, byType, cancellationToken))
-                await Task.Delay(StatusLoop.RetryDelay, time, cancellationToken);
-        }
+            RunsOnEveryWorker = true,
+            ParentTrigger = ParentTrigger.Deletion,
+            Debounce = StatusLoop.DebounceDelay,
+            IsSequential = true,
+        };
     }
 
-    /// <returns>False if a write failed. Its resource is then queued again.</returns>
-    private async Task<bool> WriteQueuedAsync(
-        DependentQueue queue,
-        Dictionary<ResourceType, DependentController> byType,
-        CancellationToken cancellationToken
-    )
-    {
-        var queued = queue.Take();
-        var observed = ObservedState.Unknown with { Objects = caches.Observe() };
-        var isWritten = true;
-        await Loops.ForEachAsync(
-            queued,
-            async live =>
-            {
-                var desired = byType[live.Key.Type].StatusWithoutParent(live, observed, time.GetUtcNow());
-                // The parent may have been created since, and a change may have reported the resource as ready.
-                if (desired is null || await _writer.TryWriteIfUnchangedAsync(live, desired, cancellationToken))
-                    return;
+    public override LoopSettings Settings { get; }
 
-                queue.Add(live.Key);
-                isWritten = false;
-            },
-            cancellationToken
-        );
-        return isWritten;
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        MissingParent.HealthOf(live, observed) is not null;
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        // The parent may have been created since, and a change may have reported the resource as ready.
+        if (_controllers[item.Live.Key.Type].StatusWithoutParent(item.Live, item.Observed, _status.Now) is { } desired)
+            await _status.WriteIfUnchangedAsync(item.Live, desired, cancellationToken);
+        return LoopResult.Done;
     }
 }

@@ -1,6 +1,7 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -15,63 +16,67 @@ namespace GitOpsKafka.Controllers.Runner;
 /// events of a namespace only while a pod stays missing, because a watch would deliver all events of the cluster.
 /// Thread-safe.
 /// </summary>
-internal sealed class PodProblemLoop(
-    WatchCaches caches,
-    WorkerAssignment assignment,
-    IKubernetesApi kubernetes,
-    TimeProvider time,
-    ILogger<PodProblemLoop> logger
-) : ILoop
+internal sealed class PodProblemLoop(IKubernetesApi kubernetes, TimeProvider time, ILogger<PodProblemLoop> logger)
+    : ControlLoop
 {
-    public static readonly TimeSpan Interval = TimeSpan.FromSeconds(15);
-
     private readonly MessageDeduplicator _listFailures = new(time);
 
-    private volatile List<OwnedProblem> _problems = [];
+    private readonly CoalescedReads<string, ImmutableArray<KubeObject>> _events = new();
 
-    /// <summary>Raised when a problem has appeared, changed or ended.</summary>
-    public event Action? Changed;
+    /// <summary>The StatefulSets that have problems.</summary>
+    private readonly ConcurrentDictionary<ObjectKey, (ResourceKey Owner, List<PodProblem> Problems)> _found = new();
+
+    /// <summary>Raised with the resource when one of its problems has appeared, changed or ended.</summary>
+    public event Action<ResourceKey>? Changed;
+
+    public override LoopSettings Settings { get; } =
+        new("check the pods of", ResourceType.StatefulSets) { Interval = TimeSpan.FromSeconds(15) };
 
     /// <summary>Returns why pods of the resource do not run. Empty if all of them run, or no cause is known.</summary>
     public IReadOnlyList<PodProblem> ProblemsOf(ObjectKey resource) =>
-        [.. _problems.Where(found => found.Owner == ResourceKinds.ResourceOf(resource)).Select(found => found.Problem)];
+        [
+            .. _found
+                .Where(found => found.Value.Owner == ResourceKinds.ResourceOf(resource))
+                .OrderBy(found => found.Key)
+                .SelectMany(found => found.Value.Problems),
+        ];
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
-        HashSet<ObjectKey> previous = [];
-        while (!cancellationToken.IsCancellationRequested)
+        var (statefulSet, last) = (item.Live, item.State<LastPoll>());
+        var pods = PodsOf(statefulSet, item.Observed).ToList();
+        var problems = pods.Select(pod => PodProblems.Find(pod, item.Observed, time.GetUtcNow()))
+            .OfType<PodProblem>()
+            .ToList();
+        // Every restart removes a pod for a moment, so a pod must be missing in two consecutive polls.
+        if (last.WasIncomplete && pods.Contains(null))
         {
-            var observed = ObservedState.Unknown with { Objects = caches.Observe() };
-            var statefulSets = observed
-                .OfType(ResourceType.StatefulSets)
-                .Values.Where(live => !live.IsTerminating && OwnerOf(live) is { } owner && assignment.Owns(owner))
-                .OrderBy(live => live.Key)
-                .ToList();
-            var incomplete = statefulSets.FindAll(live => PodsOf(live, observed).Any(pod => pod is null));
-            // Every restart removes a pod for a moment, so a pod must be missing in two consecutive polls.
-            var problems = await FindDeniedPodsAsync(
-                incomplete.FindAll(live => previous.Contains(live.Key)),
+            var events = await _events.ReadAsync(
+                statefulSet.Key.Namespace,
+                () => ListEventsAsync(statefulSet, cancellationToken),
                 cancellationToken
             );
-            previous = [.. incomplete.Select(live => live.Key)];
-            problems.AddRange(statefulSets.SelectMany(live => FindFailingPods(live, observed)));
-            if (!problems.SequenceEqual(_problems))
-            {
-                _problems = problems;
-                Changed?.Invoke();
-            }
-
-            await Task.Delay(Interval, time, cancellationToken);
+            if (FailedCreates.FindMessage(statefulSet, events) is { } message)
+                problems.Insert(0, PodProblems.Denied(message));
         }
+
+        last.WasIncomplete = pods.Contains(null);
+        Record(statefulSet, problems);
+        return LoopResult.Done;
     }
 
-    private static ResourceKey? OwnerOf(KubeObject statefulSet)
+    public override Task ReleaseAsync(WorkItem item)
     {
-        if (statefulSet.At("metadata", "ownerReferences") is not { } owners || owners.GetArrayLength() == 0)
+        Record(item.Live, []);
+        return Task.CompletedTask;
+    }
+
+    public override ResourceKey? OwnerOf(KubeObject live)
+    {
+        if (live.At("metadata", "ownerReferences") is not { } owners || owners.GetArrayLength() == 0)
             return null;
         var kind = owners[0].GetProperty("kind").ToString();
-        return ResourceKey.TryOf(kind, statefulSet.Key.Namespace, owners[0].GetProperty("name").ToString());
+        return ResourceKey.TryOf(kind, live.Key.Namespace, owners[0].GetProperty("name").ToString());
     }
 
     /// <summary>Returns the desired pods in the order of their ordinals, with null for each missing pod.</summary>
@@ -81,29 +86,16 @@ internal sealed class PodProblemLoop(
             .Select(ordinal => $"{statefulSet.Key.Name}-{ordinal}")
             .Select(name => observed.Find(new ObjectKey(ResourceType.Pods, statefulSet.Key.Namespace, name)));
 
-    private IEnumerable<OwnedProblem> FindFailingPods(KubeObject statefulSet, ObservedState observed) =>
-        PodsOf(statefulSet, observed)
-            .Select(pod => PodProblems.Find(pod, observed, time.GetUtcNow()))
-            .OfType<PodProblem>()
-            .Select(problem => OwnedProblem.Of(statefulSet, problem));
-
-    private async Task<List<OwnedProblem>> FindDeniedPodsAsync(
-        List<KubeObject> statefulSets,
-        CancellationToken cancellationToken
-    )
+    private void Record(KubeObject statefulSet, List<PodProblem> problems)
     {
-        var problems = new List<OwnedProblem>();
-        foreach (var group in statefulSets.GroupBy(live => live.Key.Namespace, StringComparer.Ordinal))
-        {
-            var events = await ListEventsAsync(group.First(), cancellationToken);
-            foreach (var statefulSet in group)
-            {
-                if (FailedCreates.FindMessage(statefulSet, events) is { } message)
-                    problems.Add(OwnedProblem.Of(statefulSet, PodProblems.Denied(message)));
-            }
-        }
-
-        return problems;
+        if (problems.SequenceEqual(_found.GetValueOrDefault(statefulSet.Key).Problems ?? []))
+            return;
+        var owner = OwnerOf(statefulSet)!;
+        if (problems.Count == 0)
+            _found.TryRemove(statefulSet.Key, out _);
+        else
+            _found[statefulSet.Key] = (owner, problems);
+        Changed?.Invoke(owner);
     }
 
     /// <summary>Lists the events in the namespace of a StatefulSet. If that fails, the status names no cause.</summary>
@@ -131,9 +123,8 @@ internal sealed class PodProblemLoop(
         }
     }
 
-    private sealed record OwnedProblem(ResourceKey Owner, PodProblem Problem)
+    private sealed class LastPoll
     {
-        public static OwnedProblem Of(KubeObject statefulSet, PodProblem problem) =>
-            new(OwnerOf(statefulSet)!, problem);
+        public bool WasIncomplete { get; set; }
     }
 }

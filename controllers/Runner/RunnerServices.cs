@@ -1,24 +1,21 @@
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Sla;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.Runner;
 
-/// <summary>Registers the runner, and the controllers and loops that modules add to it.</summary>
+/// <summary>Registers the runner, and the controllers that modules add to it.</summary>
 internal static class RunnerServices
 {
     /// <summary>Adds the services that are the same for every kind.</summary>
-    public static IServiceCollection AddRunner(this IServiceCollection services)
-    {
-        services.TryAddSingleton<LoopSupervisor>();
-        return services
+    public static IServiceCollection AddRunner(this IServiceCollection services) =>
+        services
             .AddWriteRecording()
             .AddHostedService<KindControllerCheck>()
             .AddDeletionGate()
@@ -51,15 +48,10 @@ internal static class RunnerServices
             .AddSingleton<ChangeHandler>()
             .AddLoop<PodProblemLoop>()
             .AddLoop<MissingParentLoop>();
-    }
 
     /// <summary>Adds the controller of one kind.</summary>
     public static IServiceCollection AddKindController<TController>(this IServiceCollection services)
         where TController : class, IKindController => services.AddSingleton<IKindController, TController>();
-
-    /// <summary>Adds a loop that runs for the lifetime of the host.</summary>
-    public static IServiceCollection AddLoop<TLoop>(this IServiceCollection services)
-        where TLoop : class, ILoop => services.AddSingleton<TLoop>().AddHostedService<LoopHostedService<TLoop>>();
 
     private static ProgressDeadlineFactory CreateDeadlineFactory(IServiceProvider provider) =>
         new(provider.GetRequiredService<TimeProvider>(), provider.GetRequiredService<WatchCaches>(), new Random())

@@ -61,6 +61,7 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time,
     /// <summary>Writes a status that was computed from a cached resource, unless that resource has changed.</summary>
     /// <returns>False if the live status was already equal, or if the resource was changed or deleted.</returns>
     public async Task<bool> WriteIfUnchangedAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)
+        where T : notnull
     {
         try
         {

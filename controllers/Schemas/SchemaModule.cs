@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Schemas;

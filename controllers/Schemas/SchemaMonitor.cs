@@ -1,8 +1,7 @@
-using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Registries;
@@ -12,6 +11,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.Schemas;
 
@@ -20,14 +20,13 @@ namespace GitOpsKafka.Controllers.Schemas;
 /// does not respond or has lost IDs, and records the IDs that a status lacks. It never writes to a registry.
 /// </summary>
 internal sealed class SchemaMonitor(
-    ConnectionChecks checks,
-    WatchCaches caches,
+    IOptions<HealthOptions> options,
     IKafkaAdminProvider kafka,
     SchemaIdTracker tracker,
     StatusWriter status,
     TimeProvider time,
     ILogger<SchemaMonitor> logger
-) : ILoop
+) : ServerCheckLoop(options, ResourceKinds.Registries, ResourceKinds.ExternalRegistries)
 {
     /// <summary>The number of Schemas whose IDs one check compares. Later checks compare the others.</summary>
     private const int AuditsPerCheck = 5;
@@ -36,19 +35,14 @@ internal sealed class SchemaMonitor(
     private const int RefreshesPerCheck = 200;
 
     private readonly LoopStatusWriter _writer = new(status, time, logger);
-    private readonly ConcurrentDictionary<(ResourceKey Registry, string Context), LastCheck> _lastChecks = new();
 
-    public Task RunAsync(CancellationToken cancellationToken) =>
-        Loops.RunAsync(
-            cancellationToken,
-            token => checks.RunAsync(ResourceKinds.Registries, live => CheckAsync(live, token), token),
-            token => checks.RunAsync(ResourceKinds.ExternalRegistries, live => CheckAsync(live, token), token)
-        );
+    /// <summary>A failure or a loss counts if two checks find it, so a change must not start the second.</summary>
+    public override bool IsTriggeredBy(KubeObject? previous, KubeObject live) => previous is null;
 
-    private async Task CheckAsync(KubeObject registry, CancellationToken cancellationToken)
+    protected override async Task CheckAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        var key = ResourceKinds.ResourceOf(registry.Key);
-        var snapshot = caches.Of(ResourceKinds.Schemas).Snapshot;
+        var (key, registry) = (item.Resource, item.Live);
+        var snapshot = item.Observed.OfType(ResourceKinds.Schemas);
         var recorded = RecordedIds.Of(key, registry, snapshot.Values);
         var service = registry.ReadExternalService();
         var subjects = recorded
@@ -58,29 +52,36 @@ internal sealed class SchemaMonitor(
             .OrderBy(subject => subject.Live.Key)
             .ToList();
         foreach (var context in subjects.GroupBy(subject => RecordedIds.ContextOf(subject.Schema)))
-            await CheckContextAsync(key, context.Key, recorded.InContext(context.Key), [.. context], cancellationToken);
+            await CheckContextAsync(
+                item,
+                context.Key,
+                recorded.InContext(context.Key),
+                [.. context],
+                cancellationToken
+            );
     }
 
     private async Task CheckContextAsync(
-        ResourceKey key,
+        WorkItem item,
         string context,
         RecordedIds recorded,
         List<Subject> subjects,
         CancellationToken cancellationToken
     )
     {
-        var (round, hadFailed, suspected) = _lastChecks.GetValueOrDefault((key, context));
+        var (key, lastChecks) = (item.Resource, item.State<Dictionary<string, LastCheck>>());
+        var (round, hadFailed, suspected) = lastChecks.GetValueOrDefault(context);
         try
         {
             var loss = await CompareAsync(key, recorded, subjects, round, suspected, cancellationToken);
             // The same batch must confirm a loss, because another batch may not contain the ID.
             var isUnconfirmed = loss is not null && loss.Id != suspected?.Id;
-            _lastChecks[(key, context)] = new LastCheck(isUnconfirmed ? round : round + 1, HasFailed: false, loss);
+            lastChecks[context] = new LastCheck(isUnconfirmed ? round : round + 1, HasFailed: false, loss);
         }
         catch (KafkaAdminException failure)
         {
             // One failure is normal while a pod restarts, and would rewrite every status twice.
-            _lastChecks[(key, context)] = new LastCheck(round + 1, HasFailed: true, Loss: null);
+            lastChecks[context] = new LastCheck(round + 1, HasFailed: true, Loss: null);
             if (!hadFailed)
                 return;
             foreach (var subject in subjects)
@@ -184,7 +185,7 @@ internal sealed class SchemaMonitor(
     /// <summary>Returns false while the status belongs to a change that is in progress or has failed.</summary>
     private static bool IsSettled(KubeObject live) =>
         !live.IsTerminating
-        && ConnectionChecks.IsReported(live)
+        && IsReported(live)
         && !live.IsConditionTrue("Reconciling")
         && !live.IsConditionTrue("Stalled");
 

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Users;
 
@@ -15,7 +16,13 @@ internal sealed class ReconciledSecrets(TimeProvider time)
     private readonly ConcurrentDictionary<ObjectKey, Entry> _entries = new();
 
     public void Record(KubeObject user, ClientAccess access, CredentialInfo credential) =>
-        _entries[user.Key] = new Entry(user.Uid, user.Generation, HashOf(access), credential.RenewAt);
+        _entries[user.Key] = new Entry(
+            ResourceKinds.ParentOf(user),
+            user.Uid,
+            user.Generation,
+            HashOf(access),
+            credential.RenewAt
+        );
 
     /// <summary>Returns whether the Secret was generated from the same inputs and needs no renewal.</summary>
     /// <param name="accessHash">The result of <see cref="HashOf"/>.</param>
@@ -24,12 +31,12 @@ internal sealed class ReconciledSecrets(TimeProvider time)
         && (entry.Uid, entry.Generation, entry.AccessHash) == (user.Uid, user.Generation, accessHash)
         && time.GetUtcNow() < entry.RenewAt;
 
-    /// <summary>Removes the entries of all other users.</summary>
-    public void Retain(Func<ObjectKey, bool> isRetained)
+    /// <summary>Removes the entries of all other users of the cluster.</summary>
+    public void Retain(ResourceKey cluster, HashSet<ObjectKey> users)
     {
-        foreach (var (key, _) in _entries)
+        foreach (var (key, entry) in _entries)
         {
-            if (!isRetained(key))
+            if (entry.Cluster == cluster && !users.Contains(key))
                 _entries.TryRemove(key, out _);
         }
     }
@@ -38,5 +45,11 @@ internal sealed class ReconciledSecrets(TimeProvider time)
     public static string HashOf(ClientAccess access) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(access.Fingerprint)));
 
-    private sealed record Entry(string Uid, long Generation, string AccessHash, DateTimeOffset RenewAt);
+    private sealed record Entry(
+        ResourceKey? Cluster,
+        string Uid,
+        long Generation,
+        string AccessHash,
+        DateTimeOffset RenewAt
+    );
 }

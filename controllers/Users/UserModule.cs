@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Users.Rotations;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,12 +1,15 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Users.Rotations;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -21,7 +24,7 @@ namespace GitOpsKafka.Controllers.Users;
 /// left to that change.
 /// </summary>
 internal sealed class UserSecretLoop(
-    WatchCaches caches,
+    DependentIndex dependents,
     WorkerAssignment assignment,
     UncachedObserver observer,
     TenantGuard tenants,
@@ -33,50 +36,53 @@ internal sealed class UserSecretLoop(
     IOptions<CertificateOptions> options,
     TimeProvider time,
     ILogger<UserSecretLoop> logger
-) : ILoop
+) : ControlLoop
 {
     private readonly MessageDeduplicator _failures = new(time);
 
     private readonly MessageDeduplicator _missingInputs = new(time);
 
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        await caches.WaitForSyncAsync(cancellationToken);
-        while (!cancellationToken.IsCancellationRequested)
+    /// <summary>The users of a cluster share one read of its addresses and CAs, but have different owners.</summary>
+    public override LoopSettings Settings { get; } =
+        new("reconcile the user Secrets of", ResourceKinds.Clusters, ResourceKinds.ExternalClusters)
         {
-            await ReconcileAllAsync(cancellationToken);
-            await Task.Delay(options.Value.Interval, time, cancellationToken);
-        }
+            RunsOnEveryWorker = true,
+            Interval = options.Value.Interval,
+        };
+
+    /// <summary>Includes a terminating cluster, because deletion protection can keep it running.</summary>
+    public override bool Selects(KubeObject live, ObservedState observed) => true;
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var owned = dependents
+            .Of(item.Live.Key)
+            .Where(key => key.Type == ResourceKinds.Users && assignment.Owns(ResourceKinds.ResourceOf(key)))
+            .ToHashSet();
+        reconciled.Retain(item.Resource, owned);
+        var users = owned.Order().Select(item.Observed.Find).OfType<KubeObject>().Where(IsSettled).ToList();
+        if (users.Count > 0)
+            await ReconcileAsync(item.Resource, users, cancellationToken);
+        return LoopResult.Done;
     }
 
-    internal async Task ReconcileAllAsync(CancellationToken cancellationToken)
+    public override Task ReleaseAsync(WorkItem item)
     {
-        var users = caches.Of(ResourceKinds.Users).Snapshot;
-        reconciled.Retain(key => users.ContainsKey(key) && assignment.Owns(ResourceKinds.ResourceOf(key)));
-        var clusters =
-            from live in users.Values
-            where IsSettled(live)
-            let cluster = ResourceKinds.ParentOf(live)
-            where cluster is not null
-            group live by cluster!;
-        await Loops.ForEachAsync(
-            clusters,
-            group => TryReconcileAsync(group.Key, () => ReconcileAsync(group, cancellationToken)),
-            cancellationToken
-        );
+        reconciled.Retain(item.Resource, []);
+        return Task.CompletedTask;
     }
 
-    private async Task ReconcileAsync(IGrouping<ResourceKey, KubeObject> users, CancellationToken cancellationToken)
+    private async Task ReconcileAsync(ResourceKey cluster, List<KubeObject> users, CancellationToken cancellationToken)
     {
-        var (access, wait) = await accessReader.ReadAsync(users.Key, cancellationToken);
+        var (access, wait) = await accessReader.ReadAsync(cluster, cancellationToken);
         if (wait is not null)
         {
-            if (_missingInputs.IsNew(ResourceKinds.ObjectOf(users.Key), wait.Message))
-                logger.UserSecretsWaiting(users.Key, wait.Message);
+            if (_missingInputs.IsNew(ResourceKinds.ObjectOf(cluster), wait.Message))
+                logger.UserSecretsWaiting(cluster, wait.Message);
             return;
         }
 
-        _missingInputs.Clear(ResourceKinds.ObjectOf(users.Key));
+        _missingInputs.Clear(ResourceKinds.ObjectOf(cluster));
         var accessHash = ReconciledSecrets.HashOf(access);
         await Loops.ForEachAsync(
             users.Where(user => !reconciled.IsCurrent(user, accessHash) || HasGracePeriodEnded(user)),
@@ -121,7 +127,7 @@ internal sealed class UserSecretLoop(
         && previous.ValidUntil <= time.GetUtcNow();
 
     /// <summary>
-    /// Logs a failure and continues. A user or cluster that fails, possibly forever, must not block the renewal of
+    /// Logs a failure and continues. A user that fails, possibly forever, must not block the renewal of
     /// other certificates.
     /// </summary>
     private async Task TryReconcileAsync(ResourceKey key, Func<Task> reconcile)

@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Leases;
-using GitOpsKafka.Controllers;
+using Microsoft.Extensions.Hosting;
 
 namespace GitOpsKafka.Worker.EventClusters;
 
@@ -10,13 +10,17 @@ internal sealed class EventClusterManager(
     LeaderElection election,
     EventClusterSeeder seeder,
     RequestQueueConsumer consumer,
-    WorkerAssignment assignment
-) : ILoop
+    WorkerAssignment assignment,
+    LoopSupervisor supervisor
+) : BackgroundService
 {
     private const string LeaseName = "gitopskafka-event-cluster";
 
     public Task RunAsync(CancellationToken cancellationToken) =>
         election.RunAsync(LeaseName, ManageAsync, cancellationToken);
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        supervisor.RunAsync(nameof(EventClusterManager), RunAsync, stoppingToken);
 
     /// <param name="cancellationToken">Canceled when this worker loses the Lease or stops.</param>
     private async Task ManageAsync(CancellationToken cancellationToken)

@@ -1,5 +1,4 @@
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Controllers.Runner;
 
 namespace GitOpsKafka.Worker.EventClusters;
 
@@ -11,5 +10,6 @@ internal static class ManagerServices
             .AddSingleton<RequestQueueStore>()
             .AddSingleton<RequestQueueConsumer>()
             .AddSingleton<EventClusterSeeder>()
-            .AddLoop<EventClusterManager>();
+            .AddSingleton<EventClusterManager>()
+            .AddHostedService(provider => provider.GetRequiredService<EventClusterManager>());
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Ports;

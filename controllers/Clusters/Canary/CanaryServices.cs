@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Canary;
-using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -16,6 +16,8 @@ internal static class CanaryServices
             .AddSingleton<CanaryMetrics>()
             .AddSingleton<CanaryProber>()
             .AddSingleton<CanaryTopicReconciler>()
+            .AddSingleton<CanaryTargets>()
+            .AddLoop<CanaryTopicLoop>()
             .AddLoop<CanaryLoop>();
     }
 }

@@ -33,53 +33,46 @@ internal sealed class CanaryTopicReconciler(
 
     private readonly MessageDeduplicator _failures = new(time);
 
-    /// <summary>Keeps the topic in its desired state until it is canceled.</summary>
-    /// <param name="findTarget">Returns the current state of the cluster, or null if it is being deleted.</param>
-    public async Task MaintainAsync(
+    /// <summary>Takes the next step toward the desired state of the topic.</summary>
+    /// <param name="findTarget">Returns the current state of the cluster, or null if it must not be changed.</param>
+    /// <returns>The time until the next step.</returns>
+    public async Task<TimeSpan> MaintainAsync(
         ResourceKey cluster,
         Func<CanaryTarget?> findTarget,
+        CanaryTopicState state,
         CancellationToken cancellationToken
     )
     {
-        long? postponedAt = null;
-        var unused = new UnusedBrokers();
-        while (true)
-        {
-            var isOverdue =
-                postponedAt is { } start && time.GetElapsedTime(start) >= CanaryTopicPlanner.MaxPostponement;
-            var step = await TakeStepAsync(cluster, findTarget, unused, isOverdue, cancellationToken);
-            if (step is CanaryTopicStep.None)
-                postponedAt = null;
-            else if (step is CanaryTopicStep.Postpone)
-                postponedAt ??= time.GetTimestamp();
-            var isIdle = step is CanaryTopicStep.None or CanaryTopicStep.Postpone;
-            await Task.Delay(isIdle ? Interval : StepDelay, time, cancellationToken);
-        }
+        var isOverdue =
+            state.PostponedAt is { } start && time.GetElapsedTime(start) >= CanaryTopicPlanner.MaxPostponement;
+        var step = await TakeStepAsync(cluster, findTarget, state, isOverdue, cancellationToken);
+        if (step is CanaryTopicStep.None)
+            state.PostponedAt = null;
+        else if (step is CanaryTopicStep.Postpone)
+            state.PostponedAt ??= time.GetTimestamp();
+        return step is CanaryTopicStep.None or CanaryTopicStep.Postpone ? Interval : StepDelay;
     }
 
-    /// <summary>Deletes the topic whenever it exists, until it is canceled.</summary>
-    /// <param name="findTarget">Returns the current state of the cluster, or null if it is being deleted.</param>
+    /// <summary>Deletes the topic if it exists.</summary>
     /// <param name="confirm">Returns whether the canary is certainly disabled. It precedes each deletion.</param>
-    public async Task RemoveAsync(
+    /// <returns>The time until the next check.</returns>
+    public async Task<TimeSpan> RemoveAsync(
         ResourceKey cluster,
-        Func<CanaryTarget?> findTarget,
+        CanaryTarget? target,
         Func<CancellationToken, Task<bool>> confirm,
         CancellationToken cancellationToken
     )
     {
-        while (true)
-        {
-            var isRemoved =
-                findTarget() is { HasReadyBroker: true, IsSuspended: false, IsExternal: false }
-                && await TryRemoveAsync(cluster, confirm, cancellationToken);
-            await Task.Delay(isRemoved ? RemovalInterval : RemovalRetryDelay, time, cancellationToken);
-        }
+        var isRemoved =
+            target is { HasReadyBroker: true, IsSuspended: false, IsExternal: false }
+            && await TryRemoveAsync(cluster, confirm, cancellationToken);
+        return isRemoved ? RemovalInterval : RemovalRetryDelay;
     }
 
     private async Task<CanaryTopicStep> TakeStepAsync(
         ResourceKey cluster,
         Func<CanaryTarget?> findTarget,
-        UnusedBrokers unused,
+        CanaryTopicState state,
         bool isOverdue,
         CancellationToken cancellationToken
     )
@@ -91,17 +84,17 @@ internal sealed class CanaryTopicReconciler(
             var admin = kafka.For(cluster);
             var brokers = (await admin.DescribeClusterAsync(cancellationToken)).Brokers;
             var topic = await FindTopicAsync(admin, cancellationToken);
-            if (time.GetElapsedTime(unused.ReadAt) >= UnusedBrokersLifetime)
-                unused.Ids = [];
-            var step = Plan(findTarget(), brokers, topic, unused, isOverdue);
+            if (time.GetElapsedTime(state.UnusedBrokersReadAt) >= UnusedBrokersLifetime)
+                state.UnusedBrokers = [];
+            var step = Plan(findTarget(), brokers, topic, state, isOverdue);
             if (!target.IsExternal && step is (CanaryTopicStep.AddPartitions or CanaryTopicStep.Reassign))
             {
-                unused.Ids = CanaryTopicPlanner.FindUnusedBrokers(
+                state.UnusedBrokers = CanaryTopicPlanner.FindUnusedBrokers(
                     await admin.DescribePlacementAsync(cancellationToken)
                 );
-                unused.ReadAt = time.GetTimestamp();
+                state.UnusedBrokersReadAt = time.GetTimestamp();
                 // Kafka may have taken long to respond, and a drain may have started in that time.
-                step = Plan(findTarget(), brokers, topic, unused, isOverdue);
+                step = Plan(findTarget(), brokers, topic, state, isOverdue);
             }
 
             if (await ApplyAsync(admin, step, cancellationToken) is { } description)
@@ -120,12 +113,12 @@ internal sealed class CanaryTopicReconciler(
         CanaryTarget? target,
         ImmutableArray<BrokerView> brokers,
         TopicView? topic,
-        UnusedBrokers unused,
+        CanaryTopicState state,
         bool isOverdue
     ) =>
         target is null
             ? new CanaryTopicStep.None()
-            : CanaryTopicPlanner.Next(target with { UnusedBrokers = unused.Ids }, brokers, topic, isOverdue);
+            : CanaryTopicPlanner.Next(target with { UnusedBrokers = state.UnusedBrokers }, brokers, topic, isOverdue);
 
     /// <returns>What was changed; null if the step changes nothing.</returns>
     private static async Task<string?> ApplyAsync(
@@ -199,12 +192,5 @@ internal sealed class CanaryTopicReconciler(
     {
         if (_failures.IsNew(ResourceKinds.ObjectOf(cluster), failure.Message))
             logger.CanaryTopicFailed(cluster, failure.Message);
-    }
-
-    private sealed class UnusedBrokers
-    {
-        public ImmutableSortedSet<int> Ids { get; set; } = [];
-
-        public long ReadAt { get; set; }
     }
 }

@@ -29,12 +29,7 @@ internal sealed class CertificateMetrics
 
     public void Set(ResourceKey cluster, CertificateHealth certificates) => _clusters[cluster] = certificates;
 
-    /// <summary>Removes the metrics of all other clusters, which were deleted or have no certificates.</summary>
-    public void RetainOnly(IReadOnlySet<ResourceKey> clusters)
-    {
-        foreach (var removed in _clusters.Keys.Where(cluster => !clusters.Contains(cluster)))
-            _clusters.TryRemove(removed, out _);
-    }
+    public void Remove(ResourceKey cluster) => _clusters.TryRemove(cluster, out _);
 
     private IEnumerable<Measurement<double>> Measure()
     {

@@ -30,5 +30,5 @@ internal sealed class CertificateReporter(
         );
     }
 
-    public void RetainOnly(IReadOnlySet<ResourceKey> clusters) => metrics.RetainOnly(clusters);
+    public void Remove(ResourceKey cluster) => metrics.Remove(cluster);
 }

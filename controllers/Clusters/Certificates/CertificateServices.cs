@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Configuration;
@@ -36,7 +37,6 @@ internal static class CertificateServices
             .AddSingleton<CertificateWarnings>()
             .AddSingleton<CertificateLoadTracker>()
             .AddSingleton<CertificateReporter>()
-            .AddSingleton<CertificateLoop>()
-            .AddHostedService<LoopHostedService<CertificateLoop>>();
+            .AddLoop<CertificateLoop>();
     }
 }

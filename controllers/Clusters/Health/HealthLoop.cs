@@ -1,13 +1,10 @@
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -17,11 +14,10 @@ using Microsoft.Extensions.Options;
 namespace GitOpsKafka.Controllers.Clusters.Health;
 
 /// <summary>
-/// Checks the health of all clusters concurrently at a fixed interval. If Kafka does not respond, its health is unknown
+/// Checks the health of each cluster at a fixed interval. If Kafka does not respond, its health is unknown
 /// until the next check, and no other work waits for it.
 /// </summary>
 internal sealed class HealthLoop(
-    WatchCaches caches,
     IKafkaAdminProvider kafka,
     CertificateMetrics certificates,
     HealthResultCache resultCache,
@@ -32,34 +28,18 @@ internal sealed class HealthLoop(
     IOptions<HealthOptions> options,
     TimeProvider time,
     ILogger<HealthLoop> logger
-) : ILoop
+) : ClusterLoop
 {
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        await caches.WaitForSyncAsync(cancellationToken);
-        while (!cancellationToken.IsCancellationRequested)
+    public override LoopSettings Settings { get; } =
+        new("check the health of", ResourceKinds.Clusters)
         {
-            await CheckAsync(cancellationToken);
-            await Task.Delay(options.Value.Interval, time, cancellationToken);
-        }
-    }
+            RunsOnEveryWorker = true,
+            Interval = options.Value.Interval,
+        };
 
-    internal async Task CheckAsync(CancellationToken cancellationToken)
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        var observed = ObservedState.Unknown with { Objects = caches.Observe() };
-        metrics.Set(ReadyCount.Of(observed));
-        var clusters = ReadableClusters.Of(observed).Where(cluster => !cluster.IsTerminating).ToList();
-        var uids = clusters.Select(cluster => cluster.Uid).ToHashSet(StringComparer.Ordinal);
-        resultCache.RetainOnly(uids);
-        sla.RetainOnly(
-            MonitoredClusters.Of(observed).Select(found => found.Live.Uid).ToHashSet(StringComparer.Ordinal)
-        );
-        metrics.RetainOnly(clusters.Select(cluster => ResourceKinds.ResourceOf(cluster.Key)).ToHashSet());
-        await Task.WhenAll(clusters.Select(cluster => CheckAsync(cluster, observed, cancellationToken)));
-    }
-
-    private async Task CheckAsync(KubeObject live, ObservedState observed, CancellationToken cancellationToken)
-    {
+        var (live, observed) = (item.Live, item.Observed);
         var cluster = ReadableClusters.Read(live);
         var nodes = ClusterNodes.Of(cluster, observed);
         var view = nodes.Roles[^1].Ready == 0 ? null : await QueryHealthAsync(cluster, cancellationToken);
@@ -77,6 +57,15 @@ internal sealed class HealthLoop(
             results = results.Add(serviceLevel);
         metrics.Set(cluster.Key, HealthMeasurements.Of(cluster, nodes, view), results);
         await reporter.ReportAsync(live, results, cancellationToken);
+        return LoopResult.Done;
+    }
+
+    public override Task ReleaseAsync(WorkItem item)
+    {
+        resultCache.Remove(item.Live.Uid);
+        sla.Remove(item.Live);
+        metrics.Remove(item.Resource);
+        return Task.CompletedTask;
     }
 
     private async Task<KafkaHealthView?> QueryHealthAsync(KafkaCluster cluster, CancellationToken cancellationToken)

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
@@ -21,10 +23,11 @@ internal sealed class HealthMetrics
         ResourceKey,
         (HealthMeasurements Figures, ImmutableArray<CheckResult> Results)
     > _clusters = new();
-    private volatile IReadOnlyList<ReadyCount> _resources = [];
+    private readonly WatchCaches _caches;
 
-    public HealthMetrics(IMeterFactory meters)
+    public HealthMetrics(IMeterFactory meters, WatchCaches caches)
     {
+        _caches = caches;
         var meter = meters.Create(Name);
         meter.CreateObservableGauge(
             "gitopskafka.cluster.condition",
@@ -59,17 +62,10 @@ internal sealed class HealthMetrics
         );
     }
 
-    public void Set(IReadOnlyList<ReadyCount> resources) => _resources = resources;
-
     public void Set(ResourceKey cluster, HealthMeasurements figures, ImmutableArray<CheckResult> results) =>
         _clusters[cluster] = (figures, results);
 
-    /// <summary>Removes the metrics of all other clusters, which were deleted.</summary>
-    public void RetainOnly(IReadOnlySet<ResourceKey> clusters)
-    {
-        foreach (var removed in _clusters.Keys.Where(cluster => !clusters.Contains(cluster)))
-            _clusters.TryRemove(removed, out _);
-    }
+    public void Remove(ResourceKey cluster) => _clusters.TryRemove(cluster, out _);
 
     private IEnumerable<Measurement<double>> Measure(
         Func<
@@ -85,10 +81,8 @@ internal sealed class HealthMetrics
         );
 
     private IEnumerable<Measurement<double>> MeasureResources() =>
-        _resources.Select(resources => new Measurement<double>(
-            resources.Count,
-            Labels(("kind", resources.Kind), ("ready", resources.Ready))
-        ));
+        from resources in _caches.IsSynced ? ReadyCount.Of(new ObservedState(_caches.Observe())) : []
+        select new Measurement<double>(resources.Count, Labels(("kind", resources.Kind), ("ready", resources.Ready)));
 
     private static IEnumerable<(double, KeyValuePair<string, object?>[])> MeasureConditions(
         ImmutableArray<CheckResult> results

@@ -12,8 +12,8 @@ internal sealed class HealthResultCache
 {
     private readonly ConcurrentDictionary<string, ImmutableArray<CheckResult>> _results = new(StringComparer.Ordinal);
 
-    /// <summary>Raised when the results differ from the previous ones, on the thread that set them.</summary>
-    public event Action? Changed;
+    /// <summary>Raised with the UID when the results differ from the previous ones.</summary>
+    public event Action<string>? Changed;
 
     /// <returns>Null before the first check, and while another worker owns the cluster.</returns>
     public ImmutableArray<CheckResult>? Get(string uid) => _results.TryGetValue(uid, out var results) ? results : null;
@@ -23,16 +23,9 @@ internal sealed class HealthResultCache
         if (Get(uid) is { } previous && previous.SequenceEqual(results))
             return;
         _results[uid] = results;
-        Changed?.Invoke();
+        Changed?.Invoke(uid);
     }
 
-    /// <summary>Removes the results of a cluster that another worker owns.</summary>
+    /// <summary>Removes the results of a cluster that was deleted or that another worker owns.</summary>
     public void Remove(string uid) => _results.TryRemove(uid, out _);
-
-    /// <summary>Removes the results of all other clusters, which were deleted.</summary>
-    public void RetainOnly(IReadOnlySet<string> uids)
-    {
-        foreach (var removed in _results.Keys.Where(uid => !uids.Contains(uid)))
-            _results.TryRemove(removed, out _);
-    }
 }

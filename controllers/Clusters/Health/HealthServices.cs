@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -17,9 +18,7 @@ internal static class HealthServices
             .AddSingleton<HealthReporter>()
             .AddSingleton<HealthMetrics>()
             .AddSingleton<EvictionGuard>()
-            .AddSingleton<ClusterOutageLoop>()
-            .AddHostedService<LoopHostedService<ClusterOutageLoop>>()
-            .AddSingleton<HealthLoop>()
-            .AddHostedService<LoopHostedService<HealthLoop>>();
+            .AddLoop<ClusterOutageLoop>()
+            .AddLoop<HealthLoop>();
     }
 }

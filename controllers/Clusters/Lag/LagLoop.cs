@@ -1,10 +1,11 @@
-using System.Collections.Immutable;
+using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Lag;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Lag;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -22,54 +23,50 @@ internal sealed class LagLoop(
     IKafkaAdminProvider kafka,
     TimeProvider time,
     ILogger<ConsumerLagPoller> logger
-) : ILoop, IGaugeSource
+) : ControlLoop, IGaugeSource
 {
     private readonly ConsumerLagPoller _poller = new(kafka, time, logger);
-    private volatile IReadOnlyDictionary<ResourceKey, LagSettings> _owned = ImmutableDictionary<
-        ResourceKey,
-        LagSettings
-    >.Empty;
-    private Dictionary<ResourceKey, LagSettings> _running = [];
-    private long? _observedVersion;
+    private readonly ConcurrentDictionary<ResourceKey, IMonitoredCluster> _clusters = new();
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public override LoopSettings Settings { get; } = new("poll the consumer lag of", MonitoredClusters.Types);
+
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        !live.IsTerminating && MonitoredClusters.TryRead(live)?.ConsumerLag() is not null;
+
+    public override bool IsTriggeredBy(KubeObject? previous, KubeObject live) =>
+        previous?.Generation != live.Generation;
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
-        await _poller.RunAsync(SelectClusters, cancellationToken);
+        var cluster = MonitoredClusters.TryRead(item.Live)!;
+        // The health conditions already report a cluster without a ready broker.
+        if (!cluster.HasReadyBroker(item.Observed))
+        {
+            _poller.Discard(cluster.Key);
+            return LoopResult.After(ConsumerLagPoller.Tick);
+        }
+
+        _clusters[cluster.Key] = cluster;
+        var settings = cluster.ConsumerLag()!;
+        var startedAt = time.GetTimestamp();
+        await _poller.PollAsync(cluster.Key, settings, cancellationToken);
+        return LoopResult.After(_poller.IntervalOf(cluster.Key, settings) - time.GetElapsedTime(startedAt));
     }
 
+    public override Task ReleaseAsync(WorkItem item)
+    {
+        _poller.Discard(item.Resource);
+        _clusters.TryRemove(item.Resource, out _);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Checks the assignment and the brokers again, because both can change between two polls.</summary>
     public IEnumerable<GaugeSample> Collect()
     {
-        var snapshots = _poller.Snapshots;
-        return _owned
-            .Where(cluster => snapshots.ContainsKey(cluster.Key))
-            .SelectMany(cluster => LagSeries.Of(cluster.Key, snapshots[cluster.Key], cluster.Value.MaxSeries));
-    }
-
-    private IReadOnlyDictionary<ResourceKey, LagSettings> SelectClusters()
-    {
-        var version = caches.WorkloadVersion + MonitoredClusters.Kinds.Sum(kind => caches.Of(kind.Type).Version);
-        if (version != _observedVersion)
-        {
-            _running = FindRunningClusters();
-            _observedVersion = version;
-        }
-
-        _owned = _running.Where(cluster => assignment.Owns(cluster.Key)).ToDictionary();
-        return _owned;
-    }
-
-    /// <summary>Omits clusters without a ready broker. The health conditions already report those.</summary>
-    private Dictionary<ResourceKey, LagSettings> FindRunningClusters()
-    {
-        var observed = ObservedState.Unknown with { Objects = caches.Observe() };
-        var running = new Dictionary<ResourceKey, LagSettings>();
-        foreach (var (_, cluster) in MonitoredClusters.Of(observed))
-        {
-            if (cluster.ConsumerLag() is { } settings && cluster.HasReadyBroker(observed))
-                running[cluster.Key] = settings;
-        }
-
-        return running;
+        var (snapshots, observed) = (_poller.Snapshots, new ObservedState(caches.Observe()));
+        return from cluster in _clusters.Values
+            where snapshots.ContainsKey(cluster.Key) && assignment.Owns(cluster.Key) && cluster.HasReadyBroker(observed)
+            from sample in LagSeries.Of(cluster.Key, snapshots[cluster.Key], cluster.ConsumerLag()!.MaxSeries)
+            select sample;
     }
 }

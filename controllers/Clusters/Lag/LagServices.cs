@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Clusters.Lag;

@@ -1,8 +1,11 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Platform.Status;
 
@@ -12,24 +15,35 @@ namespace GitOpsKafka.Controllers.Clusters.Monitoring;
 /// Compares the history of a cluster with its objectives, for the condition, the metrics and the figures in the status.
 /// Thread-safe.
 /// </summary>
-internal sealed class SlaEvaluator(SlaHistoryStore store, WorkerAssignment assignment, TimeProvider time)
+internal sealed class SlaEvaluator(
+    WatchCaches caches,
+    SlaHistoryStore store,
+    ProbeRecorder recorder,
+    WorkerAssignment assignment,
+    TimeProvider time
+)
 {
     /// <summary>The figures change with almost every probe, and each status update makes the reconciler plan.</summary>
     private static readonly TimeSpan StatusInterval = TimeSpan.FromMinutes(5);
 
     private readonly ConcurrentDictionary<string, Figures> _figures = new(StringComparer.Ordinal);
 
-    /// <summary>Raised when the figures for the status have changed, on the thread that evaluated them.</summary>
-    public event Action? Changed;
+    /// <summary>Raised with the UID when the figures for the status have changed.</summary>
+    public event Action<string>? Changed;
 
     /// <returns>Null if this worker has no figures for the cluster.</returns>
     public SlaStatus? GetStatus(string uid) => _figures.GetValueOrDefault(uid)?.Status;
 
-    /// <summary>Removes the figures of all other clusters, which were deleted.</summary>
-    public void RetainOnly(IReadOnlySet<string> uids)
+    /// <summary>Ends the figures and the metrics of a cluster that this worker no longer checks.</summary>
+    public void Remove(KubeObject live)
     {
-        foreach (var removed in _figures.Keys.Where(uid => !uids.Contains(uid)))
-            _figures.TryRemove(removed, out _);
+        _figures.TryRemove(live.Uid, out _);
+        if (recorder.Find(ResourceKinds.ResourceOf(live.Key)) is not { } probes)
+            return;
+        probes.Report = null;
+        // A slow check can load the history again after SlaHistoryLoop has discarded it.
+        if (caches.Of(live.Key.Type).Snapshot.GetValueOrDefault(live.Key) is not { IsTerminating: false })
+            recorder.Remove(probes);
     }
 
     /// <returns>
@@ -75,7 +89,7 @@ internal sealed class SlaEvaluator(SlaHistoryStore store, WorkerAssignment assig
         )
             return;
         _figures[uid] = figures;
-        Changed?.Invoke();
+        Changed?.Invoke(uid);
     }
 
     private sealed record Figures(SlaStatus Status, Objectives Objectives, CheckResult? Result, long Timestamp);

@@ -1,8 +1,8 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
 
@@ -20,90 +20,72 @@ internal sealed class SlaHistoryLoop(
     SlaMetrics metrics,
     TimeProvider time,
     ILogger<SlaHistoryLoop> logger
-) : ILoop
+) : ControlLoop
 {
-    private static readonly TimeSpan PassInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan SaveInterval = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(3);
 
-    private readonly Dictionary<ResourceKey, long> _savedAt = [];
+    public override LoopSettings Settings { get; } =
+        new("save the SLA history of", MonitoredClusters.Types)
+        {
+            RunsOnEveryWorker = true,
+            Interval = TimeSpan.FromSeconds(5),
+        };
 
     /// <summary>The gauges of the results. They exist for as long as this loop does.</summary>
     public SlaMetrics Metrics => metrics;
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
-        try
-        {
-            while (true)
-            {
-                await Task.Delay(PassInterval, time, cancellationToken);
-                await SaveAllAsync(isStopping: false, cancellationToken);
-            }
-        }
-        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
-        {
-            await SaveBeforeStoppingAsync();
-            throw;
-        }
+        await SaveAsync(item, isLast: false, cancellationToken);
+        return LoopResult.Done;
     }
 
-    private async Task SaveBeforeStoppingAsync()
+    public override async Task ReleaseAsync(WorkItem item)
     {
         using var timeout = new CancellationTokenSource(ShutdownTimeout, time);
         try
         {
-            await SaveAllAsync(isStopping: true, timeout.Token);
+            await SaveAsync(item, isLast: true, timeout.Token);
         }
-        catch (OperationCanceledException exception) when (timeout.IsCancellationRequested)
+        catch (OperationCanceledException exception)
         {
             logger.SlaHistoryAbandoned(exception);
         }
     }
 
-    private async Task SaveAllAsync(bool isStopping, CancellationToken cancellationToken)
+    private async Task SaveAsync(WorkItem item, bool isLast, CancellationToken cancellationToken)
     {
-        foreach (var probes in recorder.All)
+        if (recorder.Find(item.Resource) is not { } probes)
+            return;
+        var live = caches.Of(item.Live.Key.Type).Snapshot.GetValueOrDefault(item.Live.Key);
+        if (live is null || live.IsTerminating || (probes.Uid ?? live.Uid) != live.Uid)
         {
-            var key = ResourceKinds.ObjectOf(probes.Cluster);
-            var live = caches.Of(key.Type).Snapshot.GetValueOrDefault(key);
-            if (live is null || live.IsTerminating || (probes.Uid ?? live.Uid) != live.Uid)
-                Forget(probes);
-            else
-                await SaveAsync(live, probes, isStopping, cancellationToken);
+            recorder.Remove(probes);
+            return;
         }
-    }
 
-    private async Task SaveAsync(
-        KubeObject live,
-        ClusterProbes probes,
-        bool isStopping,
-        CancellationToken cancellationToken
-    )
-    {
         var objectives = MonitoredClusters.TryRead(live)?.Objectives();
         probes.DropRecentBefore(time.GetUtcNow() - (objectives?.Pause?.Window ?? TimeSpan.Zero));
         var isMeasured = objectives is not null && assignment.Owns(probes.Cluster);
         if (!isMeasured)
             probes.Report = null;
 
-        var isDue =
-            !_savedAt.TryGetValue(probes.Cluster, out var savedAt) || time.GetElapsedTime(savedAt) >= SaveInterval;
-        if (isDue || isStopping || !isMeasured || probes.IsSaveRequested)
+        var lastSave = item.State<LastSave>();
+        var isDue = lastSave.At is not { } savedAt || time.GetElapsedTime(savedAt) >= SaveInterval;
+        if (isDue || isLast || !isMeasured || probes.IsSaveRequested)
         {
             probes.IsSaveRequested = false;
-            _savedAt[probes.Cluster] = time.GetTimestamp();
+            lastSave.At = time.GetTimestamp();
             await store.SaveAsync(live, probes, cancellationToken);
         }
 
         if (!isMeasured && !probes.HasUnsaved)
-            Forget(probes);
+            recorder.Remove(probes);
     }
 
-    private void Forget(ClusterProbes probes)
+    private sealed class LastSave
     {
-        recorder.Remove(probes);
-        _savedAt.Remove(probes.Cluster);
+        public long? At { get; set; }
     }
 }

@@ -1,10 +1,10 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
@@ -17,13 +17,12 @@ namespace GitOpsKafka.Controllers.Clusters.Nodes;
 /// the controllers that their quorum has formed, which they need only after the loss of a volume.
 /// </summary>
 internal sealed class NodeFactsLoop(
-    WatchCaches caches,
     NodeFactsWriter writer,
     CertificateReconciler certificates,
     KubernetesEventRecorder events,
     TimeProvider time,
     ILogger<NodeFactsLoop> logger
-) : ClusterLoop(caches, time)
+) : ClusterLoop
 {
     private readonly MessageDeduplicator _failures = new(time);
 
@@ -31,25 +30,22 @@ internal sealed class NodeFactsLoop(
 
     private readonly MessageDeduplicator _pendingAddresses = new(time);
 
-    protected override async Task<bool> ReconcileAsync(
-        KubeObject cluster,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    )
+    public override LoopSettings Settings { get; } =
+        new("prepare the pods of", ResourceKinds.Clusters)
+        {
+            RunsOnEveryWorker = true,
+            Watches = WatchCaches.IsWorkloadType,
+        };
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
+        var (cluster, observed) = (item.Live, item.Observed);
         var kafkaCluster = ReadableClusters.Read(cluster);
         var missing = MissingPodAnnotations.Of(kafkaCluster, observed).ToList();
         // Update the certificates first. The kubelet refreshes mounted Secrets when the pod changes, so the node starts
         // with a certificate that includes its addresses.
-        if (
-            missing.Exists(pod => pod.Advertised is not null)
-            && !await TryWriteAsync(
-                cluster,
-                () => ReconcileCertificatesAsync(kafkaCluster, observed, cancellationToken),
-                failure => logger.CertificateReconcileFailed(failure, kafkaCluster.Key)
-            )
-        )
-            return false;
+        if (missing.Exists(pod => pod.Advertised is not null))
+            await certificates.ReconcileAsync(kafkaCluster, observed, cancellationToken);
         var isWritten = true;
         foreach (var pod in missing)
             isWritten &= await TryWriteAsync(
@@ -76,7 +72,7 @@ internal sealed class NodeFactsLoop(
                 isWarning: false,
                 cancellationToken
             );
-        return isWritten;
+        return isWritten ? LoopResult.Done : LoopResult.Retry;
     }
 
     private async Task<bool> WriteAsync(
@@ -103,16 +99,6 @@ internal sealed class NodeFactsLoop(
     private async Task<bool> RecordFormedQuorumAsync(KubeObject formed, CancellationToken cancellationToken)
     {
         await writer.RecordFormedQuorumAsync(formed, cancellationToken);
-        return true;
-    }
-
-    private async Task<bool> ReconcileCertificatesAsync(
-        KafkaCluster cluster,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    )
-    {
-        await certificates.ReconcileAsync(cluster, observed, cancellationToken);
         return true;
     }
 

@@ -32,12 +32,8 @@ internal sealed class DiskLossRecorder(
     /// <summary>The known disks, by the UID of their cluster.</summary>
     private readonly ConcurrentDictionary<string, KnownDisks> _clusters = new(StringComparer.Ordinal);
 
-    /// <summary>Discards the disks of the clusters that no longer exist.</summary>
-    public void RetainOnly(IReadOnlySet<string> uids)
-    {
-        foreach (var uid in _clusters.Keys.Where(uid => !uids.Contains(uid)))
-            _clusters.TryRemove(uid, out _);
-    }
+    /// <summary>Discards the disks of a cluster that no longer exists.</summary>
+    public void Remove(string uid) => _clusters.TryRemove(uid, out _);
 
     /// <param name="quorum">Null to check only the PVCs.</param>
     public async Task CheckAsync(

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -16,47 +16,43 @@ namespace GitOpsKafka.Controllers.Clusters.Quorums;
 /// voters.
 /// </summary>
 internal sealed class QuorumLoop(
-    WatchCaches caches,
     MetadataFactsCache metadataCache,
     IKafkaAdminProvider kafka,
     VoterRestorer voterRestorer,
     DiskLossRecorder diskLosses,
     TimeProvider time,
     ILogger<QuorumLoop> logger
-) : ILoop
+) : ClusterLoop
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+    /// <summary>The time after which a cluster with a complete status is queried again.</summary>
+    private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(30);
 
-    /// <summary>The number of passes after which clusters with a complete status are queried again.</summary>
-    private const int FullRefreshPasses = 15;
-
-    public async Task RunAsync(CancellationToken cancellationToken)
-    {
-        await caches.WaitForSyncAsync(cancellationToken);
-        for (var pass = 0; !cancellationToken.IsCancellationRequested; pass++)
+    public override LoopSettings Settings { get; } =
+        new("check the quorum of", ResourceKinds.Clusters)
         {
-            await RefreshAsync(isFullRefresh: pass % FullRefreshPasses == 0, cancellationToken);
-            await Task.Delay(Interval, time, cancellationToken);
-        }
+            RunsOnEveryWorker = true,
+            Interval = TimeSpan.FromSeconds(2),
+        };
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var (cluster, observed) = (item.Live, item.Observed);
+        var lastRefresh = item.State<LastRefresh>();
+        var isRefresh = lastRefresh.At is not { } at || time.GetElapsedTime(at) >= RefreshInterval;
+        if (isRefresh)
+            await diskLosses.CheckAsync(cluster, observed, quorum: null, cancellationToken);
+        if (CanQueryQuorum(cluster, observed) && (isRefresh || IsIncomplete(cluster, observed)))
+            await QueryAsync(cluster, observed, cancellationToken);
+        if (isRefresh)
+            lastRefresh.At = time.GetTimestamp();
+        return LoopResult.Done;
     }
 
-    private async Task RefreshAsync(bool isFullRefresh, CancellationToken cancellationToken)
+    public override Task ReleaseAsync(WorkItem item)
     {
-        var observed = ObservedState.Unknown with { Objects = caches.Observe() };
-        var clusters = ReadableClusters.Of(observed).Where(cluster => !cluster.IsTerminating).ToList();
-        var uids = clusters.Select(cluster => cluster.Uid).ToHashSet(StringComparer.Ordinal);
-        metadataCache.RetainOnly(uids);
-        diskLosses.RetainOnly(uids);
-        foreach (var cluster in clusters.Where(_ => isFullRefresh))
-            await diskLosses.CheckAsync(cluster, observed, quorum: null, cancellationToken);
-        // Query the clusters concurrently, so that an unreachable cluster does not delay the others.
-        await Task.WhenAll(
-            clusters
-                .Where(cluster =>
-                    CanQueryQuorum(cluster, observed) && (isFullRefresh || IsIncomplete(cluster, observed))
-                )
-                .Select(cluster => QueryAsync(cluster, observed, cancellationToken))
-        );
+        metadataCache.Remove(item.Live.Uid);
+        diskLosses.Remove(item.Live.Uid);
+        return Task.CompletedTask;
     }
 
     /// <summary>Whether the status lacks the voters, or the release of an image that a broker runs.</summary>
@@ -101,5 +97,10 @@ internal sealed class QuorumLoop(
         {
             logger.QuorumQueryFailed(exception, key);
         }
+    }
+
+    private sealed class LastRefresh
+    {
+        public long? At { get; set; }
     }
 }

@@ -1,9 +1,8 @@
-using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
@@ -15,36 +14,18 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 /// stopped while replicas were moving. It checks the clusters of this worker every five minutes, except those that
 /// are scaling.
 /// </summary>
-internal sealed class ThrottleLoop(
-    WatchCaches caches,
-    WorkerAssignment assignment,
-    IKafkaAdminProvider kafka,
-    TimeProvider time,
-    ILogger<ThrottleLoop> logger
-) : ILoop
+internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLoop> logger) : ControlLoop
 {
-    private static readonly TimeSpan Interval = TimeSpan.FromMinutes(5);
+    public override LoopSettings Settings { get; } =
+        new("check the throttle of", ResourceKinds.Clusters) { Interval = TimeSpan.FromMinutes(5) };
 
-    private ImmutableHashSet<ResourceKey> _idleClusters = [];
+    public override bool Selects(KubeObject live, ObservedState observed) => !live.IsTerminating && !IsScaling(live);
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
-        while (!cancellationToken.IsCancellationRequested)
-        {
-            await Task.Delay(Interval, time, cancellationToken);
-            var clusters = caches
-                .Of(ResourceKinds.Clusters)
-                .Snapshot.Values.Where(cluster => !cluster.IsTerminating && !IsScaling(cluster))
-                .Select(cluster => ResourceKinds.ResourceOf(cluster.Key))
-                .Where(assignment.Owns)
-                .Order()
-                .ToList();
-            var results = await Task.WhenAll(
-                clusters.Select(cluster => CheckThrottleAsync(cluster, cancellationToken))
-            );
-            _idleClusters = [.. clusters.Zip(results).Where(result => result.Second).Select(result => result.First)];
-        }
+        var last = item.State<LastCheck>();
+        last.WasIdle = await CheckThrottleAsync(item.Resource, last.WasIdle, cancellationToken);
+        return LoopResult.Done;
     }
 
     /// <summary>
@@ -59,7 +40,7 @@ internal sealed class ThrottleLoop(
     /// for a moment between two batches.
     /// </summary>
     /// <returns>Whether a throttle remains set while no reassignment is in progress.</returns>
-    private async Task<bool> CheckThrottleAsync(ResourceKey cluster, CancellationToken cancellationToken)
+    private async Task<bool> CheckThrottleAsync(ResourceKey cluster, bool wasIdle, CancellationToken cancellationToken)
     {
         var admin = kafka.For(cluster);
         var throttle = new ReplicaThrottle(admin);
@@ -70,7 +51,7 @@ internal sealed class ThrottleLoop(
                 || !(await admin.ListReassignmentsAsync(cancellationToken)).IsEmpty
             )
                 return false;
-            if (!_idleClusters.Contains(cluster))
+            if (!wasIdle)
                 return true;
             await throttle.RemoveAsync(
                 [
@@ -86,7 +67,12 @@ internal sealed class ThrottleLoop(
         catch (KafkaAdminException failure)
         {
             logger.ThrottleQueryFailed(failure, cluster);
-            return _idleClusters.Contains(cluster);
+            return wasIdle;
         }
+    }
+
+    private sealed class LastCheck
+    {
+        public bool WasIdle { get; set; }
     }
 }

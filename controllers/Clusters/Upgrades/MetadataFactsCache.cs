@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Controllers.Clusters.Upgrades;
@@ -19,8 +18,8 @@ internal sealed class MetadataFactsCache
 
     private readonly ConcurrentDictionary<string, ObservedMetadata> _facts = new(StringComparer.Ordinal);
 
-    /// <summary>Raised after each update, on the thread that made the update.</summary>
-    public event Action? Changed;
+    /// <summary>Raised with the UID after each update.</summary>
+    public event Action<string>? Changed;
 
     /// <summary>
     /// Returns the facts to add to the status, and removes them once the status shows them. Another worker may have
@@ -70,16 +69,11 @@ internal sealed class MetadataFactsCache
             }
         );
 
-    /// <summary>Removes the facts of all other clusters, which were deleted.</summary>
-    public void RetainOnly(IReadOnlySet<string> uids)
-    {
-        foreach (var removed in _facts.Keys.Where(uid => !uids.Contains(uid)))
-            _facts.TryRemove(removed, out _);
-    }
+    public void Remove(string uid) => _facts.TryRemove(uid, out _);
 
     private void Set(string uid, Func<ObservedMetadata, ObservedMetadata> update)
     {
         _facts.AddOrUpdate(uid, _ => update(Empty), (_, facts) => update(facts));
-        Changed?.Invoke();
+        Changed?.Invoke(uid);
     }
 }

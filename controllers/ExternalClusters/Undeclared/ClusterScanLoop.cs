@@ -3,18 +3,20 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalClusters.Undeclared;
 
 /// <summary>Reports the undeclared changes of topics, ACLs, passwords and quotas on external clusters.</summary>
-internal sealed class ClusterScanLoop(ScanSchedule schedule, IKafkaAdminProvider kafka) : ILoop
+internal sealed class ClusterScanLoop(
+    UndeclaredChangeScanner scanner,
+    IKafkaAdminProvider kafka,
+    IOptions<WorkerOptions> options,
+    TimeProvider time
+) : ScanLoop(ResourceKinds.ExternalClusters, scanner, options, time)
 {
-    public Task RunAsync(CancellationToken cancellationToken) =>
-        schedule.RunAsync(
-            ResourceKinds.ExternalClusters,
-            (server, inventory, known, token) => ReadAsync(kafka.For(server), inventory, known, token),
-            cancellationToken
-        );
+    protected override InventoryReader Reader =>
+        (server, inventory, known, token) => ReadAsync(kafka.For(server), inventory, known, token);
 
     /// <summary>A part that Kafka denies stays unknown. The condition UsersReadable reports that.</summary>
     internal static async Task ReadAsync(

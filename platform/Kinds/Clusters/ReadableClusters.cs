@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -13,10 +12,6 @@ public static class ReadableClusters
 {
     // A live object is immutable, so each one is parsed only once.
     private static readonly ConditionalWeakTable<KubeObject, StrongBox<KafkaCluster?>> Cache = [];
-
-    /// <exception cref="InvalidOperationException">KafkaClusters were not observed.</exception>
-    public static IEnumerable<KubeObject> Of(ObservedState observed) =>
-        observed.OfType(ResourceKinds.Clusters).Values.Where(Contains);
 
     public static bool Contains(KubeObject cluster) => TryRead(cluster) is not null;
 

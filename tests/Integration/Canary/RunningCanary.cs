@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Canary;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Clusters.Canary;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Observation;
@@ -61,7 +62,12 @@ internal sealed class RunningCanary : IProbeSink, ICanaryClientFactory, IAsyncDi
     public void MaintainTopic(IKafkaAdminProvider admins)
     {
         var topics = new CanaryTopicReconciler(admins, TimeProvider.System, NullLogger<CanaryTopicReconciler>.Instance);
-        _tasks.Start(token => topics.MaintainAsync(Orders, () => Target, token));
+        var state = new CanaryTopicState();
+        _tasks.Start(async token =>
+        {
+            while (true)
+                await Task.Delay(await topics.MaintainAsync(Orders, () => Target, state, token), token);
+        });
     }
 
     /// <summary>Waits until each of the brokers has served three probes that start after this call.</summary>

@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -13,6 +14,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Bus;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Unit.Controllers;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -57,7 +59,7 @@ internal sealed class CertificateEnvironment : IAsyncDisposable
     /// <returns>Whether the worker is still waiting for nodes.</returns>
     public async Task<bool> ReconcileAsync()
     {
-        var isPending = await _services!.GetRequiredService<CertificateLoop>().ReconcileAsync(default);
+        var isPending = await _services!.ReconcileOnceAsync<CertificateLoop>() != LoopResult.Done;
         await Task.Delay(500);
         _folder.Update(await _cluster.GetSecretAsync("orders-brokers-certs"));
         return isPending;

@@ -105,10 +105,11 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
     }
 
     /// <summary>Discards what the monitor keeps in memory, as a restart of the worker does.</summary>
-    public void RestartMonitor()
+    public async Task RestartMonitorAsync()
     {
-        _worker.GetRequiredService<MirrorProgressReader>().Retain([]);
-        _worker.GetRequiredService<MirrorGapTracker>().Retain([]);
+        var uid = (await GetAsync(Mirror)).Uid;
+        _worker.GetRequiredService<MirrorProgressReader>().Remove(uid);
+        _worker.GetRequiredService<MirrorGapTracker>().Remove(uid);
     }
 
     public Task AnnotateMirrorAsync(string name, string value)

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Clusters.Canary;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;

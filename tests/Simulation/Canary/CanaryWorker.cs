@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Unit.Controllers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -48,7 +49,8 @@ internal sealed class CanaryWorker(SimulationEnvironment environment, string nam
             .BuildServiceProvider();
         await Task.WhenAll(
             caches.RunAsync(cancellationToken),
-            provider.GetRequiredService<CanaryLoop>().RunAsync(cancellationToken)
+            provider.RunLoopAsync<CanaryTopicLoop>(cancellationToken),
+            provider.RunLoopAsync<CanaryLoop>(cancellationToken)
         );
     }
 }

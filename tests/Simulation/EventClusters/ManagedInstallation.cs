@@ -21,6 +21,7 @@ using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Unit.Controllers;
 using GitOpsKafka.Worker;
 using GitOpsKafka.Worker.EventClusters;
 using Microsoft.Extensions.DependencyInjection;
@@ -213,9 +214,9 @@ internal sealed class ManagedInstallation
         await Loops.RunAsync(
             cancellationToken,
             provider.GetRequiredService<WatchCaches>().RunAsync,
-            provider.GetRequiredService<ClusterStatusLoop>().RunAsync,
-            provider.GetRequiredService<HealthLoop>().RunAsync,
-            provider.GetRequiredService<QuorumLoop>().RunAsync,
+            provider.RunLoopAsync<ClusterStatusLoop>,
+            provider.RunLoopAsync<HealthLoop>,
+            provider.RunLoopAsync<QuorumLoop>,
             name == Consumer ? pump.RunAsync : provider.GetRequiredService<EventClusterManager>().RunAsync
         );
     }

@@ -272,7 +272,8 @@ public sealed class ExternalConnectorTests : ServiceScenario
             Connect.IsUnreachable = true;
             await Platform.WaitAsync(seconds: 45);
             Connect.IsUnreachable = false;
-            await Platform.WaitAsync(minutes: 2);
+            // The recovery causes one retry. The next is due after about two minutes, and then replaces Stalled.
+            await Platform.WaitAsync(minutes: 1.5);
 
             await AssertReasonAsync(Export, "Blocked", "UndeclaredConfig");
             await AssertReasonAsync(Other, "Stalled", "RefusedByKafka");

@@ -1,7 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Backups;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
@@ -14,6 +13,7 @@ using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Controllers.Users;
@@ -23,6 +23,7 @@ using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Unit.Controllers;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -134,7 +135,9 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             if (service is BackgroundService)
             {
                 var type = service.GetType().GenericTypeArguments.Single();
-                loops.Add(Supervise(provider, type.Name, ((ILoop)provider.GetRequiredService(type)).RunAsync));
+                var loop = (ControlLoop)provider.GetRequiredService(type);
+                var queue = provider.GetRequiredService<WorkQueue>();
+                loops.Add(Supervise(provider, loop.Name, token => queue.RunAsync(loop, token)));
             }
             else
             {
@@ -188,7 +191,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             );
         }
 
-        return types.ConvertAll<Loop>(type => ((ILoop)provider.GetRequiredService(type)).RunAsync);
+        return types.ConvertAll<Loop>(type => token => provider.RunLoopAsync(type, token));
     }
 
     /// <summary>Registers the services that both processes use.</summary>

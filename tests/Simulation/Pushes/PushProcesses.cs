@@ -19,6 +19,7 @@ using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Tests.Simulation.Histories;
 using GitOpsKafka.Tests.Simulation.Pushes.Model;
+using GitOpsKafka.Tests.Unit.Controllers;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -81,17 +82,17 @@ internal sealed class PushProcesses(SimulationEnvironment environment, Simulated
         await SimulatedProcesses.RunLoopsAsync(
             cancellationToken,
             provider.GetRequiredService<WatchCaches>().RunAsync,
-            provider.GetRequiredService<ClusterStatusLoop>().RunAsync,
-            provider.GetRequiredService<MissingParentLoop>().RunAsync,
-            provider.GetRequiredService<DelayLoop>().RunAsync,
-            provider.GetRequiredService<TopicRemovalLoop>().RunAsync,
-            provider.GetRequiredService<UserRemovalLoop>().RunAsync,
-            provider.GetRequiredService<UserSecretLoop>().RunAsync,
-            provider.GetRequiredService<ConnectorRemovalLoop>().RunAsync,
-            provider.GetRequiredService<ExternalRegistryLoop>().RunAsync,
-            provider.GetRequiredService<ExternalConnectLoop>().RunAsync,
-            provider.GetRequiredService<SubjectRetryLoop>().RunAsync,
-            provider.GetRequiredService<ConnectorRetryLoop>().RunAsync,
+            provider.RunLoopAsync<ClusterStatusLoop>,
+            provider.RunLoopAsync<MissingParentLoop>,
+            provider.RunLoopAsync<DelayLoop>,
+            provider.RunLoopAsync<TopicRemovalLoop>,
+            provider.RunLoopAsync<UserRemovalLoop>,
+            provider.RunLoopAsync<UserSecretLoop>,
+            provider.RunLoopAsync<ConnectorRemovalLoop>,
+            provider.RunLoopAsync<ExternalRegistryLoop>,
+            provider.RunLoopAsync<ExternalConnectLoop>,
+            provider.RunLoopAsync<SubjectRetryLoop>,
+            provider.RunLoopAsync<ConnectorRetryLoop>,
             pump.RunAsync
         );
     }

@@ -48,15 +48,13 @@ internal static class ShortLivedWorker
             .AddSingleton<ClusterStatusLoop>()
             .AddSingleton<QuorumLoop>();
         await using var provider = services.BuildServiceProvider();
-        // The container compiles a service on the thread pool when it is resolved twice, so take the registered
-        // instance.
         var caches = (WatchCaches)
             services.Single(service => service.ServiceType == typeof(WatchCaches)).ImplementationInstance!;
         using var stop = new CancellationTokenSource();
         var running = Task.WhenAll(
             caches.RunAsync(stop.Token),
-            provider.GetRequiredService<ClusterStatusLoop>().RunAsync(stop.Token),
-            provider.GetRequiredService<QuorumLoop>().RunAsync(stop.Token)
+            provider.RunLoopAsync<ClusterStatusLoop>(stop.Token),
+            provider.RunLoopAsync<QuorumLoop>(stop.Token)
         );
         try
         {

@@ -63,12 +63,9 @@ public sealed class ZooKeeperEnsembleTests : IAsyncDisposable
             _services.GetRequiredService<WatchCaches>()
         );
         var changed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        ids.Changed += changed.SetResult;
+        ids.Changed += _ => changed.SetResult();
         using var stop = new CancellationTokenSource();
-        var running = Task.WhenAll(
-            caches.RunAsync(stop.Token),
-            _services.GetRequiredService<ClusterIdLoop>().RunAsync(stop.Token)
-        );
+        var running = Task.WhenAll(caches.RunAsync(stop.Token), _services.RunLoopAsync<ClusterIdLoop>(stop.Token));
         await caches.WaitForSyncAsync(default);
         Assert.False(changed.Task.IsCompleted);
 

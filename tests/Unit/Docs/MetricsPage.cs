@@ -30,6 +30,7 @@ internal static class MetricsPage
         ["sla"] = "Service levels (worker)",
         ["source"] = "Git sources (reconciler)",
         ["webhook"] = "Admission (webhook)",
+        ["workqueue"] = "Work queue (worker)",
     };
 
     /// <summary>An instrument does not declare its labels, so they are listed here.</summary>
@@ -88,6 +89,11 @@ internal static class MetricsPage
         ["webhook.requests"] = "`operation`, `kind`, `allowed`, `dry_run`, `webhook`",
         ["webhook.unreadable"] = "`code` (the HTTP status code)",
         ["webhook.violations"] = "`rule`, `severity` (`deny`, `warn`)",
+        ["workqueue.depth"] = "`loop`",
+        ["workqueue.longest.running"] = "`loop`",
+        ["workqueue.queue.duration"] = "`loop`",
+        ["workqueue.retries"] = "`loop`",
+        ["workqueue.work.duration"] = "`loop`",
     };
 
     public static string Generate(ProcessInventory inventory)

@@ -9,6 +9,7 @@ using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Mirrors;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
@@ -52,7 +53,11 @@ public sealed partial class AlertTests
         _ = new BusMetrics(meters);
         _ = new LoopSupervisor(meters, TimeProvider.System, NullLogger<LoopSupervisor>.Instance);
         _ = new MirrorMetrics(meters);
-        _ = new HealthMetrics(meters);
+        _ = new WorkQueueMetrics(meters, TimeProvider.System);
+        _ = new HealthMetrics(
+            meters,
+            new WatchCaches([], api: null!, TimeProvider.System, new Random(1), NullLoggerFactory.Instance)
+        );
         _ = new SlaMetrics(meters, new ProbeRecorder(TimeProvider.System));
         _ = new CertificateMetrics(meters, TimeProvider.System);
         _ = new AdmissionMetrics(

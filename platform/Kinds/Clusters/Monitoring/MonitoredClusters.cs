@@ -1,11 +1,11 @@
+using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 
-/// <summary>Finds the live resources of all kinds that describe a Kafka cluster. Pure and thread-safe.</summary>
+/// <summary>Reads the live resources of all kinds that describe a Kafka cluster. Pure and thread-safe.</summary>
 public static class MonitoredClusters
 {
     // A live object is immutable, so each one is parsed only once.
@@ -14,16 +14,9 @@ public static class MonitoredClusters
     /// <summary>The kinds whose resources implement <see cref="IMonitoredCluster"/>.</summary>
     public static IEnumerable<KindDefinition> Kinds => ResourceKinds.All.Where(Includes);
 
-    public static bool Includes(KindDefinition kind) => kind.ClrType.IsAssignableTo(typeof(IMonitoredCluster));
+    public static ImmutableArray<ResourceType> Types => [.. Kinds.Select(kind => kind.Type)];
 
-    /// <summary>Returns the clusters that match their schema and are not being deleted.</summary>
-    /// <exception cref="InvalidOperationException">One of the kinds was not observed.</exception>
-    public static IEnumerable<(KubeObject Live, IMonitoredCluster Cluster)> Of(ObservedState observed) =>
-        from kind in Kinds
-        from live in observed.OfType(kind.Type).Values
-        let cluster = TryRead(live)
-        where cluster is not null && !live.IsTerminating
-        select (live, cluster);
+    public static bool Includes(KindDefinition kind) => kind.ClrType.IsAssignableTo(typeof(IMonitoredCluster));
 
     /// <returns>Null if the resource does not match its schema.</returns>
     public static IMonitoredCluster? TryRead(KubeObject live) =>

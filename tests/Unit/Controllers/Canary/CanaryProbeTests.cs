@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Controllers.Clusters.Canary;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Objects;
@@ -332,7 +333,7 @@ public sealed class CertificateLoopTests : IAsyncLifetime
                 .Order(StringComparer.Ordinal),
         ];
 
-    private Task<bool> ReconcileAsync() => _worker.GetRequiredService<CertificateLoop>().ReconcileAsync(default);
+    private async Task<bool> ReconcileAsync() => await _worker.ReconcileOnceAsync<CertificateLoop>() != LoopResult.Done;
 
     private Task<KubeObject> CorruptCaKeyAsync() =>
         _fixture.Api.PatchAsync(

@@ -79,8 +79,6 @@ internal sealed class ConnectFixture
     public async Task RunWithLoopsAsync(Func<Task> test)
     {
         using var stop = new CancellationTokenSource();
-        // The container compiles a service on the thread pool when it is resolved twice, so register an instance
-        // instead of resolving it.
         var caches = new WatchCaches(_platform.Api, null, _platform.Clock, new Random(1), NullLoggerFactory.Instance);
         await using var services = CreateServices(_platform.Api)
             .AddSingleton(caches)
@@ -89,9 +87,9 @@ internal sealed class ConnectFixture
             .BuildServiceProvider();
         var running = Task.WhenAll(
             caches.RunAsync(stop.Token),
-            services.GetRequiredService<ConnectLoop>().RunAsync(stop.Token),
-            services.GetRequiredService<MissingParentLoop>().RunAsync(stop.Token),
-            services.GetRequiredService<ConnectorRemovalLoop>().RunAsync(stop.Token)
+            services.RunLoopAsync<ConnectLoop>(stop.Token),
+            services.RunLoopAsync<MissingParentLoop>(stop.Token),
+            services.RunLoopAsync<ConnectorRemovalLoop>(stop.Token)
         );
         await test();
         stop.Cancel();

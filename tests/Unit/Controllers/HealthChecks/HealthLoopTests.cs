@@ -242,8 +242,8 @@ public sealed class HealthLoopTests
             var loops = new[]
             {
                 worker.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
-                worker.GetRequiredService<ClusterStatusLoop>().RunAsync(stop.Token),
-                worker.GetRequiredService<HealthLoop>().RunAsync(stop.Token),
+                worker.RunLoopAsync<ClusterStatusLoop>(stop.Token),
+                worker.RunLoopAsync<HealthLoop>(stop.Token),
             };
             await CreateClusterAsync(platform);
             await test(platform, worker);

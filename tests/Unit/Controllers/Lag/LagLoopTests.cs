@@ -36,7 +36,10 @@ public sealed class LagLoopTests
                 NullLogger<ConsumerLagPoller>.Instance
             );
             using var stop = new CancellationTokenSource();
-            var running = Task.WhenAll(caches.RunAsync(stop.Token), loop.RunAsync(stop.Token));
+            var running = Task.WhenAll(
+                caches.RunAsync(stop.Token),
+                TestLoops.RunAsync(loop, caches, _platform.Clock, _assignment, stop.Token)
+            );
             await _platform.ApplyAsync(OrdersCluster("""{"version": "4.2.1"}"""));
             await _platform.ApplyAsync(LabeledBrokers());
             _platform.OrdersCluster.SetGroup(new SimulatedGroup("billing", []));

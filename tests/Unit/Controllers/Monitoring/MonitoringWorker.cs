@@ -47,15 +47,14 @@ internal sealed class MonitoringWorker : IAsyncDisposable
             .AddSingleton(new WorkerName(name))
             .AddSingleton<IEventPublisher>(cluster.Bus)
             .BuildServiceProvider();
-        // Each service is resolved once, because the container compiles it on the thread pool the second time.
         _handler = _services.GetRequiredService<ChangeHandler>();
         _meter = _services.GetRequiredService<IMeterFactory>().Create(SlaMetrics.Name);
         Sink = _services.GetRequiredService<IProbeSink>();
         _loops = Task.WhenAll(
             caches.RunAsync(_stop.Token),
-            _services.GetRequiredService<ClusterStatusLoop>().RunAsync(_stop.Token),
-            _services.GetRequiredService<HealthLoop>().RunAsync(_stop.Token),
-            _services.GetRequiredService<SlaHistoryLoop>().RunAsync(_stop.Token),
+            _services.RunLoopAsync<ClusterStatusLoop>(_stop.Token),
+            _services.RunLoopAsync<HealthLoop>(_stop.Token),
+            _services.RunLoopAsync<SlaHistoryLoop>(_stop.Token),
             ProbeAsync()
         );
     }

@@ -88,7 +88,7 @@ public sealed class NodeFactsLoopTests
             var loops = new[]
             {
                 services.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
-                services.GetRequiredService<NodeFactsLoop>().RunAsync(stop.Token),
+                services.RunLoopAsync<NodeFactsLoop>(stop.Token),
             };
             await test(platform);
             stop.Cancel();

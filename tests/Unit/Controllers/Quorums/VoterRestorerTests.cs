@@ -37,7 +37,7 @@ public sealed class VoterRestorerTests
             var loops = new[]
             {
                 services.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
-                services.GetRequiredService<QuorumLoop>().RunAsync(stop.Token),
+                services.RunLoopAsync<QuorumLoop>(stop.Token),
             };
             await platform.WaitAsync(5);
 

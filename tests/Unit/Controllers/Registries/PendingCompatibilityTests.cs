@@ -2,9 +2,6 @@ using System.Text.Json;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -40,7 +37,7 @@ public sealed class PendingCompatibilityTests
                 }
 
                 using var stop = new CancellationTokenSource();
-                var loop = worker.GetRequiredService<KarapaceStatusLoop>().RunAsync(stop.Token);
+                var loop = worker.RunLoopAsync<KarapaceStatusLoop>(stop.Token);
                 await Registry.SetCompatibilityAsync(null, SchemaCompatibility.Backward, default);
 
                 var failed = Assert.IsType<Outcome.Failed>(await ApplyDuringOutageAsync());

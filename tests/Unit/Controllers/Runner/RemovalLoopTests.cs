@@ -53,7 +53,7 @@ public sealed class RemovalLoopTests
             using var stop = new CancellationTokenSource();
             var running = Task.WhenAll(
                 caches.RunAsync(stop.Token),
-                new Loop(caches, _remover, _platform.Clock).RunAsync(stop.Token)
+                TestLoops.RunAsync(new Loop(_remover), caches, _platform.Clock, new WorkerAssignment(), stop.Token)
             );
 
             await test();
@@ -86,8 +86,7 @@ public sealed class RemovalLoopTests
         return user.Key;
     }
 
-    private sealed class Loop(WatchCaches caches, Remover remover, TimeProvider time)
-        : RemovalLoop(caches, new WorkerAssignment(), ResourceKinds.Users, remover, time, NullLogger.Instance);
+    private sealed class Loop(Remover remover) : RemovalLoop(ResourceKinds.Users, remover);
 
     /// <summary>Times out after 15 s for the cluster <c>dead</c>, until that cluster has recovered.</summary>
     private sealed class Remover(SimulatedPlatform platform)

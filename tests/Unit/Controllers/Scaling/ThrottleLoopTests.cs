@@ -91,13 +91,13 @@ public sealed class ThrottleLoopTests
         using var stop = new CancellationTokenSource();
         var running = Task.WhenAll(
             caches.RunAsync(stop.Token),
-            new ThrottleLoop(
+            TestLoops.RunAsync(
+                new ThrottleLoop(platform.Kafka, NullLogger<ThrottleLoop>.Instance),
                 caches,
-                new WorkerAssignment(),
-                platform.Kafka,
                 platform.Clock,
-                NullLogger<ThrottleLoop>.Instance
-            ).RunAsync(stop.Token)
+                new WorkerAssignment(),
+                stop.Token
+            )
         );
         await platform.WaitAsync(660);
 #pragma warning disable VSTHRD103 // CancelAsync would leave the simulation's thread.

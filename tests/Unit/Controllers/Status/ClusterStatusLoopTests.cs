@@ -5,6 +5,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -170,7 +171,7 @@ public sealed class ClusterStatusLoopTests
     [Fact]
     public void Rejected_status_write_is_retried_and_logged_once()
     {
-        var log = new MemoryLog<ClusterStatusLoop>();
+        var log = new MemoryLog<WorkQueue>();
         StatusForbiddenKubernetes? forbidding = null;
         Run(
             async (platform, _) =>
@@ -180,7 +181,7 @@ public sealed class ClusterStatusLoopTests
             },
             (platform, services) =>
                 services
-                    .AddSingleton<ILogger<ClusterStatusLoop>>(log)
+                    .AddSingleton<ILogger<WorkQueue>>(log)
                     .AddSingleton<IKubernetesApi>(forbidding = new StatusForbiddenKubernetes(platform.Api))
         );
 
@@ -316,13 +317,11 @@ public sealed class ClusterStatusLoopTests
             configure?.Invoke(platform, services);
             await using var worker = services.BuildServiceProvider();
             using var stop = new CancellationTokenSource();
-            // Resolve the caches as a list, because the container compiles a service on the thread pool when its type
-            // is resolved twice.
             var loops = new[]
             {
-                worker.GetServices<WatchCaches>().Single().RunAsync(stop.Token),
-                worker.GetRequiredService<ClusterStatusLoop>().RunAsync(stop.Token),
-                worker.GetRequiredService<PodProblemLoop>().RunAsync(stop.Token),
+                worker.GetRequiredService<WatchCaches>().RunAsync(stop.Token),
+                worker.RunLoopAsync<ClusterStatusLoop>(stop.Token),
+                worker.RunLoopAsync<PodProblemLoop>(stop.Token),
             };
             await test(platform, worker);
             stop.Cancel();

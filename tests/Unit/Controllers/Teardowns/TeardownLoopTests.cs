@@ -277,8 +277,6 @@ public sealed class TeardownLoopTests
 
         public RunningWorker(SimulatedPlatform platform, IKubernetesApi api)
         {
-            // The container compiles a service on the thread pool when it is resolved twice, so register instances
-            // instead of resolving them.
             var caches = new WatchCaches(api, null, platform.Clock, new Random(1), NullLoggerFactory.Instance);
             Services = TestWorkerServices
                 .Create(api, platform.Kafka, platform.Clock)
@@ -309,7 +307,7 @@ public sealed class TeardownLoopTests
         {
             try
             {
-                await Services.GetRequiredService<TeardownLoop>().RunAsync(_stop.Token);
+                await Services.RunLoopAsync<TeardownLoop>(_stop.Token);
             }
             catch (Exception exception) when (exception is SimulatedCrashException or OperationCanceledException)
             {

@@ -148,8 +148,6 @@ internal sealed class UserFixture
     public async Task RunWithLoopsAsync(Func<ServiceProvider, Task> test)
     {
         using var stop = new CancellationTokenSource();
-        // The container compiles a service on the thread pool when it is resolved twice, so register an instance
-        // instead of resolving it.
         var caches = new WatchCaches(
             IsUserCacheStale
                 ? new GitOpsKafka.Tests.Unit.Controllers.Teardowns.StaleWatchKubernetes(
@@ -193,8 +191,8 @@ internal sealed class UserFixture
             .BuildServiceProvider();
         var running = Task.WhenAll(
             caches.RunAsync(stop.Token),
-            services.GetRequiredService<UserRemovalLoop>().RunAsync(stop.Token),
-            services.GetRequiredService<UserSecretLoop>().RunAsync(stop.Token)
+            services.RunLoopAsync<UserRemovalLoop>(stop.Token),
+            services.RunLoopAsync<UserSecretLoop>(stop.Token)
         );
         await test(services);
         stop.Cancel();

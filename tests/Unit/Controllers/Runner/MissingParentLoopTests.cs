@@ -2,37 +2,12 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Runner;
 
-public sealed class DependentQueueTests
+public sealed class MissingParentLoopTests
 {
     private readonly WorkerFixture _fixture = new();
-
-    [Fact]
-    public void Queue_holds_only_the_resources_that_changed_or_lost_their_parent() =>
-        _fixture.Run(
-            async (_, caches) =>
-            {
-                using var queue = new DependentQueue(caches, [ResourceKinds.Topics]);
-                Assert.Equal(["invoices", "orders"], TakeNames(queue));
-
-                await _fixture.HandleAsync(World.Topic("orders", partitions: 12), sequence: 2);
-                await _fixture.Platform.DeletePodAsync("orders-brokers-0");
-                await _fixture.Platform.WaitAsync(1);
-                Assert.Equal(["orders"], TakeNames(queue));
-
-                var waiting = queue.WaitAsync(default);
-                await _fixture.Platform.WaitAsync(30);
-                Assert.False(waiting.IsCompleted);
-
-                await DeleteClusterAsync();
-                await waiting;
-                Assert.Equal(["invoices", "orders"], TakeNames(queue));
-            },
-            CreateTopicsAsync
-        );
 
     [Fact]
     public void Topics_report_that_their_cluster_was_deleted() =>
@@ -40,7 +15,7 @@ public sealed class DependentQueueTests
             async (worker, _) =>
             {
                 using var stop = new CancellationTokenSource();
-                var loop = worker.GetRequiredService<MissingParentLoop>().RunAsync(stop.Token);
+                var loop = worker.RunLoopAsync<MissingParentLoop>(stop.Token);
                 await _fixture.Platform.WaitAsync(1);
                 Assert.Empty(_fixture.Api.Requests);
 
@@ -67,7 +42,7 @@ public sealed class DependentQueueTests
                 await fixture.Platform.Api.DeleteAsync(World.Cluster().Manifest.Key, null, default);
 
                 using var stop = new CancellationTokenSource();
-                var loop = worker.GetRequiredService<MissingParentLoop>().RunAsync(stop.Token);
+                var loop = worker.RunLoopAsync<MissingParentLoop>(stop.Token);
                 await fixture.Platform.WaitAsync(5);
 
                 Assert.Equal(KeyValuePair.Create("status KafkaTopic", 1), Assert.Single(fixture.Api.Requests));
@@ -95,9 +70,6 @@ public sealed class DependentQueueTests
                 Assert.True(waiting.IsCompletedSuccessfully);
             }
         );
-
-    private static string[] TakeNames(DependentQueue queue) =>
-        [.. queue.Take().Select(live => live.Key.Name).Order(StringComparer.Ordinal)];
 
     private Task<bool> DeleteClusterAsync() =>
         _fixture.Platform.Api.DeleteAsync(World.Cluster().Manifest.Key, null, default);
