@@ -69,6 +69,7 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
     {
         await CreateAsync();
         await UpdateAsync();
+        await CountViewsAsync();
         await RejectInvalidTextAsync();
         await RevertDriftInKubernetesAsync();
         await RevertDriftOnTheServerAsync();
@@ -99,6 +100,13 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
         Assert.Contains(request.Deltas, delta => delta.Path == "spec.text");
         await AssertShownAsync("Hello");
         Assert.Equal(request.Cause.Commit.Sha, (await GetAsync())!.At("status", "commit")?.GetString());
+    }
+
+    private async Task CountViewsAsync()
+    {
+        _platform.Boards.Views = 7;
+
+        await _wait.ReadyAsync(Key, live => live.At("status", "views")?.GetInt32() == 7);
     }
 
     private async Task RejectInvalidTextAsync()

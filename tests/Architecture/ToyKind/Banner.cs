@@ -35,4 +35,7 @@ internal sealed record BannerStatus : ResourceStatus
 {
     [Description("The text that the notice board displays.")]
     public string? Text { get; init; }
+
+    [Description("How often the notice boards were viewed.")]
+    public int? Views { get; init; }
 }

@@ -75,6 +75,7 @@ internal sealed class BannerController(
             ObservedGeneration = live.Generation,
             Conditions = Conditions.Next(banner.Status?.Conditions ?? [], health, live.Generation, now),
             Commit = live.Annotation(MetadataKeys.Commit),
+            Views = banner.Status?.Views,
             Text = boards.Read(banner.ClusterKey).Texts.GetValueOrDefault(banner.Metadata.Name),
         };
     }

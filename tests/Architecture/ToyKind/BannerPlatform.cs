@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -20,6 +21,10 @@ internal sealed class BannerPlatform() : EmbeddedPlatform(TimeProvider.System)
     protected override void Configure(HostApplicationBuilder builder)
     {
         base.Configure(builder);
-        builder.Services.AddSingleton(Boards).AddKindController<BannerController>().AddKindObserver<BannerObserver>();
+        builder
+            .Services.AddSingleton(Boards)
+            .AddKindController<BannerController>()
+            .AddKindObserver<BannerObserver>()
+            .AddLoop<BannerViewLoop>();
     }
 }
