@@ -1,5 +1,5 @@
 using System.Globalization;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Queries;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Webhook.Certificates;
 using Microsoft.Extensions.Options;
 

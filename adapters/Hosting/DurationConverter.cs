@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Globalization;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Hosting;
 

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Hosting;
 

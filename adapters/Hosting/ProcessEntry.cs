@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using k8s.Exceptions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;

@@ -107,7 +107,7 @@ internal sealed class CreateOptions
     {
         if (parsed.GetValue(option) is not { } text)
             return null;
-        return LongDuration.TryParse(text) is { Ticks: > 0 } duration
+        return DurationText.TryParse(text) is { Ticks: > 0 } duration
             ? duration
             : throw new CliException($"{option.Name} {text}: expected a positive duration, such as 90s, 12h or 30d");
     }

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Rendering;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Install;
 

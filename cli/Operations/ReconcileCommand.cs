@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Cli.Operations;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Cli.Run;

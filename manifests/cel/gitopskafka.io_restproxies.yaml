@@ -136,7 +136,7 @@ spec:
                     type: string
                     minLength: 2
                     maxLength: 16
-                    pattern: ^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                    pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   maxInstances:
                     description: Not supported, and rejected if set. The number of consumer instances per pod is unlimited.
                     type: integer

@@ -152,7 +152,7 @@ spec:
                 type: string
                 minLength: 2
                 maxLength: 16
-                pattern: ^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               maximumDeletes:
                 description: Maximum number of resources that one commit can delete. If a commit exceeds the limit, no resources are deleted.
                 default: 10

@@ -144,7 +144,7 @@ spec:
                     type: string
                     minLength: 2
                     maxLength: 32
-                    pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                    pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   topics:
                     description: The topics to restore. Defaults to all topics in the backup. The brokers need disk space for a copy.
                     type: object
@@ -224,7 +224,7 @@ spec:
                 type: string
                 minLength: 2
                 maxLength: 32
-                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               maxBytesPerSecond:
                 description: Limit on the record bytes per second, for example 50Mi. Unlimited by default.
                 anyOf:
@@ -282,7 +282,7 @@ spec:
                 type: string
                 minLength: 2
                 maxLength: 32
-                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               shards:
                 description: Number of pods that share the partitions, from 1 to 64.
                 default: 1

@@ -180,7 +180,7 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   type:
                     description: Either mtls (a client certificate that the operator issues and renews) or scram-sha-512 (a password). A listener of the cluster must support the type. For oauth, use principal instead. Changing it requires the gitopskafka.io/allow-credential-change annotation.
                     type: string

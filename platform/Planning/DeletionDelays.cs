@@ -134,7 +134,7 @@ public static class DeletionDelays
         return deletion with
         {
             Blocked = new BlockReason(Reason, $"the {type.Noun} is deleted {when}; until then, a revert keeps it"),
-            Delay = LongDuration.TryParse(text),
+            Delay = DurationText.TryParse(text),
             // A worker of an earlier release reports the block without recording a deadline.
             IsBlockUnreported = true,
         };
@@ -228,5 +228,5 @@ public static class DeletionDelays
     private static string? TextOf(KubeObject server) =>
         server.At("spec", "deletionDelay") is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
 
-    private static TimeSpan LengthOf(string? text) => LongDuration.TryParse(text) ?? TimeSpan.Zero;
+    private static TimeSpan LengthOf(string? text) => DurationText.TryParse(text) ?? TimeSpan.Zero;
 }

@@ -1,4 +1,3 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;

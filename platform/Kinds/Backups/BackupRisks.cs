@@ -9,7 +9,7 @@ internal static class BackupRisks
 {
     public static IEnumerable<Hazard> Between(KafkaBackupSpec previous, KafkaBackupSpec spec)
     {
-        if (LongDuration.TryParse(spec.Retention) < (LongDuration.TryParse(previous.Retention) ?? TimeSpan.MaxValue))
+        if (DurationText.TryParse(spec.Retention) < (DurationText.TryParse(previous.Retention) ?? TimeSpan.MaxValue))
             yield return new Hazard(
                 RiskClass.DataLoss,
                 $"retention {previous.Retention ?? "unlimited"} → {spec.Retention}"

@@ -10,7 +10,7 @@ internal static class BackupSchedule
     /// <summary>The time that a checkpoint may take to upload, and a pod to restart.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromMinutes(5);
 
-    public static TimeSpan IntervalOf(KafkaBackupSpec spec) => LongDuration.TryParse(spec.Interval) ?? DefaultInterval;
+    public static TimeSpan IntervalOf(KafkaBackupSpec spec) => DurationText.TryParse(spec.Interval) ?? DefaultInterval;
 
     /// <summary>Returns the age at which the last checkpoint is overdue. The alert uses the same limit.</summary>
     public static TimeSpan OverdueAfter(KafkaBackupSpec spec) => (2 * IntervalOf(spec)) + Slack;

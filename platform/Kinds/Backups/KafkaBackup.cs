@@ -36,11 +36,11 @@ public sealed record KafkaBackupSpec : BackupPods
     public BackupStorage Storage { get; init; } = new();
 
     [DefaultValue("1m"), MinLength(2), MaxLength(32)]
-    [RegularExpression(LongDuration.Pattern, ErrorMessage = LongDuration.Hint)]
+    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description("Time between checkpoints, from 5s to 1d. A restore can lose the records of one interval.")]
     public string Interval { get; init; } = "1m";
 
-    [MinLength(2), MaxLength(32), RegularExpression(LongDuration.Pattern, ErrorMessage = LongDuration.Hint)]
+    [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description("How long a checkpoint stays recoverable, such as 30d. If omitted, nothing expires.")]
     public string? Retention { get; init; }
 
@@ -76,7 +76,7 @@ public enum BackupCompression
 
 public sealed record BackupDrill
 {
-    [Required, MinLength(2), MaxLength(32), RegularExpression(LongDuration.Pattern, ErrorMessage = LongDuration.Hint)]
+    [Required, MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description("Time from the end of one drill to the start of the next, such as 7d. At least 1m.")]
     public string Interval { get; init; } = "";
 

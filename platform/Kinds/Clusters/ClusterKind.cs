@@ -134,7 +134,7 @@ public sealed class ClusterKind
             return TimeSpan.Zero;
         // Every maintenance window opens at least once a week.
         var window = spec.Rolling.Windows.Count > 0 ? TimeSpan.FromDays(7) : TimeSpan.Zero;
-        var soak = DurationText.TryParse(spec.Upgrade.Soak ?? "") ?? TimeSpan.Zero;
+        var soak = DurationText.TryParse(spec.Upgrade.Soak) ?? TimeSpan.Zero;
         return window + soak + (DurationText.TryParse(spec.Rolling.DeadlinePerNode) ?? TimeSpan.Zero);
     }
 

@@ -123,7 +123,7 @@ public sealed record KafkaClusterSpec
     [DefaultValue(false), Description("If true, the cluster cannot be deleted.")]
     public bool DeletionProtection { get; init; }
 
-    [MinLength(2), MaxLength(32), RegularExpression(LongDuration.Pattern, ErrorMessage = LongDuration.Hint)]
+    [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description(
         "How long a topic, subject or connector is kept after Git has removed it, such as 24h. "
             + "A revert in that time cancels the deletion. If omitted, there is no delay."
@@ -216,7 +216,7 @@ public sealed record RollingPolicy
         DefaultValue("10m"),
         MinLength(2),
         MaxLength(16),
-        RegularExpression(DurationText.Pattern, ErrorMessage = "must be a duration such as 10m or 1h30m")
+        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
     ]
     [Description(
         "Progress deadline for the restart of one node, such as 10m. "

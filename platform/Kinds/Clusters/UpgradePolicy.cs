@@ -24,14 +24,7 @@ public sealed record UpgradePolicy
     )]
     public FinalizePolicy Finalize { get; init; } = FinalizePolicy.Auto;
 
-    [
-        MinLength(2),
-        MaxLength(16),
-        RegularExpression(
-            "^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$",
-            ErrorMessage = "must be a duration such as 10m or 24h"
-        )
-    ]
+    [MinLength(2), MaxLength(16), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description(
         "How long all nodes must be ready on the new version before the metadata version is raised, such as "
             + "24h. If omitted, there is no delay."

@@ -12,6 +12,7 @@ using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;

@@ -194,7 +194,7 @@ spec:
                 type: string
                 minLength: 2
                 maxLength: 32
-                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               lockoutCheck:
                 description: Whether to block an ACL on a resource on which GitOpsKafka has no ACL of its own. With allow.everyone.if.no.acl.found=true, such an ACL would end its access. Defaults to true for AmazonMSK and for brokers that set that property. Set it to false if the property is false or GitOpsKafka is a super user.
                 type: boolean
@@ -223,14 +223,14 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                       timeout:
                         description: Time in which a probe must be acknowledged and consumed, including retries, from 1s to 1m.
                         default: "5s"
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   consumerLag:
                     description: Configures the consumer lag metrics. Enabled by default.
                     type: object
@@ -263,7 +263,7 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                       maxSeries:
                         description: Maximum number of lag series that the worker exports for this cluster, from 100 to 1000000.
                         default: 10000
@@ -303,7 +303,7 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                       pauseBurnRate:
                         description: Burn rate at which changes pause, from 1 to 1000. At a rate of 1, the error budget lasts for one window.
                         default: 10
@@ -321,14 +321,14 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                       window:
                         description: Rolling period to which the objectives and their error budgets apply, from 1h to 90d.
                         default: "30d"
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               ownership:
                 description: Limits the topics and users that resources can manage. If omitted, they can manage any name.
                 type: object

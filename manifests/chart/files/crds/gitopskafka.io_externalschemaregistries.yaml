@@ -185,7 +185,7 @@ spec:
                 type: string
                 minLength: 2
                 maxLength: 32
-                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               mode:
                 description: Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing.
                 default: Manage

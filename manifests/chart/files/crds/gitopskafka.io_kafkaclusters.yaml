@@ -725,7 +725,7 @@ spec:
                 type: string
                 minLength: 2
                 maxLength: 32
-                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               deletionProtection:
                 description: If true, the cluster cannot be deleted.
                 default: false
@@ -1170,14 +1170,14 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                       timeout:
                         description: Time in which a probe must be acknowledged and consumed, including retries, from 1s to 1m.
                         default: "5s"
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   consumerLag:
                     description: Configures the consumer lag metrics. Enabled by default.
                     type: object
@@ -1210,7 +1210,7 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                       maxSeries:
                         description: Maximum number of lag series that the worker exports for this cluster, from 100 to 1000000.
                         default: 10000
@@ -1250,7 +1250,7 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                       pauseBurnRate:
                         description: Burn rate at which changes pause, from 1 to 1000. At a rate of 1, the error budget lasts for one window.
                         default: 10
@@ -1268,14 +1268,14 @@ spec:
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                       window:
                         description: Rolling period to which the objectives and their error budgets apply, from 1h to 90d.
                         default: "30d"
                         type: string
                         minLength: 2
                         maxLength: 16
-                        pattern: ^([0-9]{1,4}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               profile:
                 description: "Validation profile: development or production. A profile turns some warnings about the cluster and its topics into errors, and production is the stricter one. If omitted, warnings remain warnings."
                 type: string
@@ -1324,7 +1324,7 @@ spec:
                     type: string
                     minLength: 2
                     maxLength: 16
-                    pattern: ^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                    pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   maxUnavailable:
                     description: Maximum number of brokers in one rack that can restart concurrently, if their partitions stay available. Either a number, or rack for all brokers in the rack. Defaults to 1. Controllers always restart one at a time.
                     maxItems: 0
@@ -1454,7 +1454,7 @@ spec:
                     type: string
                     minLength: 2
                     maxLength: 16
-                    pattern: ^([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$
+                    pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   visibleTo:
                     description: Other namespaces whose KafkaClusters can list this cluster in upgrade.after, which reveals its version and health to them. Defaults to none.
                     type: array

@@ -97,11 +97,11 @@ public static class BackupJobs
             Groups = spec.Groups,
             SchemaTopics = inputs.SchemaTopics,
             Interval = BackupSchedule.IntervalOf(spec),
-            Retention = LongDuration.TryParse(spec.Retention),
+            Retention = DurationText.TryParse(spec.Retention),
             Compress = spec.Compression == BackupCompression.Zstd,
             MaxBytesPerSecond = RateOf(spec),
             Shards = spec.Shards > 1 ? [.. shards] : [],
-            Drill = LongDuration.TryParse(spec.Drill?.Interval) is { } drillInterval
+            Drill = DurationText.TryParse(spec.Drill?.Interval) is { } drillInterval
                 ? new DrillSettings { Interval = drillInterval, Topics = spec.Drill!.Topics }
                 : null,
         };

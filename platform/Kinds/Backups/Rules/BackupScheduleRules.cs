@@ -55,7 +55,7 @@ internal static class BackupScheduleRules
         var interval = BackupSchedule.IntervalOf(backup.Spec);
         if (interval < MinInterval || interval > MaxInterval)
             yield return Finding.Invalid(IntervalPath, Print.Value(backup.Spec.Interval), "must be from 5s to 1d");
-        if (backup.Spec.Drill is { } drill && LongDuration.TryParse(drill.Interval) < MinDrillInterval)
+        if (backup.Spec.Drill is { } drill && DurationText.TryParse(drill.Interval) < MinDrillInterval)
         {
             var path = FieldPath.Spec.Field("drill").Field("interval");
             yield return Finding.Invalid(path, Print.Value(drill.Interval), "must be at least 1m");
@@ -64,7 +64,7 @@ internal static class BackupScheduleRules
 
     private static IEnumerable<Finding> CheckRetention(KafkaBackup backup, RuleInput input)
     {
-        if (LongDuration.TryParse(backup.Spec.Retention) < BackupSchedule.IntervalOf(backup.Spec))
+        if (DurationText.TryParse(backup.Spec.Retention) < BackupSchedule.IntervalOf(backup.Spec))
         {
             yield return Finding.Invalid(
                 RetentionPath,
@@ -117,8 +117,8 @@ internal static class BackupScheduleRules
     private static IEnumerable<Finding> CheckRetentionNotReduced(KafkaBackup old, KafkaBackup backup, RuleInput input)
     {
         if (
-            LongDuration.TryParse(backup.Spec.Retention)
-            < (LongDuration.TryParse(old.Spec.Retention) ?? TimeSpan.MaxValue)
+            DurationText.TryParse(backup.Spec.Retention)
+            < (DurationText.TryParse(old.Spec.Retention) ?? TimeSpan.MaxValue)
         )
         {
             yield return Finding.FieldRemark(

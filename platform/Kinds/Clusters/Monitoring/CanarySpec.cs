@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 
@@ -13,12 +14,12 @@ public sealed record CanarySpec
     public bool Enabled { get; init; }
 
     [DefaultValue("1s"), MinLength(2), MaxLength(16)]
-    [RegularExpression(MonitoringDuration.Pattern, ErrorMessage = MonitoringDuration.Hint)]
+    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description("Time between two probes of one broker, from 100ms to 1m.")]
     public string Interval { get; init; } = "1s";
 
     [DefaultValue("5s"), MinLength(2), MaxLength(16)]
-    [RegularExpression(MonitoringDuration.Pattern, ErrorMessage = MonitoringDuration.Hint)]
+    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description("Time in which a probe must be acknowledged and consumed, including retries, from 1s to 1m.")]
     public string Timeout { get; init; } = "5s";
 }

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 
@@ -14,7 +15,7 @@ public sealed record ConsumerLagSpec
     public bool Enabled { get; init; } = true;
 
     [DefaultValue("30s"), MinLength(2), MaxLength(16)]
-    [RegularExpression(MonitoringDuration.Pattern, ErrorMessage = MonitoringDuration.Hint)]
+    [RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description("Time between two polls, from 1s to 1h.")]
     public string Interval { get; init; } = "30s";
 

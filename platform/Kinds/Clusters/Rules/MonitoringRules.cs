@@ -90,7 +90,7 @@ internal static class MonitoringRules
         ];
         foreach (var (path, text, range) in fields)
         {
-            if (MonitoringDuration.TryParse(text) is { } value && !range.Contains(value))
+            if (DurationText.TryParse(text) is { } value && !range.Contains(value))
                 yield return Finding.Invalid(path, Print.Value(text!), $"must be from {range.Min} to {range.Max}");
         }
     }
@@ -118,14 +118,14 @@ internal static class MonitoringRules
             );
 
         var canary = monitoring.Canary ?? new CanarySpec();
-        if (MonitoringDuration.TryParse(objectives.LatencyP99) >= MonitoringDuration.TryParse(canary.Timeout))
+        if (DurationText.TryParse(objectives.LatencyP99) >= DurationText.TryParse(canary.Timeout))
             yield return Finding.Invalid(
                 ObjectivesPath.Field("latencyP99"),
                 Print.Value(objectives.LatencyP99!),
                 $"must be less than spec.monitoring.canary.timeout ({canary.Timeout}), because slower probes fail"
             );
-        var pauseWindow = MonitoringDuration.TryParse(objectives.PauseWindow);
-        if (objectives.PauseChanges && pauseWindow < 2 * MonitoringDuration.TryParse(canary.Interval))
+        var pauseWindow = DurationText.TryParse(objectives.PauseWindow);
+        if (objectives.PauseChanges && pauseWindow < 2 * DurationText.TryParse(canary.Interval))
             yield return Finding.Invalid(
                 ObjectivesPath.Field("pauseWindow"),
                 Print.Value(objectives.PauseWindow),

@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Kinds.RestProxies;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 
@@ -148,10 +147,9 @@ internal static class KarapaceEnvironment
     )
     {
         yield return ("KARAPACE_REST", "true");
-        yield return (
-            "CONSUMER_IDLE_DISCONNECT_TIMEOUT",
-            Format((long)(DurationText.TryParse(spec.Consumer.IdleTimeout) ?? TimeSpan.MaxValue).TotalSeconds)
-        );
+        // Karapace takes whole seconds, and 0 would disable the timeout.
+        var idleTimeout = DurationText.TryParse(spec.Consumer.IdleTimeout) ?? TimeSpan.MaxValue;
+        yield return ("CONSUMER_IDLE_DISCONNECT_TIMEOUT", Format((long)Math.Ceiling(idleTimeout.TotalSeconds)));
         if (spec.Authentication is not null)
         {
             yield return ("REST_AUTHORIZATION", "true");

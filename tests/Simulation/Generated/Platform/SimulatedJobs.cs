@@ -21,7 +21,7 @@ internal sealed class SimulatedJobs(SimulationEnvironment environment)
         var now = environment.Clock.GetUtcNow();
         foreach (var (live, pod) in RunningPodsOf(ResourceKinds.Backups))
         {
-            var interval = LongDuration.TryParse(live.At("spec", "interval")?.GetString());
+            var interval = DurationText.TryParse(live.At("spec", "interval")?.GetString());
             if (pod.Report.Backup!.Recent is not [.., var last] || now - last.Time >= interval)
                 pod.TakeCheckpoint();
         }

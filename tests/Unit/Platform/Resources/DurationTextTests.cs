@@ -8,6 +8,8 @@ public sealed class DurationTextTests
     [InlineData("45s", 45)]
     [InlineData("1h30m", 5400)]
     [InlineData("90m", 5400)]
+    [InlineData("7d", 604_800)]
+    [InlineData("1m2000ms", 62)]
     public void Duration_is_the_sum_of_its_parts(string text, int seconds) =>
         Assert.Equal(TimeSpan.FromSeconds(seconds), DurationText.TryParse(text));
 
@@ -17,6 +19,7 @@ public sealed class DurationTextTests
     [Theory]
     [InlineData("")]
     [InlineData("10")]
+    [InlineData("100000d")]
     [InlineData("1m1h")]
     [InlineData("\u0663m")]
     public void Invalid_duration_parses_as_null(string text) => Assert.Null(DurationText.TryParse(text));

@@ -1,7 +1,7 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler;
 
-namespace GitOpsKafka.Tests.Unit.Adapters.Hosting;
+namespace GitOpsKafka.Tests.Unit.Platform.Resources;
 
 public sealed class GoDurationTests
 {

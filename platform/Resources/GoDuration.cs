@@ -2,10 +2,10 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace GitOpsKafka.Adapters.Hosting;
+namespace GitOpsKafka.Platform.Resources;
 
 /// <summary>
-/// Parses and formats the durations of flags and configuration keys, such as <c>30s</c>, <c>1h30m</c> or <c>7d</c>.
+/// Parses and formats durations, such as <c>30s</c>, <c>1h30m</c> or <c>7d</c>.
 /// This is the format of kubectl and Flux (https://pkg.go.dev/time#ParseDuration), with the additional unit <c>d</c>
 /// and without a sign. Thread-safe.
 /// </summary>
