@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Threading.Channels;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -18,8 +19,7 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
     /// <summary>The space beyond the limit of the spool for the events that a repair of the event cluster needs.</summary>
     private const long ReserveBytes = 16L << 20;
 
-    private static readonly TimeSpan InitialRetryDelay = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(5);
+    private static readonly Backoff Backoff = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(5));
 
     private readonly Channel<bool> _wakeSignal = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
@@ -117,7 +117,7 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var retryDelay = InitialRetryDelay;
+        var (retries, retryDelay) = (0, Backoff.First);
         var isBatching = true;
         while (!stoppingToken.IsCancellationRequested)
         {
@@ -131,7 +131,7 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
                     );
                 else
                     await ConnectToEventClusterAsync(_connection, isBatching, stoppingToken);
-                retryDelay = InitialRetryDelay;
+                (retries, retryDelay) = (0, Backoff.First);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {
@@ -144,7 +144,7 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
             }
             catch (Exception exception) when (EventSizeLimit.IsExceeded(exception) && !isBatching)
             {
-                retryDelay = MaxRetryDelay;
+                retryDelay = Backoff.Max;
                 IsConnected = false;
                 _logger.EventRejectedAsTooLarge(_options.Topic, PendingCount, EventSizeLimit.RequiredBy(_options));
             }
@@ -152,9 +152,8 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
             {
                 // Kafka applies the size limit to a whole batch, so the events may still fit individually.
                 isBatching &= !EventSizeLimit.IsExceeded(exception);
-                retryDelay = IsConnected
-                    ? InitialRetryDelay
-                    : TimeSpan.FromTicks(Math.Min(retryDelay.Ticks * 2, MaxRetryDelay.Ticks));
+                retries = IsConnected ? 0 : retries + 1;
+                retryDelay = Backoff.Delay(retries);
                 IsConnected = false;
                 _logger.BusFailed(exception, _spool.PendingCount, (long)retryDelay.TotalMilliseconds);
             }

@@ -1,4 +1,5 @@
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Adapters.Bus;
 
@@ -8,8 +9,7 @@ namespace GitOpsKafka.Adapters.Bus;
 /// </summary>
 internal static class TransientErrors
 {
-    private static readonly TimeSpan InitialRetryDelay = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(1);
+    private static readonly Backoff Backoff = new(TimeSpan.FromMilliseconds(50), TimeSpan.FromSeconds(1));
 
     public static bool Contains(Error error) =>
         !error.IsFatal
@@ -44,9 +44,9 @@ internal static class TransientErrors
     public static T Retry<T>(Func<T> request, TimeSpan? requestTimeout, CancellationToken cancellationToken)
     {
         var started = TimeProvider.System.GetTimestamp();
-        var retryDelay = InitialRetryDelay;
-        while (true)
+        for (var retries = 0; ; retries++)
         {
+            var retryDelay = Backoff.Delay(retries);
             cancellationToken.ThrowIfCancellationRequested();
             try
             {
@@ -60,7 +60,6 @@ internal static class TransientErrors
             }
 
             cancellationToken.WaitHandle.WaitOne(retryDelay);
-            retryDelay = TimeSpan.FromTicks(Math.Min(retryDelay.Ticks * 2, MaxRetryDelay.Ticks));
         }
     }
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka;
@@ -10,8 +11,7 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// <param name="limit">The time after which the wait ends, even if the broker is still behind.</param>
 internal sealed class TopicPropagation(KafkaMetadata metadata, TimeSpan limit)
 {
-    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(5);
-    private static readonly TimeSpan MaxPause = TimeSpan.FromMilliseconds(100);
+    private static readonly Backoff Backoff = new(TimeSpan.FromMilliseconds(5), TimeSpan.FromMilliseconds(100));
 
     /// <summary>
     /// Never throws, because the topics were created in any case. If no broker responds, the caller's next read reports
@@ -20,12 +20,11 @@ internal sealed class TopicPropagation(KafkaMetadata metadata, TimeSpan limit)
     public async Task WaitAsync(IReadOnlyCollection<string> topics)
     {
         var started = TimeProvider.System.GetTimestamp();
-        var pause = FirstPause;
+        var retries = 0;
         var unlisted = await FindUnlistedAsync(topics);
         while (unlisted.Count > 0 && TimeProvider.System.GetElapsedTime(started) < limit)
         {
-            await Task.Delay(pause, TimeProvider.System);
-            pause = pause * 2 < MaxPause ? pause * 2 : MaxPause;
+            await Task.Delay(Backoff.Delay(retries++), TimeProvider.System);
             unlisted = await FindUnlistedAsync(unlisted);
         }
     }

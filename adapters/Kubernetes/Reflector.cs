@@ -1,4 +1,5 @@
 using System.Net;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 
@@ -36,7 +37,7 @@ internal sealed class Reflector(
     private static readonly TimeSpan MaxSilenceAfterFailure = TimeSpan.FromSeconds(75);
 
     private readonly WatchHealth _health = new(time);
-    private readonly Backoff _backoff = new(random);
+    private int _failures;
     private volatile bool _isSynced;
     private string? _resourceVersion;
     private (string Reason, long At)? _lastLogged;
@@ -68,7 +69,7 @@ internal sealed class Reflector(
     /// <returns>The delay before the next watch.</returns>
     private async Task<TimeSpan> ListAndWatchAsync(CancellationToken cancellationToken)
     {
-        var resumesAfterFailure = _resourceVersion is not null && _backoff.Failures > 0;
+        var resumesAfterFailure = _resourceVersion is not null && _failures > 0;
         using var silence = new CancellationTokenSource(
             resumesAfterFailure ? MaxSilenceAfterFailure : Timeout.InfiniteTimeSpan,
             time
@@ -150,7 +151,7 @@ internal sealed class Reflector(
     private void OnWatchSucceeded()
     {
         _health.RecordContact();
-        _backoff.Reset();
+        _failures = 0;
         if (_lastLogged is not null)
             logger.WatchRecovered(scope);
         _lastLogged = null;
@@ -163,8 +164,8 @@ internal sealed class Reflector(
     {
         logger.ResourceVersionExpired(scope);
         _resourceVersion = null;
-        var isFirst = _backoff.Failures == 0;
-        var delay = _backoff.NextDelay();
+        var isFirst = _failures == 0;
+        var delay = Backoff.Reconnect.Delay(_failures++, random);
         return isFirst ? TimeSpan.Zero : delay;
     }
 
@@ -177,7 +178,7 @@ internal sealed class Reflector(
         if (!isServed || IsOutage(error))
             _resourceVersion = null;
         LogFailure(error, isServed);
-        return _backoff.NextDelay();
+        return Backoff.Reconnect.Delay(_failures++, random);
     }
 
     /// <summary>
@@ -186,7 +187,7 @@ internal sealed class Reflector(
     /// ordinary restart, the resource version has usually expired anyway.
     /// </summary>
     private bool IsOutage(Exception error) =>
-        _backoff.Failures > 0 && error is not KubernetesApiException { Status: HttpStatusCode.TooManyRequests };
+        _failures > 0 && error is not KubernetesApiException { Status: HttpStatusCode.TooManyRequests };
 
     private void LogFailure(Exception error, bool isServed)
     {

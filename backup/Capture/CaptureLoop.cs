@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Retention;
 using GitOpsKafka.Platform.Backups;
@@ -43,7 +43,7 @@ internal sealed class CaptureLoop(
 
     public async Task RunRoundsAsync(CancellationToken cancellationToken)
     {
-        var backoff = new Backoff(new Random());
+        var (retries, random) = (0, new Random());
         while (true)
         {
             try
@@ -55,7 +55,7 @@ internal sealed class CaptureLoop(
                 while (true)
                 {
                     var pause = await RunRoundAsync(repository, writer, cancellationToken);
-                    backoff.Reset();
+                    retries = 0;
                     await Triggers.WaitAsync(pause, cancellationToken);
                 }
             }
@@ -64,7 +64,7 @@ internal sealed class CaptureLoop(
                 monitor.RoundFailed(failure);
             }
 
-            await Task.Delay(backoff.NextDelay(), time, cancellationToken);
+            await Task.Delay(Backoff.Reconnect.Delay(retries++, random), time, cancellationToken);
         }
     }
 

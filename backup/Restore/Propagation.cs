@@ -1,11 +1,12 @@
+using GitOpsKafka.Adapters.Hosting;
+
 namespace GitOpsKafka.Backup.Restore;
 
 /// <summary>Waits until the brokers have applied a change that the controller has accepted. Thread-safe.</summary>
 internal static class Propagation
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan FirstDelay = TimeSpan.FromMilliseconds(10);
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(1);
+    private static readonly Backoff Backoff = new(TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(1));
 
     /// <param name="findProblem">Returns what is still missing, or null.</param>
     /// <exception cref="BackupException">The problem remained until the timeout. The error is temporary.</exception>
@@ -16,11 +17,11 @@ internal static class Propagation
     )
     {
         var started = time.GetTimestamp();
-        for (var delay = FirstDelay; await findProblem() is { } problem; delay = delay < MaxDelay ? delay * 1.5 : delay)
+        for (var retries = 0; await findProblem() is { } problem; retries++)
         {
             if (time.GetElapsedTime(started) > Timeout)
                 throw RestoreErrors.Temporary(problem);
-            await Task.Delay(delay, time, cancellationToken);
+            await Task.Delay(Backoff.Delay(retries), time, cancellationToken);
         }
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -20,8 +21,7 @@ namespace GitOpsKafka.Controllers.Connectors;
 /// </summary>
 internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, ILogger<ConnectorMonitor> logger)
 {
-    /// <summary>The backoff after more than six consecutive restarts.</summary>
-    private static readonly TimeSpan MaxRestartBackoff = TimeSpan.FromHours(1);
+    private static readonly Backoff Backoff = new(TimeSpan.FromMinutes(1), TimeSpan.FromHours(1));
 
     private readonly LoopStatusWriter _writer = new(status, time, logger);
 
@@ -98,14 +98,13 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
     )
     {
         using var writes = WriteScope.Begin(ResourceKinds.ResourceOf(live.Key));
-        var restarts =
-            view.IsSettled && TimeSinceTransition(live) > MaxRestartBackoff ? 0 : connector.Status?.Restarts ?? 0;
+        var restarts = view.IsSettled && TimeSinceTransition(live) > Backoff.Max ? 0 : connector.Status?.Restarts ?? 0;
         var willRestart =
             connector.Spec.AutoRestart is { } autoRestart && restarts < (autoRestart.MaxRestarts ?? int.MaxValue);
         var isRestarted =
             view.Failure is not null
             && willRestart
-            && (restarts == 0 || TimeSinceTransition(live) > BackoffAfter(restarts))
+            && (restarts == 0 || TimeSinceTransition(live) > Backoff.Delay(restarts - 1))
             && await RestartAsync(connector, restarts + 1, api, cancellationToken);
         return (isRestarted ? restarts + 1 : restarts, willRestart, isRestarted);
     }
@@ -198,8 +197,4 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
                 Spec = connector.Spec with { AutoRestart = null },
             }
             : connector;
-
-    /// <summary>Returns the backoff of 1, 2, 4, … minutes.</summary>
-    private static TimeSpan BackoffAfter(int restarts) =>
-        restarts > 6 ? MaxRestartBackoff : TimeSpan.FromMinutes(1 << (restarts - 1));
 }

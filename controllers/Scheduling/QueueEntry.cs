@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Controllers.Scheduling;
@@ -5,12 +6,10 @@ namespace GitOpsKafka.Controllers.Scheduling;
 /// <summary>The scheduling state of one selected object. Only its dispatcher uses it.</summary>
 internal sealed class QueueEntry(KubeObject live)
 {
-    private static readonly TimeSpan FirstRetryDelay = TimeSpan.FromSeconds(1);
-
     /// <summary>The limit is low, because the loops report and repair the effects of an outage.</summary>
-    private static readonly TimeSpan MaxRetryDelay = TimeSpan.FromSeconds(5);
+    private static readonly Backoff Backoff = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(5));
 
-    private TimeSpan _retryDelay = FirstRetryDelay;
+    private int _retries;
 
     public ObjectKey Key { get; } = live.Key;
 
@@ -31,11 +30,9 @@ internal sealed class QueueEntry(KubeObject live)
     /// <returns>The delay of the retry.</returns>
     public TimeSpan RecordFailure(TimeSpan now)
     {
-        NotBefore = now + FirstRetryDelay;
-        var delay = _retryDelay;
-        _retryDelay = delay * 2 < MaxRetryDelay ? delay * 2 : MaxRetryDelay;
-        return delay;
+        NotBefore = now + Backoff.First;
+        return Backoff.Delay(_retries++);
     }
 
-    public void RecordSuccess() => _retryDelay = FirstRetryDelay;
+    public void RecordSuccess() => _retries = 0;
 }

@@ -1,3 +1,5 @@
+using GitOpsKafka.Adapters.Hosting;
+
 namespace GitOpsKafka.Queries.KafkaState;
 
 /// <summary>The state of one cluster, and the schedule of its polls. Thread-safe.</summary>
@@ -95,9 +97,8 @@ internal sealed class PolledCluster(string uid)
     {
         if (_failures > 0)
         {
-            var backoff = FirstRetryInterval * Math.Pow(2, Math.Min(_failures - 1, 10));
             var limit = isViewed ? ViewedRetryInterval : BackgroundRetryInterval;
-            return backoff < limit ? backoff : limit;
+            return new Backoff(FirstRetryInterval, limit).Delay(_failures - 1);
         }
         var interval = isViewed ? ViewedInterval : BackgroundInterval;
         if (_hasNewTopic)

@@ -1,4 +1,4 @@
-using System.Security.Cryptography;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
 
@@ -17,8 +17,7 @@ internal sealed class DeliveryQueue<T>(
 {
     internal const int Capacity = 100;
 
-    private const int MaxBackoffSeconds = 300;
-
+    private readonly Backoff _backoff = new(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(5)) { Jitter = 0.25 };
     private readonly TimeSpan _maxRetryAfter = TimeSpan.FromHours(1);
     private readonly TimeSpan _maxAge = TimeSpan.FromDays(1);
     private readonly long _startedAt = time.GetTimestamp();
@@ -114,8 +113,7 @@ internal sealed class DeliveryQueue<T>(
     /// <summary>The delay doubles from 1 second, and has up to 25% of jitter.</summary>
     private void ScheduleRetry(Entry entry)
     {
-        var seconds = Math.Min(Math.Pow(2, entry.Failures), MaxBackoffSeconds);
-        var delay = TimeSpan.FromSeconds(seconds * (100 + RandomNumberGenerator.GetInt32(26)) / 100);
+        var delay = _backoff.Delay(entry.Failures, new Random());
         lock (_gate)
         {
             if (_waiting.Exists(newer => newer.Subject == entry.Subject))

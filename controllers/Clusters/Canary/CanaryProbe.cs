@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Sla;
@@ -15,8 +16,7 @@ internal sealed class CanaryProbe(ProbeContext context, RecordLedger ledger, Can
     /// <summary>Kafka's error codes NOT_ENOUGH_REPLICAS and NOT_ENOUGH_REPLICAS_AFTER_APPEND.</summary>
     private static readonly int?[] NotEnoughReplicasErrors = [19, 20];
 
-    private static readonly TimeSpan MinBackoff = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan MaxBackoff = TimeSpan.FromMilliseconds(320);
+    private static readonly Backoff Backoff = new(TimeSpan.FromMilliseconds(20), TimeSpan.FromMilliseconds(320));
 
     private readonly DateTimeOffset _sentAt = context.Time.GetUtcNow();
     private readonly long _startedAt = context.Time.GetTimestamp();
@@ -97,7 +97,7 @@ internal sealed class CanaryProbe(ProbeContext context, RecordLedger ledger, Can
     private async Task<T?> RetryAsync<T>(Func<CancellationToken, Task<T>> attempt, CancellationToken cancellationToken)
         where T : class
     {
-        var backoff = MinBackoff;
+        var retries = 0;
         while (context.Metadata.Current?.Find(_partition) is { } current)
         {
             _partition = current;
@@ -113,9 +113,7 @@ internal sealed class CanaryProbe(ProbeContext context, RecordLedger ledger, Can
             }
 
             context.Metadata.Refresh();
-            await Task.Delay(backoff, context.Time, cancellationToken);
-            if (backoff < MaxBackoff)
-                backoff *= 2;
+            await Task.Delay(Backoff.Delay(retries++), context.Time, cancellationToken);
         }
 
         return null;
