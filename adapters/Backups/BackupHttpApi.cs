@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Backups;
@@ -29,17 +30,7 @@ public sealed class BackupHttpApi(IOptions<KafkaAdminOptions> options, PortForwa
         RespectNullableAnnotations = true,
     };
 
-    // A redirect or a proxy would receive the token. A pod's address changes when it restarts, so connections expire.
-    private readonly HttpClient _http = new(
-        new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            UseProxy = false,
-            ConnectTimeout = TimeSpan.FromSeconds(5),
-            PooledConnectionLifetime = TimeSpan.FromMinutes(1),
-            ConnectCallback = forwarder is null ? null : forwarder.ConnectHttpAsync,
-        }
-    )
+    private readonly HttpClient _http = new(HttpHandlers.ForPods(forwarder))
     {
         Timeout = options.Value.Timeout,
         MaxResponseContentBufferSize = MaxResponseBytes,

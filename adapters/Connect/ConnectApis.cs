@@ -26,20 +26,7 @@ public sealed class ConnectApis(
     /// </summary>
     private const int MaxResponseBytes = 64 << 20;
 
-    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(5);
-
-    // Redirects are reported as errors. Otherwise the owner of these Connect workers could redirect a request to
-    // another tenant's workers, which the network policies let GitOpsKafka reach. Connect runs inside the cluster, so a
-    // proxy that is configured for Git must not receive these requests.
-    private readonly HttpClient _http = new(
-        new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            UseProxy = false,
-            ConnectTimeout = ConnectTimeout,
-            ConnectCallback = forwarder is null ? null : forwarder.ConnectHttpAsync,
-        }
-    )
+    private readonly HttpClient _http = new(HttpHandlers.ForPods(forwarder))
     {
         // Each request has its own timeout.
         Timeout = Timeout.InfiniteTimeSpan,

@@ -113,21 +113,11 @@ public sealed class ExternalHttpClient : IDisposable
             connection.Url.Scheme == Uri.UriSchemeHttps
                 ? ProxyEnvironment.ForKubernetes(connection.Url, Environment.GetEnvironmentVariable)
                 : null;
-        return new SocketsHttpHandler
-        {
-            // A redirect would send the request, and the client certificate, to an address that no manifest names.
-            AllowAutoRedirect = false,
-            UseCookies = false,
-            UseProxy = proxy is not null,
-            Proxy = proxy,
-            ConnectCallback = connect,
-            ConnectTimeout = TimeSpan.FromSeconds(10),
-
-            // The address of a load balancer changes, and so may the permissions of a client certificate.
-            PooledConnectionLifetime = TimeSpan.FromMinutes(2),
-            MaxConnectionsPerServer = 8,
-            SslOptions = ssl,
-        };
+        var handler = HttpHandlers.Create(proxy, ssl);
+        handler.ConnectCallback = connect;
+        handler.ConnectTimeout = TimeSpan.FromSeconds(10);
+        handler.MaxConnectionsPerServer = 8;
+        return handler;
     }
 
     private void AddHeaders(HttpRequestHeaders headers, AccessToken? token)

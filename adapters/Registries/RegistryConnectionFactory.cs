@@ -1,7 +1,7 @@
 using System.Net.Http.Headers;
-using System.Net.Security;
 using System.Security.Cryptography;
 using System.Text;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Certificates;
@@ -94,24 +94,15 @@ internal sealed class RegistryConnectionFactory(
             secretKey
         );
 
-    private SocketsHttpHandler CreateHandler(string? thumbprint) =>
-        new()
-        {
-            ConnectTimeout = TimeSpan.FromSeconds(5),
-            ConnectCallback = forwarder is null ? null : forwarder.ConnectHttpAsync,
-            // Registries run inside the cluster. A proxy that is configured for Git must not receive the password.
-            UseProxy = false,
-            // Otherwise the registry's owner could redirect a request to an address that only GitOpsKafka is allowed to
-            // reach.
-            AllowAutoRedirect = false,
-            // The compatibility level takes one request per subject, so the concurrency is limited.
-            MaxConnectionsPerServer = 4,
-            SslOptions = new SslClientAuthenticationOptions
-            {
-                RemoteCertificateValidationCallback = (_, presented, _, _) =>
-                    thumbprint is not null && presented?.GetCertHashString(HashAlgorithmName.SHA256) == thumbprint,
-            },
-        };
+    private SocketsHttpHandler CreateHandler(string? thumbprint)
+    {
+        var handler = HttpHandlers.ForPods(forwarder);
+        // The compatibility level takes one request per subject, so the concurrency is limited.
+        handler.MaxConnectionsPerServer = 4;
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, presented, _, _) =>
+            thumbprint is not null && presented?.GetCertHashString(HashAlgorithmName.SHA256) == thumbprint;
+        return handler;
+    }
 
     private static KafkaAdminException ConnectFailure(ResourceKey key, string reason, Exception? cause = null) =>
         new(isRejection: false, $"connect to {key}: {reason}", cause) { Server = ISchemaRegistry.Server };

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Platform.Backups;
 
@@ -13,23 +14,13 @@ internal sealed class HttpShard(HttpClient http, Uri baseUrl, ApiToken token, Ti
     /// <summary>How long a shard may take after the end of the round, for its last fetches and uploads.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMinutes(2);
 
-    /// <summary>
-    /// Creates a client for pods. A proxy is configured for the store, and must not receive the token.
-    /// </summary>
-    public static HttpClient CreateClient() =>
-        new(
-            new SocketsHttpHandler
-            {
-                UseProxy = false,
-                AllowAutoRedirect = false,
-                ConnectTimeout = TimeSpan.FromSeconds(5),
-                // A restarted pod has another address, and a request on the old connection would wait for its timeout.
-                PooledConnectionLifetime = TimeSpan.Zero,
-            }
-        )
-        {
-            Timeout = Timeout.InfiniteTimeSpan,
-        };
+    public static HttpClient CreateClient()
+    {
+        var handler = HttpHandlers.ForPods(forwarder: null);
+        // A restarted pod has another address, and a request on the old connection would wait for its timeout.
+        handler.PooledConnectionLifetime = TimeSpan.Zero;
+        return new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
+    }
 
     public async Task<CopyResult> CopyAsync(CopyRequest request, CancellationToken cancellationToken)
     {

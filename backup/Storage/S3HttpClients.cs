@@ -16,14 +16,8 @@ internal sealed class S3HttpClients : HttpClientFactory, IDisposable
     public S3HttpClients(string? caFile, DelegatingHandler translator)
     {
         var tls = caFile is null ? new() : TrustAnchors.CreateOptions(ReadCertificates(caFile));
-        var handler = new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            ConnectTimeout = TimeSpan.FromSeconds(10),
-            // New connections follow DNS changes.
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-            SslOptions = tls,
-        };
+        var handler = HttpHandlers.Create(HttpClient.DefaultProxy, tls);
+        handler.ConnectTimeout = TimeSpan.FromSeconds(10);
         translator.InnerHandler = handler;
 
         // S3ObjectStore limits each operation, including the time to read its body.

@@ -50,15 +50,8 @@ internal sealed class FeedbackHttp(TimeSpan timeout, TimeProvider time)
         }
     }
 
-    private static SocketsHttpHandler CreateHandler(Uri url, ServerTrust? trust)
-    {
-        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };
-        handler.Proxy = ProxyEnvironment.ForGit(url, Environment.GetEnvironmentVariable);
-        handler.UseProxy = handler.Proxy is not null;
-        if (trust is not null)
-            handler.SslOptions = trust.ToOptions();
-        return handler;
-    }
+    private static SocketsHttpHandler CreateHandler(Uri url, ServerTrust? trust) =>
+        HttpHandlers.Create(ProxyEnvironment.ForGit(url, Environment.GetEnvironmentVariable), trust?.ToOptions());
 
     /// <summary>The exception's own message is not used, because it names the host of a secret URL.</summary>
     private static string Describe(HttpRequestError error) =>

@@ -67,17 +67,9 @@ internal sealed class HttpRemote : IGitRemote
 
     private static SocketsHttpHandler CreateHandler(GitAccess access)
     {
-        // Redirects are reported and not followed, because credentials must go only to the configured URL.
-        var handler = new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            AutomaticDecompression = DecompressionMethods.GZip,
-            UseCookies = false,
-        };
-        handler.Proxy = ProxyEnvironment.ForGit(new Uri(access.Url.Text), Environment.GetEnvironmentVariable);
-        handler.UseProxy = handler.Proxy is not null;
-        if (access.Trust is { } trust)
-            handler.SslOptions = trust.ToOptions();
+        var proxy = ProxyEnvironment.ForGit(new Uri(access.Url.Text), Environment.GetEnvironmentVariable);
+        var handler = HttpHandlers.Create(proxy, access.Trust?.ToOptions());
+        handler.AutomaticDecompression = DecompressionMethods.GZip;
         return handler;
     }
 

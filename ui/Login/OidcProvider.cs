@@ -99,16 +99,9 @@ internal sealed class OidcProvider : IDisposable
         return expires > now && (notBefore is null || notBefore <= now + ClockSkew);
     }
 
-    private static SocketsHttpHandler CreateHandler(string? caCertificate)
-    {
-        // A redirect could send the client secret to another server.
-        var handler = new SocketsHttpHandler
-        {
-            AllowAutoRedirect = false,
-            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-        };
-        if (!string.IsNullOrEmpty(caCertificate))
-            handler.SslOptions = TrustAnchors.CreateOptions(ParseCertificates(caCertificate));
-        return handler;
-    }
+    private static SocketsHttpHandler CreateHandler(string? caCertificate) =>
+        HttpHandlers.Create(
+            HttpClient.DefaultProxy,
+            string.IsNullOrEmpty(caCertificate) ? null : TrustAnchors.CreateOptions(ParseCertificates(caCertificate))
+        );
 }

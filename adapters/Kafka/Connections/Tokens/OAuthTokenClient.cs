@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
+using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Adapters.Kafka.Connections.Tokens;
@@ -54,12 +55,10 @@ internal sealed class OAuthTokenClient(SaslSettings.OAuth settings, TimeProvider
 
     private HttpClient CreateClient() =>
         new(
-            new SocketsHttpHandler
-            {
-                // A redirect could send the client secret to another host.
-                AllowAutoRedirect = false,
-                SslOptions = TlsClientOptions.Create(new TlsSettings { CaPem = settings.CaPem }),
-            }
+            HttpHandlers.Create(
+                HttpClient.DefaultProxy,
+                TlsClientOptions.Create(new TlsSettings { CaPem = settings.CaPem })
+            )
         )
         {
             Timeout = Timeout,
