@@ -70,6 +70,5 @@ internal sealed class DemoStepWaiter(DemoPlatform platform, Timeline timeline, C
     private Task UntilAsync(Func<Task<bool>> condition, string description) =>
         DemoWait.UntilAsync(condition, description, platform.StepTimeout, cancellationToken);
 
-    private static bool IsReady(KubeObject live) =>
-        live.At("status", "observedGeneration")?.GetInt64() == live.Generation && live.IsConditionTrue("Ready");
+    private static bool IsReady(KubeObject live) => live.IsStatusCurrent && live.IsConditionTrue("Ready");
 }

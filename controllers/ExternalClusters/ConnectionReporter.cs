@@ -1,8 +1,8 @@
-using System.Text.Json;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
@@ -38,8 +38,8 @@ internal sealed class ConnectionReporter(
 
     private async Task ReportTransitionAsync(KubeObject live, Condition ready, CancellationToken cancellationToken)
     {
-        var previous = live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options);
-        if (previous?.Find(IsReady)?.Reason == ready.Reason)
+        var previous = Conditions.Of(live);
+        if (previous.Find(IsReady)?.Reason == ready.Reason)
             return;
 
         var isFailing = ready.Status != "True";

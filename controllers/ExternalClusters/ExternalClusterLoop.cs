@@ -31,7 +31,7 @@ internal sealed class ExternalClusterLoop(
     private bool StartsAccessCheck(KubeObject live, LastAccessCheck last)
     {
         var isRecent = last.At is { } at && time.GetElapsedTime(at) < AccessInterval;
-        if (isRecent && IsReported(live) && live.IsConditionTrue("Ready"))
+        if (isRecent && live.IsStatusCurrent && live.IsConditionTrue("Ready"))
             return false;
         last.At = time.GetTimestamp();
         return true;

@@ -14,10 +14,6 @@ internal abstract class ServerCheckLoop(IOptions<HealthOptions> options, params 
 {
     public override LoopSettings Settings { get; } = new("check", types) { Interval = options.Value.Interval };
 
-    /// <summary>Returns whether the status belongs to the current spec.</summary>
-    public static bool IsReported(KubeObject live) =>
-        live.At("status", "observedGeneration")?.GetInt64() == live.Generation;
-
     public static bool CanCheck(KubeObject live) =>
         !live.IsTerminating
         && ResourceJson.TryRead(ResourceKinds.Get(live.Key.Type.Kind), live.Json, out _) is not null;
@@ -26,7 +22,7 @@ internal abstract class ServerCheckLoop(IOptions<HealthOptions> options, params 
 
     /// <summary>The resource version also changes if a write of the status lost against another write.</summary>
     public override bool IsTriggeredBy(KubeObject? previous, KubeObject live) =>
-        previous is null || (!IsReported(live) && previous.ResourceVersion != live.ResourceVersion);
+        previous is null || (!live.IsStatusCurrent && previous.ResourceVersion != live.ResourceVersion);
 
     public sealed override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {

@@ -86,7 +86,7 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
 
     /// <summary>An unsettled resource differs because its change was interrupted, which is not drift.</summary>
     private static bool IsSettled(KubeObject live) =>
-        live.At("status", "observedGeneration")?.GetInt64() == live.Generation
+        live.IsStatusCurrent
         && UnconfirmedStatus.WasLastReady(live)
         && !live.IsConditionTrue("Reconciling")
         && !live.IsConditionTrue("Stalled");

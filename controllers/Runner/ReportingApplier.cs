@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -36,9 +35,7 @@ internal sealed class ReportingApplier(ResourceApplier resources, StatusWriter s
         if (run.Resource.Live is not { } live)
             return;
         var next = error is null ? null : ApplyRejection.Of(live, error, status.Now);
-        var reported = live.At("status", "conditions")
-            ?.Deserialize<List<Condition>>(ResourceJson.Options)
-            ?.Find(condition => condition.Type == ApplyRejection.ConditionType);
+        var reported = Conditions.Of(live).Find(condition => condition.Type == ApplyRejection.ConditionType);
         if (next == reported)
             return;
         try

@@ -211,9 +211,7 @@ internal sealed class StatusWriter(IKubernetesApi kubernetes, TimeProvider time,
             );
 
     private static Condition? BlockOf(KubeObject live) =>
-        live.At("status", "conditions")
-            ?.Deserialize<List<Condition>>(ResourceJson.Options)
-            ?.Find(condition => condition.Type == ReportedBlock.ConditionType);
+        Conditions.Of(live).Find(condition => condition.Type == ReportedBlock.ConditionType);
 
     private static JsonElement WithBlock(JsonElement status, Condition? block)
     {

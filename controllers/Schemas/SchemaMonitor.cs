@@ -185,7 +185,7 @@ internal sealed class SchemaMonitor(
     /// <summary>Returns false while the status belongs to a change that is in progress or has failed.</summary>
     private static bool IsSettled(KubeObject live) =>
         !live.IsTerminating
-        && IsReported(live)
+        && live.IsStatusCurrent
         && !live.IsConditionTrue("Reconciling")
         && !live.IsConditionTrue("Stalled");
 

@@ -151,7 +151,7 @@ internal sealed class UserSecretLoop(
         !user.IsTerminating
         && user.At("status", "secret") is not null
         && user.At("spec", "authentication") is not null
-        && user.At("status", "observedGeneration")?.GetInt64() == user.Generation
+        && user.IsStatusCurrent
         && UnconfirmedStatus.WasLastReady(user)
         && assignment.Owns(ResourceKinds.ResourceOf(user.Key));
 }

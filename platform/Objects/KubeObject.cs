@@ -25,6 +25,13 @@ public sealed class KubeObject
             ? generation.GetInt64()
             : 0;
 
+    /// <summary>The generation that the status describes; null if no controller has reported one.</summary>
+    public long? ObservedGeneration =>
+        At("status", "observedGeneration") is { ValueKind: JsonValueKind.Number } observed ? observed.GetInt64() : null;
+
+    /// <summary>Whether the status describes the current spec.</summary>
+    public bool IsStatusCurrent => ObservedGeneration == Generation;
+
     public bool IsTerminating => MetadataField("deletionTimestamp") is not null;
 
     /// <summary>

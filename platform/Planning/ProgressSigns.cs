@@ -29,7 +29,7 @@ public sealed class ProgressSigns(ObservedState observed)
 
     private static ProgressSign OwnSignOf(KubeObject live)
     {
-        var isCurrent = (live.At("status", "observedGeneration")?.GetInt64() ?? 0) == live.Generation;
+        var isCurrent = (live.ObservedGeneration ?? 0) == live.Generation;
         if (!isCurrent || ReconcileProgress.FindTrueCondition(live, "Reconciling") is not { } reconciling)
             return ProgressSign.None;
 

@@ -62,7 +62,7 @@ internal static class ReconcileProgress
     /// </summary>
     public static bool IsReconciling(KubeObject live)
     {
-        var observedGeneration = live.At("status", "observedGeneration")?.GetInt64() ?? 0;
+        var observedGeneration = live.ObservedGeneration ?? 0;
         return observedGeneration != live.Generation || IsWorkerActive(live);
     }
 

@@ -18,7 +18,7 @@ public sealed record ReportedProgress(ProgressState State, BlockReason? Problem 
     public static ReportedProgress Of(KubeObject live)
     {
         // The conditions of an earlier generation say nothing about the current manifest.
-        if ((live.At("status", "observedGeneration")?.GetInt64() ?? 0) != live.Generation)
+        if ((live.ObservedGeneration ?? 0) != live.Generation)
             return new ReportedProgress(ProgressState.Applying);
         var failure = ReconcileProgress.FindTrueCondition(live, "Stalled")
             ?? ReconcileProgress.FindTrueCondition(live, FailedAttempt.ConditionType);

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -11,6 +13,10 @@ namespace GitOpsKafka.Platform.Status;
 /// </summary>
 public static class Conditions
 {
+    /// <summary>Returns the conditions of a live GitOpsKafka resource; empty if it has no status.</summary>
+    public static List<Condition> Of(KubeObject live) =>
+        live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options) ?? [];
+
     /// <summary>Returns the conditions for a health state.</summary>
     /// <param name="previous">
     /// The previous conditions. A condition whose status is unchanged keeps its transition time.

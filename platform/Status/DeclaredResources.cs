@@ -71,7 +71,7 @@ public sealed class DeclaredResources
         var wasApplied =
             source is not null
             && source.At("status", "appliedCommit")?.GetString() == revision.Commit.Sha
-            && (source.At("status", "observedGeneration")?.GetInt64() ?? 0) == source.Generation;
+            && (source.ObservedGeneration ?? 0) == source.Generation;
         return Compare(revision, plan, observed, now, key =>
             reported.FirstOrDefault(group => group.MayContain(key)) is { Since: { } since } earlier
                 ? new Absence(since, since, WasDeleted: earlier.Reason == MissingResources.Deleted)

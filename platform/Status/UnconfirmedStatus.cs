@@ -20,14 +20,14 @@ public static class UnconfirmedStatus
     private const string LastKnown = "; last known: ";
 
     public static bool IsReportedBy(KubeObject live) =>
-        live.IsCondition(Ready, "Unknown") && ConditionsOf(live).Exists(IsUnconfirmed);
+        live.IsCondition(Ready, "Unknown") && Conditions.Of(live).Exists(IsUnconfirmed);
 
     /// <summary>Returns whether the resource is ready, or was ready when its cluster became unreachable.</summary>
     public static bool WasLastReady(KubeObject live) => live.IsConditionTrue(Ready) || IsReportedBy(live);
 
     /// <summary>Returns the reason of Ready before the outage, or null if the status reports no outage.</summary>
     public static string? LastKnownReason(KubeObject? live) =>
-        live is not null && IsReportedBy(live) ? Parse(ConditionsOf(live).Find(IsUnconfirmed)!).Reason : null;
+        live is not null && IsReportedBy(live) ? Parse(Conditions.Of(live).Find(IsUnconfirmed)!).Reason : null;
 
     /// <summary>Returns the status during an outage, or null if the status makes no claim that needs one.</summary>
     public static JsonNode? Begin(KubeObject live, ResourceKey cluster, DateTimeOffset now)
@@ -54,14 +54,11 @@ public static class UnconfirmedStatus
     /// <summary>Returns null while a change or a deletion owns the status. A block has its own writer.</summary>
     private static Condition? OnlyCondition(KubeObject live)
     {
-        if (live.IsTerminating || live.At("status", "observedGeneration")?.GetInt64() != live.Generation)
+        if (live.IsTerminating || !live.IsStatusCurrent)
             return null;
-        var conditions = ConditionsOf(live).FindAll(condition => condition.Type != ReportedBlock.ConditionType);
+        var conditions = Conditions.Of(live).FindAll(condition => condition.Type != ReportedBlock.ConditionType);
         return conditions.Count == 1 ? conditions[0] : null;
     }
-
-    private static List<Condition> ConditionsOf(KubeObject live) =>
-        live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options) ?? [];
 
     private static JsonNode WithReady(KubeObject live, CheckResult ready, DateTimeOffset now)
     {

@@ -22,7 +22,7 @@ public static class ResourceFindings
     public static List<StatusFinding> Of(KubeObject live)
     {
         var key = ResourceKinds.ResourceOf(live.Key);
-        var conditions = live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options) ?? [];
+        var conditions = Conditions.Of(live);
         if (live.IsTerminating)
             return [DescribeDeletion(key, live)];
 
@@ -131,7 +131,7 @@ public static class ResourceFindings
             };
         }
 
-        var observed = live.At("status", "observedGeneration")?.GetInt64() ?? 0;
+        var observed = live.ObservedGeneration ?? 0;
         if (observed == live.Generation)
             return null;
         var message = $"the status describes generation {observed}, but the spec has generation {live.Generation}";

@@ -54,13 +54,7 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
     private static (string Name, StatusLevel Level) Classify(KubeObject live, JsonElement ready)
     {
         // The conditions describe an older generation.
-        if (
-            (
-                live.At("status", "observedGeneration") is { ValueKind: JsonValueKind.Number } observed
-                    ? observed.GetInt64()
-                    : 0
-            ) != live.Generation
-        )
+        if ((live.ObservedGeneration ?? 0) != live.Generation)
             return ("waiting", StatusLevel.Warning);
         if (IsTrue(live, "Stalled"))
             return ("stalled", StatusLevel.Error);

@@ -1,5 +1,5 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
@@ -55,7 +55,7 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
         return new ResourceSummary(
             entry.State,
             [.. findings],
-            entry.Live.At("status", "conditions")?.Deserialize<List<Condition>>(ResourceJson.Options) ?? [],
+            Conditions.Of(entry.Live),
             RedactedManifest.ToYaml(entry.Live.Json),
             index.HistoryOf(viewer, entry.Key)
         )

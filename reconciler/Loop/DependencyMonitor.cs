@@ -142,10 +142,7 @@ internal sealed class DependencyMonitor(
     }
 
     private static string? ReadyGenerationOf(KubeObject resource) =>
-        resource.IsConditionTrue("Ready")
-        && resource.At("status", "observedGeneration")?.GetInt64() == resource.Generation
-            ? $"{resource.Uid}/{resource.Generation}"
-            : null;
+        resource.IsConditionTrue("Ready") && resource.IsStatusCurrent ? $"{resource.Uid}/{resource.Generation}" : null;
 
     private sealed class Target
     {

@@ -87,7 +87,7 @@ internal sealed class OtherSourcesObserver(
     private static bool IsApplied(DesiredResource source, ImmutableDictionary<ObjectKey, KubeObject> liveSources) =>
         liveSources.GetValueOrDefault(source.Manifest.Key) is { } live
         && live.Annotation(MetadataKeys.DesiredHash) == source.Hash
-        && live.At("status", "observedGeneration")?.GetInt64() == live.Generation;
+        && live.IsStatusCurrent;
 
     /// <summary>
     /// Returns the other GitSources that any source declares. The commit that adds one can also remove the manifests

@@ -25,7 +25,7 @@ internal abstract class ScanLoop(
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var (live, last) = (item.Live, item.State<LastScan>());
-        if (!ServerCheckLoop.IsReported(live) || !live.IsConditionTrue("Ready"))
+        if (!live.IsStatusCurrent || !live.IsConditionTrue("Ready"))
             return LoopResult.Done;
         if (last.Generation != live.Generation || time.GetElapsedTime(last.StartedAt) >= options.Value.ScanInterval)
         {

@@ -90,8 +90,7 @@ public sealed record RoleNodes(
         );
 
     private static bool IsGenerationObserved(KubeObject? statefulSet) =>
-        statefulSet?.At("status", "observedGeneration")?.GetInt64() == statefulSet?.Generation
-        && statefulSet is not null;
+        statefulSet?.ObservedGeneration == statefulSet?.Generation && statefulSet is not null;
 
     private static bool IsReady(PodView pod) => pod.IsReady && !pod.IsTerminating;
 }

@@ -49,7 +49,7 @@ public static class ConnectStatus
     /// <summary>Returns whether every Connect worker runs the latest configuration and is ready.</summary>
     public static bool AreRolledOut(KafkaConnect connect, KubeObject? workers) =>
         workers is not null
-        && workers.At("status", "observedGeneration")?.GetInt64() == workers.Generation
+        && workers.IsStatusCurrent
         && ReplicaCount(workers, "replicas") == connect.Spec.Replicas
         && ReplicaCount(workers, "updatedReplicas") == connect.Spec.Replicas
         && ReplicaCount(workers, "readyReplicas") == connect.Spec.Replicas;
@@ -86,7 +86,7 @@ public static class ConnectStatus
 
     /// <summary>Returns whether all objects of this generation were once observed in the desired state.</summary>
     private static bool WereObjectsApplied(KubeObject live) =>
-        live.At("status", "observedGeneration")?.GetInt64() == live.Generation
+        live.IsStatusCurrent
         && (
             live.IsConditionTrue("Ready")
             || (

@@ -101,7 +101,7 @@ public static class KarapaceStatus
                 : pending;
         var isRolledOut =
             statefulSet is not null
-            && statefulSet.At("status", "observedGeneration")?.GetInt64() == statefulSet.Generation
+            && statefulSet.IsStatusCurrent
             && ReplicaCount(statefulSet, "updatedReplicas") == identity.Spec.Replicas;
         if (!isRolledOut || ready != identity.Spec.Replicas)
             return new Health.Progressing(

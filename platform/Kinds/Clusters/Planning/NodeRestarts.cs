@@ -90,8 +90,7 @@ internal static class NodeRestarts
     /// already use it are the outdated ones.
     /// </param>
     private static bool IsOutdated(PodView pod, KubeObject statefulSet, bool hasAdditions) =>
-        statefulSet.At("status", "observedGeneration")?.GetInt64() == statefulSet.Generation
-        && pod.IsCurrent(statefulSet) == hasAdditions;
+        statefulSet.IsStatusCurrent && pod.IsCurrent(statefulSet) == hasAdditions;
 
     internal static ImmutableArray<string> ChangedTemplateFields(
         ImmutableArray<ChildDifference> children,

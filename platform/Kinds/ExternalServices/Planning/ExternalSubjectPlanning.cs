@@ -105,7 +105,7 @@ internal static class ExternalSubjectPlanning
         level == SchemaCompatibility.None
         && view.IsMissingLevelReportedAsNone
         && difference.Live is { } live
-        && live.At("status", "observedGeneration")?.GetInt64() == live.Generation
+        && live.IsStatusCurrent
         && !difference.Deltas.Any(delta => delta.Path.StartsWith("spec", StringComparison.Ordinal));
 
     private static FieldDelta Delta(string path, object? actual, object desired) =>
