@@ -11,7 +11,6 @@ using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Cli;
 
@@ -47,7 +46,7 @@ internal sealed record CliServices
 
     /// <summary>Creates the admin client of a cluster that has no resource. It takes the timeout of a request.</summary>
     public Func<ResolvedConnection, TimeSpan, IKafkaAdmin> UnmanagedKafka { get; init; } =
-        (connection, timeout) => new KafkaAdmin(connection, timeout, NullLogger<KafkaAdmin>.Instance);
+        (connection, timeout) => new KafkaAdmin(connection, timeout);
 
     /// <summary>Creates the Kafka Connect clients.</summary>
     public Func<IKubernetesApi, ServerRoutes, IConnectApiProvider> Connects { get; init; } = LiveServices.Connects;

@@ -55,13 +55,11 @@ internal static class LiveServices
     private static RetryingKafkaAdmins Kafka(IKubernetesApi kubernetes, ServerRoutes routes)
     {
         var time = TimeProvider.System;
-        var logger = NullLogger<KafkaAdmin>.Instance;
         return new(
             new KafkaAdmins(
                 kubernetes,
                 OptionsOf(routes.Addresses),
                 time,
-                logger,
                 routes.Forwarder,
                 ExternalServices(kubernetes, routes)
             ),

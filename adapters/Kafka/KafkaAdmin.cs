@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Confluent.Kafka;
-using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.PortForwarding;
@@ -9,15 +7,12 @@ using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging;
-using AclBinding = GitOpsKafka.Platform.Observation.AclBinding;
 
 namespace GitOpsKafka.Adapters.Kafka;
 
 /// <summary>
-/// The admin client of one Kafka cluster. It creates, expands and deletes topics through Confluent's client, and sends
-/// all other requests with its own protocol implementation (decision 0028). It connects on the first call, reconnects
-/// automatically, and combines concurrent calls for topics and users into shared requests (decision 0035).
+/// The admin client of one Kafka cluster. It connects on the first call, reconnects automatically, and combines
+/// concurrent calls for topics and users into shared requests (decisions 0028 and 0035).
 /// The broker may still apply a call that was canceled or timed out, so observe the state again afterward. Thread-safe.
 /// </summary>
 public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
@@ -29,7 +24,6 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private static readonly TimeSpan MaxHealthTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ClientSecurity _security;
-    private readonly LazyAdminClient _client;
     private readonly BrokerPool _pool;
     private readonly KafkaMetadata _metadata;
     private readonly KafkaTopics _topics;
@@ -52,47 +46,32 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     public KafkaAdmin(
         string bootstrap,
         TimeSpan timeout,
-        ILogger<KafkaAdmin> logger,
         KafkaCredentials? credentials = null,
         PortForwarder? forwarder = null
     )
-        : this(new KafkaEndpoint(bootstrap, credentials), timeout, logger, forwarder) { }
+        : this(new KafkaEndpoint(bootstrap, credentials), timeout, forwarder) { }
 
     /// <summary>Creates a client for a cluster that GitOpsKafka does not run.</summary>
     /// <param name="timeout">The timeout of one request.</param>
     /// <param name="forwarder">Null if every broker is reached directly.</param>
-    public KafkaAdmin(
-        ResolvedConnection connection,
-        TimeSpan timeout,
-        ILogger<KafkaAdmin> logger,
-        PortForwarder? forwarder = null
-    )
-        : this(KafkaEndpoint.Of(connection), timeout, logger, forwarder) { }
+    public KafkaAdmin(ResolvedConnection connection, TimeSpan timeout, PortForwarder? forwarder = null)
+        : this(KafkaEndpoint.Of(connection), timeout, forwarder) { }
 
-    internal KafkaAdmin(KafkaEndpoint endpoint, TimeSpan timeout, ILogger<KafkaAdmin> logger, PortForwarder? forwarder)
+    internal KafkaAdmin(KafkaEndpoint endpoint, TimeSpan timeout, PortForwarder? forwarder)
     {
         var security = endpoint.CreateSecurity(TimeProvider.System);
         _security = security;
         _pool = new BrokerPool(OpenAsync, TimeProvider.System);
         _metadata = new KafkaMetadata(endpoint.Bootstrap, BrokerCalls.Pooled(_pool, timeout / 3));
-        _client = new LazyAdminClient(() => KafkaClients.CreateAdmin(security, logger, forwarder));
         _topics = new KafkaTopics(_metadata);
-        if (endpoint.IsExternal)
-        {
-            _topicWrites = new KafkaTopicWrites(() => GetCheckedClientAsync(endpoint, timeout), _metadata, timeout);
-        }
-        else
-        {
-            var client = _client.Get();
-            _topicWrites = new KafkaTopicWrites(() => Task.FromResult(client), _metadata, timeout);
-        }
-
         var calls = BrokerCalls.Pooled(_pool, timeout);
+        var controller = new ControllerCalls(calls, DescribeClusterAsync);
+        _topicWrites = new KafkaTopicWrites(controller, _metadata, timeout);
         _settings = new KafkaBrokerSettings(calls);
         _placement = new KafkaPlacement(_metadata, calls, DescribeClusterAsync, timeout);
         _membership = new KafkaMembership(calls, DescribeClusterAsync, timeout);
         _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
-        _users = new KafkaUsers(_metadata, new ControllerCalls(calls, DescribeClusterAsync));
+        _users = new KafkaUsers(_metadata, controller);
         _userProbe = new KafkaUserProbe(_metadata, calls);
         _groups = new KafkaGroups(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _offsets = new KafkaOffsets(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
@@ -143,7 +122,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) =>
         _topicWrites.CreateAsync(
-            KafkaTopicWrites.Specify(name, partitions, replicationFactor, config),
+            new NewTopic(name, partitions, checked((short)replicationFactor), config),
             cancellationToken
         );
 
@@ -155,7 +134,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) =>
         _topicWrites.ValidateAsync(
-            KafkaTopicWrites.Specify(name, partitions, replicationFactor, config),
+            new NewTopic(name, partitions, checked((short)replicationFactor), config),
             cancellationToken
         );
 
@@ -327,28 +306,5 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _offsets.DescribeRetentionAsync(topics, cancellationToken);
 
-    public void Dispose()
-    {
-        _pool.Dispose();
-        _client.Dispose();
-    }
-
-    /// <summary>
-    /// Checks the connection with the protocol client, which fails immediately and names the cause. librdkafka would
-    /// repeat a rejected login in the background for as long as it exists, and report only a timeout. It then checks
-    /// the cluster ID with librdkafka, which chooses its own bootstrap server.
-    /// </summary>
-    private async Task<IAdminClient> GetCheckedClientAsync(KafkaEndpoint endpoint, TimeSpan timeout)
-    {
-        await DescribeClusterAsync(CancellationToken.None);
-        var client = _client.Get();
-        if (endpoint.Pin is { } pin)
-        {
-            var options = new DescribeClusterOptions { RequestTimeout = timeout };
-            var cluster = await client.DescribeClusterAsync(options).WaitAsync(timeout * 2);
-            pin.Check(endpoint.Bootstrap, cluster.ClusterId);
-        }
-
-        return client;
-    }
+    public void Dispose() => _pool.Dispose();
 }

@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Adapters.Kafka;
@@ -24,7 +23,6 @@ public sealed class KafkaAdmins(
     IKubernetesApi kubernetes,
     IOptions<KafkaAdminOptions> options,
     TimeProvider time,
-    ILogger<KafkaAdmin> logger,
     PortForwarder? forwarder = null,
     ExternalServiceClients? externalServices = null
 ) : IKafkaAdminProvider, IDisposable
@@ -83,12 +81,12 @@ public sealed class KafkaAdmins(
     {
         lock (_gate)
             _cleanup ??= time.CreateTimer(_ => ReleaseIdleClients(), null, IdleTimeout, IdleTimeout / 2);
-        return new KafkaAdmin(endpoint, options.Value.Timeout, logger, forwarder);
+        return new KafkaAdmin(endpoint, options.Value.Timeout, forwarder);
     }
 
     /// <summary>
-    /// This class is not notified when a cluster is deleted, and that cluster's client would keep its threads and try
-    /// to reconnect forever.
+    /// This class is not notified when a cluster is deleted, and that cluster's client would keep its timer and its
+    /// credentials forever.
     /// </summary>
     private void ReleaseIdleClients()
     {

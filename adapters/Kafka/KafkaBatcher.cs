@@ -60,11 +60,7 @@ internal sealed class KafkaBatcher<TCall, TValue>
     {
         var code = results[0].Failure?.Code;
         var mayConcernRequest =
-            (ErrorCode?)code
-            is ErrorCode.PolicyViolation
-                or ErrorCode.InvalidRequest
-                or ErrorCode.Unknown
-                or ErrorCode.Local_InvalidArg;
+            (ErrorCode?)code is ErrorCode.PolicyViolation or ErrorCode.InvalidRequest or ErrorCode.Unknown;
         return mayConcernRequest && results.All(result => result.Failure?.Code == code);
     }
 }

@@ -1,4 +1,5 @@
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;

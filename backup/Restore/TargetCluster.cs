@@ -162,7 +162,7 @@ internal sealed class TargetCluster(ClusterClient client, TimeProvider time)
     {
         foreach (var chunk in topics.Chunk(MaxTopicsInRequest))
         {
-            foreach (var (id, error) in await client.SendAnyAsync(TopicMessages.Delete(chunk), cancellationToken))
+            foreach (var (_, id, error) in await client.SendAnyAsync(TopicMessages.Delete(chunk), cancellationToken))
             {
                 if (!error.IsError || error.Code is UnknownTopicId or ErrorCode.UnknownTopicOrPart)
                     continue;

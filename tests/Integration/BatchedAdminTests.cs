@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Users;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
@@ -25,11 +24,7 @@ public sealed class BatchedAdminTests
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
         await using var broker = await KafkaBroker.StartNewAsync(default, settings: AclTestBroker.AuthorizerConfig);
-        using var admin = new KafkaAdmin(
-            broker.BootstrapServers,
-            TimeSpan.FromSeconds(30),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(30));
         await WriteTopicsAsync(admin);
         await WriteUsersAsync(admin);
 

@@ -11,7 +11,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
@@ -42,11 +41,7 @@ public sealed class BrokerSettingsTests
             TestDependencies.Current.Kafka(version),
             StaticSettings
         );
-        using var admin = new KafkaAdmin(
-            brokers.BootstrapServers,
-            TimeSpan.FromSeconds(15),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(brokers.BootstrapServers, TimeSpan.FromSeconds(15));
         var driver = new SettingsDriver(admin);
 
         // The static configuration already has the desired values, so there is nothing to do.

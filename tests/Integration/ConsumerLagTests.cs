@@ -9,7 +9,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -82,7 +81,7 @@ public sealed class ConsumerLagTests(SharedCaptureBrokers brokers, ITestOutputHe
         await broker.Kafka.CommitAsync("shared.foreign", "shared.orders", 0, 2);
         await using var user = await RestrictedUser.CreateAsync(broker, "shared.orders", "shared.own");
         var connection = ClientPropertiesResolver.Resolve(user.Properties, broker.SecureBootstrap);
-        using var admin = new KafkaAdmin(connection, SourceKafka.Timeout, NullLogger<KafkaAdmin>.Instance);
+        using var admin = new KafkaAdmin(connection, SourceKafka.Timeout);
 
         var snapshot = await new ClusterLagReader(admin, TimeProvider.System).ReadAsync(Select("shared.*"), default);
 
@@ -168,8 +167,7 @@ public sealed class ConsumerLagTests(SharedCaptureBrokers brokers, ITestOutputHe
         Assert.Contains(degraded.Groups.Values, group => group is { Problem: null, Records: null });
     }
 
-    private static KafkaAdmin CreateAdmin(string bootstrap) =>
-        new(bootstrap, SourceKafka.Timeout, NullLogger<KafkaAdmin>.Instance);
+    private static KafkaAdmin CreateAdmin(string bootstrap) => new(bootstrap, SourceKafka.Timeout);
 
     private static LagSettings Select(string groups) =>
         new(TimeSpan.FromSeconds(1)) { Groups = new NameSelection { Include = [groups] } };

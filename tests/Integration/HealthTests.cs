@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -27,11 +26,7 @@ public sealed class HealthTests(ITestOutputHelper output)
             TestDependencies.Current.KafkaVersionSkipReason(version)
         );
         await using var brokers = await KafkaBrokers.StartAsync(3, default, TestDependencies.Current.Kafka(version));
-        using var admin = new KafkaAdmin(
-            brokers.BootstrapServers,
-            TimeSpan.FromSeconds(15),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(brokers.BootstrapServers, TimeSpan.FromSeconds(15));
         // The first request of a client may fail, because the client closes its bootstrap connection.
         await WaitForHealthAsync(admin, view => view.LogDirs.Count == 3);
         await admin.CreateTopicAsync(
@@ -92,11 +87,7 @@ public sealed class HealthTests(ITestOutputHelper output)
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
         await using var broker = await KafkaBroker.StartNewAsync(default);
-        using var admin = new KafkaAdmin(
-            broker.BootstrapServers,
-            TimeSpan.FromSeconds(15),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(15));
         await Task.WhenAll(
             Enumerable
                 .Range(0, ManyTopicsCount)

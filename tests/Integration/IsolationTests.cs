@@ -46,10 +46,10 @@ public sealed class IsolationTests
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
         await using var broker = await KafkaBroker.StartNewAsync(default);
-        using var healthy = new KafkaAdmin(broker.BootstrapServers, AdminTimeout, NullLogger<KafkaAdmin>.Instance);
+        using var healthy = new KafkaAdmin(broker.BootstrapServers, AdminTimeout);
         using var unresponsive = new TcpListener(IPAddress.Loopback, 0);
         unresponsive.Start();
-        using var dead = new KafkaAdmin($"{unresponsive.LocalEndpoint}", AdminTimeout, NullLogger<KafkaAdmin>.Instance);
+        using var dead = new KafkaAdmin($"{unresponsive.LocalEndpoint}", AdminTimeout);
         await CreateClusterAsync("orders");
         await CreateClusterAsync("dead");
         await using var worker = TestWorkerServices

@@ -26,11 +26,7 @@ public sealed class OfflineTopicTests
             TestDependencies.Current.KafkaVersionSkipReason("4.3.1")
         );
         await using var brokers = await KafkaBrokers.StartAsync(3, None, TestDependencies.Current.Kafka("4.3.1"));
-        using var admin = new KafkaAdmin(
-            brokers.BootstrapServers,
-            TimeSpan.FromSeconds(15),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(brokers.BootstrapServers, TimeSpan.FromSeconds(15));
         await admin.CreateTopicAsync("single.v1", 3, 1, ImmutableDictionary<string, string>.Empty, None);
 
         await brokers.Nodes[2].StopAsync(None);

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
 
@@ -25,11 +24,7 @@ public sealed class QuotaTests
             TestDependencies.Current.KafkaVersionSkipReason(version)
         );
         await using var broker = await KafkaBroker.StartNewAsync(default, TestDependencies.Current.Kafka(version));
-        using var admin = new KafkaAdmin(
-            broker.BootstrapServers,
-            TimeSpan.FromSeconds(15),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(15));
         var quotas = new Dictionary<QuotaEntity, QuotaLimits>
         {
             [Anna] = new()

@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -55,11 +54,7 @@ public sealed class ScalingTests(ITestOutputHelper output)
             TestDependencies.Current.KafkaVersionSkipReason(version)
         );
         await using var brokers = await KafkaBrokers.StartAsync(2, default, TestDependencies.Current.Kafka(version));
-        using var admin = new KafkaAdmin(
-            brokers.BootstrapServers,
-            TimeSpan.FromSeconds(15),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(brokers.BootstrapServers, TimeSpan.FromSeconds(15));
         var startTimestamp = Stopwatch.GetTimestamp();
 
         await FillTopicAsync(brokers, admin);

@@ -74,7 +74,7 @@ internal sealed class ExternalClusterGuard : DelegatingKafkaAdmin
             }
             catch (KafkaAdminException failure) when (failure.Reason == ExternalReasons.ClusterIdMismatch)
             {
-                // Confluent's client would keep reaching the wrong cluster after the address has been corrected.
+                // An open connection would keep reaching the wrong cluster after the address has been corrected.
                 _admin.Invalidate(reconnect: true);
                 throw;
             }

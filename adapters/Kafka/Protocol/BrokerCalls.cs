@@ -9,10 +9,7 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
-/// <summary>
-/// Sends individual brokers the requests that bypass Confluent's client, with the same security as that client.
-/// Thread-safe.
-/// </summary>
+/// <summary>Sends requests to individual brokers. Thread-safe.</summary>
 internal sealed class BrokerCalls
 {
     /// <summary>The id of a broker that is known only by its address.</summary>

@@ -8,7 +8,7 @@ using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
-/// <summary>A connection to one broker for requests that bypass Confluent's client. Not thread-safe.</summary>
+/// <summary>A connection to one broker. Not thread-safe.</summary>
 internal sealed class BrokerConnection : IDisposable
 {
     private const int MaxResponseBytes = 1 << 24;

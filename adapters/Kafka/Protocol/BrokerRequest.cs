@@ -26,4 +26,15 @@ internal sealed record BrokerRequest<T>(
 
     /// <summary>Whether the request changes nothing, so that it is always safe to repeat.</summary>
     public bool IsRead => Versions.Key.IsRead();
+
+    /// <summary>Returns the same request with a converted response.</summary>
+    public BrokerRequest<TResult> Map<TResult>(Func<T, TResult> convert) =>
+        new(Operation, Versions, Write, (version, bytes) => convert(Read(version, bytes)))
+        {
+            GetBuffer = GetBuffer,
+            WriteBuffered = WriteBuffered,
+        };
+
+    /// <summary>Returns the same request without the later versions.</summary>
+    public BrokerRequest<T> UpTo(short version) => this with { Versions = Versions with { MaxVersion = version } };
 }

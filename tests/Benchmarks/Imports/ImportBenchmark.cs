@@ -2,7 +2,6 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.TestCluster;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Benchmarks.Imports;
 
@@ -77,7 +76,7 @@ internal sealed class ImportBenchmark : Benchmark
         CancellationToken cancellationToken
     )
     {
-        using var admin = new KafkaAdmin(broker.BootstrapServers, Timeout, NullLogger<KafkaAdmin>.Instance);
+        using var admin = new KafkaAdmin(broker.BootstrapServers, Timeout);
         var users = admin.ListUsersAsync(name: null, cancellationToken);
         var topics = await admin.ListTopicsAsync(cancellationToken);
         workload.Check(topics.Topics.Count, (await users).Users.Values.Sum(user => user.Acls.Count));

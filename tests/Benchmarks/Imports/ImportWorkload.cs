@@ -2,7 +2,6 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.TestCluster;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Benchmarks.Imports;
 
@@ -63,11 +62,7 @@ internal sealed record ImportWorkload(int Topics)
 
     private async Task FillAsync(KafkaBroker broker, CancellationToken cancellationToken)
     {
-        using var admin = new KafkaAdmin(
-            broker.BootstrapServers,
-            TimeSpan.FromMinutes(5),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromMinutes(5));
         foreach (var batch in Enumerable.Range(0, Topics).Chunk(TopicsPerBatch))
         {
             await Task.WhenAll(batch.SelectMany(topic => GrantAccess(admin, topic, cancellationToken)));

@@ -2,7 +2,6 @@ using System.Globalization;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 
@@ -71,8 +70,7 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
 
     /// <summary>Creates an admin client that connects through the external listener.</summary>
     /// <param name="timeout">The request timeout, or null for 20 s.</param>
-    public KafkaAdmin CreateAdmin(TimeSpan? timeout = null) =>
-        new(Bootstrap, timeout ?? TimeSpan.FromSeconds(20), NullLogger<KafkaAdmin>.Instance);
+    public KafkaAdmin CreateAdmin(TimeSpan? timeout = null) => new(Bootstrap, timeout ?? TimeSpan.FromSeconds(20));
 
     public Task PushAsync(string version, int controllers = 3, int brokers = 3) =>
         platform.PushAsync(ManifestFile, Manifest(version, controllers, brokers));

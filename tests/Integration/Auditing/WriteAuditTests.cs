@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.External;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 
@@ -102,11 +101,7 @@ public sealed class WriteAuditTests(AuditedServers servers, ITestOutputHelper ou
         );
         await WaitForBothAppliedAsync(team, 2);
 
-        using var admin = new KafkaAdmin(
-            broker.BootstrapServers,
-            TimeSpan.FromSeconds(30),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(30));
         await admin.AlterTopicConfigAsync(
             "orders",
             new Dictionary<string, string?> { ["retention.ms"] = "9" },

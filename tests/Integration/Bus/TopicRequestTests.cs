@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Bus;
 
@@ -75,8 +74,7 @@ public sealed class TopicRequestTests(ProxiedBroker kafka)
         Assert.Contains("already has 10000 partition", repeated.Message, StringComparison.Ordinal);
     }
 
-    private static KafkaAdmin CreateAdmin(string address) =>
-        new(address, TimeSpan.FromMinutes(1), NullLogger<KafkaAdmin>.Instance);
+    private static KafkaAdmin CreateAdmin(string address) => new(address, TimeSpan.FromMinutes(1));
 
     private static Task<bool> WriteAsync(KafkaAdmin admin, Effect effect) =>
         new TopicWriter(new SingleClusterAdmins(admin)).WriteAsync(

@@ -8,7 +8,6 @@ using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Certificates;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Xunit.Abstractions;
 
@@ -282,8 +281,7 @@ public sealed class CanaryTests(ITestOutputHelper output)
         new(
             new SimulatedKubernetes(TimeProvider.System, new Random(1)),
             Options.Create(new KafkaAdminOptions { Bootstrap = { [RunningCanary.Orders.ToString()] = bootstrap } }),
-            TimeProvider.System,
-            NullLogger<KafkaAdmin>.Instance
+            TimeProvider.System
         );
 
     /// <summary>Returns the distribution, or skips the test if it is not installed.</summary>

@@ -124,7 +124,7 @@ internal sealed class CertificateEnvironment : IAsyncDisposable
     private async Task BuildAsync(KafkaDistribution distribution)
     {
         Broker = await KafkaBroker.FormatNewAsync(default, distribution);
-        _admin = new KafkaAdmin(Broker.BootstrapServers, TimeSpan.FromSeconds(15), NullLogger<KafkaAdmin>.Instance);
+        _admin = new KafkaAdmin(Broker.BootstrapServers, TimeSpan.FromSeconds(15));
         Kafka = new LoopbackBroker(_admin, Broker.NodeId);
         await _cluster.CreateAsync(
             $$"""

@@ -10,7 +10,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using Xunit.Abstractions;
 
@@ -252,5 +251,5 @@ public sealed class SecuredAdminTests(ITestOutputHelper output)
     }
 
     private static KafkaAdmin Connect(string bootstrap, KafkaCredentials? credentials, TimeSpan timeout) =>
-        new(bootstrap, timeout, NullLogger<KafkaAdmin>.Instance, credentials);
+        new(bootstrap, timeout, credentials);
 }

@@ -75,8 +75,7 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
             Options.Create(
                 new KafkaAdminOptions { Bootstrap = { [Orders.ToString()] = $"ssl://{_replication.Address}" } }
             ),
-            time,
-            NullLogger<KafkaAdmin>.Instance
+            time
         );
 
     public async Task<KafkaCredentials> GetOperatorCredentialsAsync() =>

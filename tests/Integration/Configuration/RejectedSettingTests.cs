@@ -17,7 +17,6 @@ using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Controllers;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;
 
@@ -56,7 +55,7 @@ public sealed class RejectedSettingTests
         );
         await using var broker = await KafkaBroker.StartNewAsync(default, TestDependencies.Current.Kafka(version));
         var timeout = TimeSpan.FromSeconds(15);
-        using var admin = new KafkaAdmin(broker.BootstrapServers, timeout, NullLogger<KafkaAdmin>.Instance);
+        using var admin = new KafkaAdmin(broker.BootstrapServers, timeout);
         var clusterId = ClusterRenderer.ClusterId((KafkaCluster)Cluster(version).Value, "")!;
         await using var worker = TestWorkerServices
             .Create(_api, new AdoptedBroker(admin, clusterId), TimeProvider.System)

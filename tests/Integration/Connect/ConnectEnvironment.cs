@@ -15,7 +15,6 @@ using GitOpsKafka.Tests.Integration.Certificates;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Controllers;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Connect;
@@ -43,7 +42,7 @@ internal sealed class ConnectEnvironment : IAsyncDisposable
     private ConnectEnvironment(KafkaBroker broker)
     {
         _broker = broker;
-        _admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(15), NullLogger<KafkaAdmin>.Instance);
+        _admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(15));
         var options = new KafkaAdminOptions();
         options.Bootstrap[$"{Shop}"] = _pod.Url;
         _connectApis = new ConnectApis(Options.Create(options));

@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 using static GitOpsKafka.Platform.Connections.ConnectionFailure;
 
@@ -193,6 +192,5 @@ public sealed class AuthenticationTests(ITestOutputHelper output)
         }
     }
 
-    private static KafkaAdmin Connect(ResolvedConnection connection) =>
-        new(connection, Timeout, NullLogger<KafkaAdmin>.Instance);
+    private static KafkaAdmin Connect(ResolvedConnection connection) => new(connection, Timeout);
 }

@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Bus;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Connections;
@@ -118,7 +117,7 @@ public sealed class EventTopicAuthenticationTests(ITestOutputHelper output)
         async Task<IEnumerable<string>> ListTopicsAsync()
         {
             var connection = ClientPropertiesResolver.Resolve(properties, port.Address);
-            using var admin = new KafkaAdmin(connection, TimeSpan.FromMinutes(1), NullLogger<KafkaAdmin>.Instance);
+            using var admin = new KafkaAdmin(connection, TimeSpan.FromMinutes(1));
             return (await admin.DescribeTopicsAsync(null, default)).Keys;
         }
     }

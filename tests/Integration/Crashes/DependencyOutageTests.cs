@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Connect;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
@@ -131,7 +130,7 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
             await FindWithoutConditionAsync(environment, "Ready", paths)
             ?? (await GetAsync(environment, "kafkatopics/invoices") is null ? null : "the deletion of invoices")
         );
-        using var admin = new KafkaAdmin(kafka.BootstrapServers, RecoveryLimit, NullLogger<KafkaAdmin>.Instance);
+        using var admin = new KafkaAdmin(kafka.BootstrapServers, RecoveryLimit);
         var topics = await admin.DescribeTopicsAsync(null, default);
         Assert.Equal(
             ["payments: 3", "returns: 1"],

@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.External;
 
@@ -73,7 +72,7 @@ public sealed class ClusterPinTests
     }
 
     private static KafkaAdmin Connect(string bootstrap, ClusterPin? pin) =>
-        new(EndpointOf(bootstrap, pin), TimeSpan.FromSeconds(30), NullLogger<KafkaAdmin>.Instance, forwarder: null);
+        new(EndpointOf(bootstrap, pin), TimeSpan.FromSeconds(30), forwarder: null);
 
     private static KafkaEndpoint EndpointOf(string bootstrap, ClusterPin? pin) =>
         KafkaEndpoint.Of(new ResolvedConnection(bootstrap, Tls: null)) with

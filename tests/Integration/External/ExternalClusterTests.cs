@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
@@ -25,11 +24,7 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
         RunOnPlatformAsync(async () =>
         {
             await using var kafka = await SecuredKafka.StartAsync();
-            using var admin = new KafkaAdmin(
-                kafka.Broker.BootstrapServers,
-                TimeSpan.FromSeconds(15),
-                NullLogger<KafkaAdmin>.Instance
-            );
+            using var admin = new KafkaAdmin(kafka.Broker.BootstrapServers, TimeSpan.FromSeconds(15));
             var config = new Dictionary<string, string> { ["retention.ms"] = "3600000", ["segment.ms"] = "600000" };
             await admin.CreateTopicAsync("invoices", 1, 1, config, default);
             await admin.CreateTopicAsync(
@@ -103,12 +98,7 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
             TimeProvider.System,
             new Random()
         );
-        using var admins = new KafkaAdmins(
-            api,
-            Options.Create(new KafkaAdminOptions()),
-            TimeProvider.System,
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admins = new KafkaAdmins(api, Options.Create(new KafkaAdminOptions()), TimeProvider.System);
         var admin = admins.For(ResourceKey.Of("ExternalKafkaCluster", team.Namespace, Legacy));
 
         Assert.Contains("invoices", (await admin.ListTopicsAsync(default)).Topics.Keys);

@@ -7,7 +7,6 @@ using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Import;
 using GitOpsKafka.Tests.Integration.Users;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 
@@ -107,7 +106,7 @@ public sealed class OlderBrokerTests(OldServerPlatform platform, ITestOutputHelp
 
     private static async Task AssertConsoleReadsAclsAndDisksAsync(string address)
     {
-        using var admin = new KafkaAdmin(address, Deadline, NullLogger<KafkaAdmin>.Instance);
+        using var admin = new KafkaAdmin(address, Deadline);
         var state = await new ClusterStateReader(admin, TimeProvider.System).ReadAsync(
             ClusterState.Unknown,
             null,

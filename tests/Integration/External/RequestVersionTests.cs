@@ -105,6 +105,50 @@ public sealed class RequestVersionTests(SharedCaptureBrokers brokers)
         }
     }
 
+    [SkippableTheory]
+    [InlineData(5, 2, 5)]
+    [InlineData(6, 3, 5)]
+    [InlineData(7, 3, 6)]
+    public async Task Another_client_sees_the_topic_writes_of_every_version(short create, short expand, short delete)
+    {
+        var kafka = (await brokers.GetAsync()).Kafka;
+        var (name, timeout) = ($"versions.topic.{create}", TimeSpan.FromSeconds(20));
+        using var other = new AdminClientBuilder(
+            new AdminClientConfig { BootstrapServers = kafka.Connection.Bootstrap }
+        ).Build();
+        var topic = new NewTopic(name, 2, 1, new Dictionary<string, string> { ["retention.ms"] = "60000" });
+
+        var created = await SendAsync(
+            CreateTopicsMessage
+                .Create([topic with { Name = "not valid" }, topic], timeout, validateOnly: false)
+                .UpTo(create)
+        );
+        await AwaitPartitionsAsync(2);
+        var expanded = await SendAsync(
+            CreatePartitionsMessage.Create([("missing", 3), (name, 3)], timeout, validateOnly: false).UpTo(expand)
+        );
+        await AwaitPartitionsAsync(3);
+        var deleted = await SendAsync(DeleteTopicsMessage.ByName(["missing", name], timeout).UpTo(delete));
+        await AwaitPartitionsAsync(null);
+
+        Assert.Equal("60000", created.Single(result => result.Topic == name).Config["retention.ms"]);
+        Assert.Equal(ErrorCode.TopicException, created.Single(result => result.Topic == "not valid").Error.Code);
+        (string, ErrorCode)[] expected = [("missing", ErrorCode.UnknownTopicOrPart), (name, ErrorCode.NoError)];
+        Assert.Equal(expected, expanded.Select(result => (result.Topic, result.Error.Code)).Order());
+        Assert.Equal(expected, deleted.Select(result => (result.Topic, result.Error.Code)).Order());
+
+        Task<T> SendAsync<T>(BrokerRequest<T> request) => kafka.Client.SendAnyAsync(request, default);
+
+        Task AwaitPartitionsAsync(int? count) =>
+            Eventually.TrueAsync(
+                () =>
+                    Task.FromResult(
+                        other.GetMetadata(timeout).Topics.Find(found => found.Topic == name)?.Partitions.Count == count
+                    ),
+                $"the partitions of {name}"
+            );
+    }
+
     private static async Task<SortedDictionary<short, T>> SendEachAsync<T>(SourceKafka kafka, BrokerRequest<T> request)
     {
         var responses = new SortedDictionary<short, T>();

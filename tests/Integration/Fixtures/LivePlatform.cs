@@ -4,7 +4,6 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Tracing;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
@@ -241,7 +240,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             TimeProvider.System,
             new Random()
         );
-        Admin = new KafkaAdmin(Kafka.BootstrapServers, TimeSpan.FromSeconds(15), NullLogger<KafkaAdmin>.Instance);
+        Admin = new KafkaAdmin(Kafka.BootstrapServers, TimeSpan.FromSeconds(15));
         Events = await EventTopicRecorder.StartAsync(Kafka.BootstrapServers);
     }
 

@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
@@ -191,7 +190,7 @@ internal sealed class SecuredKafka : IAsyncDisposable
 
     private static async Task<bool> CanConnectAsync(ResolvedConnection connection)
     {
-        using var admin = new KafkaAdmin(connection, TimeSpan.FromSeconds(30), NullLogger<KafkaAdmin>.Instance);
+        using var admin = new KafkaAdmin(connection, TimeSpan.FromSeconds(30));
         try
         {
             await admin.DescribeClusterAsync(default);

@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Import;
@@ -35,7 +34,7 @@ public abstract class AdoptionTests(LivePlatform platform, ITestOutputHelper out
         RunOnPlatformAsync(async () =>
         {
             await using var kafka = await SecuredKafka.StartAsync(settings: BrokerSettings);
-            using var admin = new KafkaAdmin(kafka.Broker.BootstrapServers, Timeout, NullLogger<KafkaAdmin>.Instance);
+            using var admin = new KafkaAdmin(kafka.Broker.BootstrapServers, Timeout);
             await FillAsync(admin);
             await using var client = new ExistingClient(kafka.Connection(Listener, SecuredKafka.Limited));
             await Eventually.TrueAsync(() => Task.FromResult(client.RoundTrips > 1), "the client to work", Timeout);

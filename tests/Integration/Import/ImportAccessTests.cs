@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Import;
@@ -53,7 +52,7 @@ public sealed class ImportAccessTests : IDisposable
                 cluster.Spec.Connection,
                 default
             );
-            using var admin = new KafkaAdmin(connection, Timeout, NullLogger<KafkaAdmin>.Instance);
+            using var admin = new KafkaAdmin(connection, Timeout);
             Assert.Equal(cluster.Spec.ClusterId, (await admin.DescribeClusterAsync(default)).ClusterId);
             Assert.DoesNotContain(secret, import.Output);
             Assert.DoesNotContain("PRIVATE KEY", import.Output);
@@ -67,7 +66,7 @@ public sealed class ImportAccessTests : IDisposable
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
         await using var kafka = await SecuredKafka.StartAsync(version);
-        using var admin = new KafkaAdmin(kafka.Broker.BootstrapServers, Timeout, NullLogger<KafkaAdmin>.Instance);
+        using var admin = new KafkaAdmin(kafka.Broker.BootstrapServers, Timeout);
         await admin.AddAclsAsync(
             SecuredKafka.Limited,
             [

@@ -25,7 +25,6 @@ using GitOpsKafka.Tests.Integration.Connect;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Controllers;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;
@@ -59,8 +58,8 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
     {
         _target = target;
         var timeout = TimeSpan.FromSeconds(15);
-        _sourceAdmin = new KafkaAdmin(source.BootstrapServers, timeout, NullLogger<KafkaAdmin>.Instance);
-        _targetAdmin = new KafkaAdmin(target.BootstrapServers, timeout, NullLogger<KafkaAdmin>.Instance);
+        _sourceAdmin = new KafkaAdmin(source.BootstrapServers, timeout);
+        _targetAdmin = new KafkaAdmin(target.BootstrapServers, timeout);
         var options = new KafkaAdminOptions();
         options.Bootstrap[$"{Connect}"] = _pod.Url;
         _connectApis = new ConnectApis(Options.Create(options));

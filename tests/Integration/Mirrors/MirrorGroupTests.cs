@@ -7,7 +7,6 @@ using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;
 
@@ -89,8 +88,7 @@ public sealed class MirrorGroupTests(SharedCaptureBrokers brokers)
         Assert.Empty(MirrorProgressReader.ListUnsupported(view, ["other"]));
     }
 
-    private static KafkaAdmin CreateAdmin(SourceKafka kafka) =>
-        new(kafka.Connection.Bootstrap, SourceKafka.Timeout, NullLogger<KafkaAdmin>.Instance);
+    private static KafkaAdmin CreateAdmin(SourceKafka kafka) => new(kafka.Connection.Bootstrap, SourceKafka.Timeout);
 
     /// <summary>Compares a group after the 6 committed records among 12 offsets have been copied.</summary>
     private static async Task<bool> IsAheadAsync(

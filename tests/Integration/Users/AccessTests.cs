@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 
@@ -108,11 +107,7 @@ public sealed class AccessTests
             TestDependencies.Current.Kafka(version),
             AclTestBroker.AuthorizerConfig
         );
-        using var admin = new KafkaAdmin(
-            broker.BootstrapServers,
-            TimeSpan.FromSeconds(15),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(15));
         var entity = new QuotaEntity { User = new("anna") };
 
         await admin.SetPasswordAsync("anna", new Password("pencil, with = and €"), 8192, default);

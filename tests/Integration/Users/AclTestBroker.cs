@@ -11,7 +11,6 @@ using GitOpsKafka.Tests.Integration.Certificates;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Controllers;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 
@@ -108,7 +107,7 @@ internal sealed class AclTestBroker : IAsyncDisposable
             "sasl.enabled.mechanisms=SCRAM-SHA-512",
             "scram-sha-512.sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required;"
         );
-        _admin = new KafkaAdmin(_broker.BootstrapServers, TimeSpan.FromSeconds(15), NullLogger<KafkaAdmin>.Instance);
+        _admin = new KafkaAdmin(_broker.BootstrapServers, TimeSpan.FromSeconds(15));
         await _admin.CreateTopicAsync(Topic, 1, 1, new Dictionary<string, string>(), default);
         await CreateClusterAsync();
         _worker = TestWorkerServices

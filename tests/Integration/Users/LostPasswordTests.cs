@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 
@@ -119,8 +118,7 @@ public sealed class LostPasswordTests
         }
     }
 
-    private static KafkaAdmin AdminOf(KafkaBroker broker) =>
-        new(broker.BootstrapServers, TimeSpan.FromSeconds(15), NullLogger<KafkaAdmin>.Instance);
+    private static KafkaAdmin AdminOf(KafkaBroker broker) => new(broker.BootstrapServers, TimeSpan.FromSeconds(15));
 
     private static async Task<bool> HasPasswordAsync(KafkaAdmin admin, string? name) =>
         (await admin.DescribeUsersAsync(name, default)).GetValueOrDefault("checkout")?.Iterations is not null;

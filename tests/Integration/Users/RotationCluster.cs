@@ -15,7 +15,6 @@ using GitOpsKafka.Tests.Integration.Certificates;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Controllers;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
 using CertificateAuthority = GitOpsKafka.Platform.Certificates.CertificateAuthority;
 
 namespace GitOpsKafka.Tests.Integration.Users;
@@ -63,7 +62,7 @@ internal sealed class RotationCluster : IAsyncDisposable
             await ConfigureAsync(broker);
         await Task.WhenAll(_brokers.Nodes.Select(broker => broker.StartAsync(default)));
 
-        _admin = new KafkaAdmin(_brokers.BootstrapServers, TimeSpan.FromSeconds(30), NullLogger<KafkaAdmin>.Instance);
+        _admin = new KafkaAdmin(_brokers.BootstrapServers, TimeSpan.FromSeconds(30));
         await _admin.CreateTopicAsync(
             Topic,
             brokerCount,

@@ -9,7 +9,6 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Xunit.Abstractions;
 
@@ -87,11 +86,7 @@ public sealed class UnknownVersionTests(CrashServers servers, ITestOutputHelper 
     private async Task UpgradeAsync(KubernetesHttpApi api, WorkingCopy workingCopy, KafkaBrokers brokers)
     {
         await WaitForReadyAsync(api, "4.2-IV1");
-        using var admin = new KafkaAdmin(
-            brokers.BootstrapServers,
-            TimeSpan.FromSeconds(15),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(brokers.BootstrapServers, TimeSpan.FromSeconds(15));
 
         var commit = await PushAsync(workingCopy, "4.3.1");
         var status = await WaitForReadyAsync(api, "30");

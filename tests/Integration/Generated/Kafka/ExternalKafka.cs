@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
-using Microsoft.Extensions.Logging.Abstractions;
 using QuotaEntity = GitOpsKafka.Platform.Observation.QuotaEntity;
 using QuotaLimits = GitOpsKafka.Platform.Observation.QuotaLimits;
 using QuotaName = GitOpsKafka.Platform.Observation.QuotaName;
@@ -105,11 +104,7 @@ internal static class ExternalKafka
     /// <summary>librdkafka has no requests for quotas, so the product's client writes them.</summary>
     private static async Task SetQuotaAsync(RealKafka kafka, string user, QuotaLimits limits)
     {
-        using var admin = new KafkaAdmin(
-            kafka.Brokers.BootstrapServers,
-            TimeSpan.FromSeconds(30),
-            NullLogger<KafkaAdmin>.Instance
-        );
+        using var admin = new KafkaAdmin(kafka.Brokers.BootstrapServers, TimeSpan.FromSeconds(30));
         await admin.SetQuotaAsync(new QuotaEntity { User = new QuotaName(user) }, limits, default);
     }
 

@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
 
@@ -68,6 +67,5 @@ public sealed class KafkaAdminsTests
         return ResourceKey.Parse("ExternalKafkaCluster/streaming/legacy");
     }
 
-    private KafkaAdmins CreateAdmins() =>
-        new(_kubernetes, Options.Create(new KafkaAdminOptions()), _time, NullLogger<KafkaAdmin>.Instance);
+    private KafkaAdmins CreateAdmins() => new(_kubernetes, Options.Create(new KafkaAdminOptions()), _time);
 }

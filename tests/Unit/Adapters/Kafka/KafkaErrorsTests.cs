@@ -1,5 +1,4 @@
 using Confluent.Kafka;
-using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
@@ -19,17 +18,11 @@ public sealed class KafkaErrorsTests
         Assert.Equal(isRejection, KafkaErrors.ToException("create topic orders", new Error(code)).IsRejection);
 
     [Fact]
-    public void Topic_error_takes_precedence_over_the_request_error()
+    public void Exception_has_the_operation_the_code_and_the_message_of_the_broker()
     {
-        var report = new CreatePartitionsReport
-        {
-            Topic = "orders",
-            Error = new Error(ErrorCode.InvalidPartitions, "Topic already has 6 partitions"),
-        };
-
         var error = KafkaErrors.ToException(
             "increase the partition count of topic orders to 3",
-            AdminClientErrors.ByTopic(new CreatePartitionsException([report]))("orders")
+            new Error(ErrorCode.InvalidPartitions, "Topic already has 6 partitions")
         );
 
         Assert.True(error.IsRejection);

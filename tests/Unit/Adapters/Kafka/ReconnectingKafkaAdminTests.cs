@@ -1,8 +1,9 @@
+using System.Net;
+using System.Net.Sockets;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Ports;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
@@ -165,18 +166,22 @@ public sealed class ReconnectingKafkaAdminTests : IDisposable
     }
 
     [Fact]
-    public void Unreadable_certificate_is_a_retriable_admin_error()
+    public async Task Unreadable_certificate_is_a_retriable_admin_error()
     {
-        var failure = Assert.Throws<KafkaAdminException>(() =>
-            KafkaClients.CreateAdmin(
-                new KafkaEndpoint("kafka:9091", IssueCredentials() with { TrustPem = "none" }).CreateSecurity(
-                    TimeProvider.System
-                ),
-                NullLogger.Instance
-            )
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var admin = new KafkaAdmin(
+            $"{listener.LocalEndpoint}",
+            TimeSpan.FromSeconds(30),
+            IssueCredentials() with
+            {
+                TrustPem = "-----BEGIN CERTIFICATE-----\nbm9uZQ==\n-----END CERTIFICATE-----",
+            }
         );
 
-        Assert.StartsWith("connect to kafka:9091: ", failure.Message, StringComparison.Ordinal);
+        var failure = await Assert.ThrowsAsync<KafkaAdminException>(() => admin.DeleteTopicAsync("orders", default));
+
+        Assert.Contains("cannot load the TLS certificates", failure.Message, StringComparison.Ordinal);
         Assert.False(failure.IsRejection);
     }
 

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
+using Confluent.Kafka;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.Connections;
@@ -74,7 +75,11 @@ public sealed class ForwardedKafkaTests : IAsyncLifetime, IDisposable
     [InlineData("payments-0.payments.streaming.svc", false)]
     public async Task Librdkafka_verifies_the_certificate_against_the_name_of_the_broker(string name, bool isAccepted)
     {
-        using var admin = KafkaClients.CreateAdmin(Security(), NullLogger.Instance, _forwarder);
+        using var admin = LibrdkafkaResolver.BuildClient(
+            _forwarder,
+            Security().Configure(new AdminClientConfig()),
+            config => new AdminClientBuilder(config).SetLogHandler((_, _) => { }).Build()
+        );
 
         Assert.Equal(isAccepted, await ReceivesRequestAsync(name));
     }
@@ -117,12 +122,7 @@ public sealed class ForwardedKafkaTests : IAsyncLifetime, IDisposable
     public async Task Forbidden_port_forwarding_is_a_retriable_error_with_the_remedy()
     {
         _server.ForbidsForwarding = true;
-        using var admin = new KafkaAdmin(
-            $"{Broker}:9091",
-            TimeSpan.FromMinutes(1),
-            NullLogger<KafkaAdmin>.Instance,
-            forwarder: _forwarder
-        );
+        using var admin = new KafkaAdmin($"{Broker}:9091", TimeSpan.FromMinutes(1), forwarder: _forwarder);
 
         var failure = await Assert.ThrowsAsync<KafkaAdminException>(() => admin.DescribeClusterAsync(None));
 

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Backup.Restore.Protocol;
+namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>A topic to create. Immutable.</summary>
 internal sealed record NewTopic(
