@@ -4,7 +4,6 @@ using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
-using GitOpsKafka.Backup.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -225,11 +224,11 @@ internal sealed class ClusterClient : IDisposable
     /// <summary>Reads all ACLs.</summary>
     /// <returns>Null if the cluster has no authorizer.</returns>
     public Task<List<LiveAcl>?> DescribeAclsAsync(CancellationToken cancellationToken) =>
-        SendAnyAsync(AccessMessages.DescribeAcls, cancellationToken);
+        SendAnyAsync(AclsMessage.Verbatim, cancellationToken);
 
     /// <summary>Reads all client quotas.</summary>
     public Task<List<LiveQuota>> DescribeQuotasAsync(CancellationToken cancellationToken) =>
-        SendAnyAsync(AccessMessages.DescribeQuotas, cancellationToken);
+        SendAnyAsync(QuotasMessage.Verbatim, cancellationToken);
 
     public void Dispose() => _pool.Dispose();
 

@@ -1,7 +1,7 @@
+using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Backup.Restore.Protocol;
 
 namespace GitOpsKafka.Backup.Restore;
 
@@ -37,11 +37,11 @@ internal static class AccessRestore
         acls = [.. acls.Select(Rename).Distinct()];
         await fence.KeepAsync(acls.FindAll(AclFence.ResemblesFence), cancellationToken);
         foreach (var chunk in acls.Chunk(AclFence.MaxAclsInRequest))
-            await client.SendAnyAsync(AccessWriteMessages.CreateAcls(chunk), cancellationToken);
+            await client.SendAnyAsync(AlterAclsMessage.Add(chunk), cancellationToken);
 
         var quotas = plan.Quotas.Select(quota => new LiveQuota(quota.Entity, quota.Values));
         foreach (var chunk in quotas.Chunk(MaxQuotasInRequest))
-            await client.SendAnyAsync(AccessWriteMessages.SetQuotas(chunk), cancellationToken);
+            await client.SendAnyAsync(SetQuotaMessage.Merge(chunk), cancellationToken);
 
         LiveAcl Rename(LiveAcl acl) =>
             AclFence.NamesTopic(acl) && targets.TryGetValue(acl.ResourceName, out var target)

@@ -1,7 +1,6 @@
+using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Backup.Kafka.Protocol;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Backup.Restore.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Ports;
 
@@ -92,7 +91,7 @@ internal sealed class AclFence(ClusterClient client, RestoreJournal journal, str
         foreach (var (other, _) in others)
             await DisownAsync(other, inherited, cancellationToken);
         foreach (var chunk in missing.Chunk(MaxAclsInRequest))
-            await client.SendAnyAsync(AccessWriteMessages.CreateAcls(chunk), cancellationToken);
+            await client.SendAnyAsync(AlterAclsMessage.Add(chunk), cancellationToken);
         await WaitForBrokersAsync(acls => acls.IsSupersetOf(wanted), cancellationToken);
     }
 
@@ -103,7 +102,7 @@ internal sealed class AclFence(ClusterClient client, RestoreJournal journal, str
         if (owned.Count > 0 && await DescribeAclsAsync(client, cancellationToken) is not null)
         {
             foreach (var chunk in owned.Chunk(MaxAclsInRequest))
-                await client.SendAnyAsync(AccessWriteMessages.DeleteAcls(chunk), cancellationToken);
+                await client.SendAnyAsync(AlterAclsMessage.Remove(chunk), cancellationToken);
             await WaitForBrokersAsync(acls => !acls.Overlaps(owned), cancellationToken);
         }
 
@@ -138,7 +137,7 @@ internal sealed class AclFence(ClusterClient client, RestoreJournal journal, str
             var cluster = await client.DescribeAsync([], cancellationToken);
             foreach (var broker in cluster.Brokers)
             {
-                var acls = await client.SendAsync(broker, AccessMessages.DescribeAcls, cancellationToken);
+                var acls = await client.SendAsync(broker, AclsMessage.Verbatim, cancellationToken);
                 if (!isApplied([.. acls ?? []]))
                     return $"broker {broker.Id} has not applied the ACLs of the restore";
             }

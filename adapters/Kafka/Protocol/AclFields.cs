@@ -20,46 +20,35 @@ internal static class AclFields
 
     public static string Principal(string user) => KafkaPrincipal.Of(user);
 
-    /// <summary>Returns the user name of a principal, or null if there is no principal.</summary>
-    public static string? UserOf(string? principal) => principal is null ? null : KafkaPrincipal.NameOf(principal);
+    public static string? UserOf(LiveAcl acl) => KafkaPrincipal.NameOf(acl.Principal);
 
-    /// <summary>
-    /// Writes an ACL to create, or a filter that matches exactly that ACL. Both have the same encoding.
-    /// </summary>
-    public static void Write(RequestWriter request, string user, AclBinding acl) =>
-        request
-            .Byte((byte)((int)acl.Resource.Type + FirstResourceType))
-            .Text(acl.Resource.Name)
-            .Byte((byte)((int)acl.Resource.PatternType + FirstPatternType))
-            .Text(Principal(user))
-            .Text(acl.Host)
-            .Byte((byte)((int)acl.Operation + FirstOperation))
-            .Byte(acl.Permission == AclPermission.Allow ? Allow : Deny)
-            .NoTags();
+    public static LiveAcl Encode(string user, AclBinding acl) =>
+        new(
+            (byte)((int)acl.Resource.Type + FirstResourceType),
+            acl.Resource.Name ?? "",
+            (byte)((int)acl.Resource.PatternType + FirstPatternType),
+            Principal(user),
+            acl.Host,
+            (byte)((int)acl.Operation + FirstOperation),
+            acl.Permission == AclPermission.Allow ? Allow : Deny
+        );
 
     /// <summary>
     /// Decodes an ACL. Returns null if it uses a code from a newer Kafka version, which no manifest can specify.
     /// </summary>
-    public static AclBinding? ToBinding(
-        byte resourceType,
-        string? name,
-        byte patternType,
-        string? host,
-        byte operation,
-        byte permission
-    )
+    public static AclBinding? Decode(LiveAcl live)
     {
         var resource = new AclResource
         {
-            Type = (AclResourceType)(resourceType - FirstResourceType),
-            Name = name,
-            PatternType = (AclPatternType)(patternType - FirstPatternType),
+            Type = (AclResourceType)(live.ResourceType - FirstResourceType),
+            Name = live.ResourceName,
+            PatternType = (AclPatternType)(live.PatternType - FirstPatternType),
         };
         var acl = new AclBinding(
             resource,
-            (AclOperation)(operation - FirstOperation),
-            permission == Allow ? AclPermission.Allow : AclPermission.Deny,
-            host ?? ""
+            (AclOperation)(live.Operation - FirstOperation),
+            live.Permission == Allow ? AclPermission.Allow : AclPermission.Deny,
+            live.Host
         );
         return Enum.IsDefined(resource.Type) && Enum.IsDefined(resource.PatternType) && Enum.IsDefined(acl.Operation)
             ? acl

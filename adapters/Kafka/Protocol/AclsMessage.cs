@@ -16,24 +16,24 @@ internal static class AclsMessage
 
     private static readonly ApiRange Versions = new(Key, 2, 3);
 
-    /// <param name="user">The user name; null for all users.</param>
-    public static BrokerRequest<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> Create(string? user) =>
-        new(
-            Operation,
-            Versions,
-            version => Write(version, user),
-            static (_, response) => Read(response, users: null).ByUser
-        );
+    /// <summary>Requests all ACLs with Kafka's codes. The response is null if the cluster has no authorizer.</summary>
+    public static BrokerRequest<List<LiveAcl>?> Verbatim { get; } = Describe(user: null);
 
     /// <summary>Requests all ACLs, including those that no manifest can specify.</summary>
-    public static BrokerRequest<AclsResponse> All { get; } =
-        new(Operation, Versions, static version => Write(version, user: null), static (_, bytes) => Read(bytes, null));
+    public static BrokerRequest<AclsResponse> All { get; } = Verbatim.Map(acls => GroupByUser(acls, users: null));
+
+    /// <param name="user">The user name; null for all users.</param>
+    public static BrokerRequest<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> Create(string? user) =>
+        Describe(user).Map(acls => GroupByUser(acls, users: null).ByUser);
 
     /// <summary>
     /// Requests all ACLs, because a request has only one filter, and returns those of the given users.
     /// </summary>
     public static BrokerRequest<AclsResponse> ForUsers(IReadOnlySet<string> users) =>
-        new(Operation, Versions, static version => Write(version, user: null), (_, response) => Read(response, users));
+        Verbatim.Map(acls => GroupByUser(acls, users));
+
+    private static BrokerRequest<List<LiveAcl>?> Describe(string? user) =>
+        new(Operation, Versions, version => Write(version, user), static (_, bytes) => Read(bytes));
 
     private static byte[] Write(short version, string? user) =>
         new RequestWriter(Key, version)
@@ -47,21 +47,49 @@ internal static class AclsMessage
             .NoTags()
             .ToArray();
 
-    /// <param name="users">The users to return; null for all.</param>
-    private static AclsResponse Read(ReadOnlySpan<byte> bytes, IReadOnlySet<string>? users)
+    private static List<LiveAcl>? Read(ReadOnlySpan<byte> bytes)
     {
         var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
-        var (error, message) = (response.ReadInt16(), response.ReadString());
-        // A cluster without an authorizer has no ACLs.
+        var error = response.ReadInt16();
         if ((ErrorCode)error == ErrorCode.SecurityDisabled)
-            return new AclsResponse(ImmutableDictionary<string, ImmutableHashSet<AclBinding>>.Empty, TotalCount: 0);
-        KafkaErrors.ThrowIfError(Operation, error, message);
+            return null;
+        KafkaErrors.ThrowIfError(Operation, error, response.ReadString());
+        var acls = new List<LiveAcl>();
+        for (var resources = response.ReadArrayLength(); resources > 0; resources--)
+        {
+            var type = response.ReadByte();
+            var name = response.ReadString() ?? "";
+            var pattern = response.ReadByte();
+            for (var count = response.ReadArrayLength(); count > 0; count--)
+            {
+                var principal = response.ReadString() ?? "";
+                var host = response.ReadString() ?? "";
+                acls.Add(new LiveAcl(type, name, pattern, principal, host, response.ReadByte(), response.ReadByte()));
+                response.SkipTaggedFields();
+            }
+
+            response.SkipTaggedFields();
+        }
+
+        return acls;
+    }
+
+    /// <param name="users">The users to return; null for all.</param>
+    private static AclsResponse GroupByUser(List<LiveAcl>? acls, IReadOnlySet<string>? users)
+    {
         var bindings = new List<(string User, AclBinding Acl)>();
         var unknown = new List<UnknownAcl>();
-        var totalCount = 0;
-        for (var resources = response.ReadArrayLength(); resources > 0; resources--)
-            totalCount += ReadResource(ref response, users, bindings, unknown);
+        foreach (var acl in acls ?? [])
+        {
+            if (AclFields.UserOf(acl) is not { } user || users?.Contains(user) == false)
+                continue;
+            if (AclFields.Decode(acl) is { } binding)
+                bindings.Add((user, binding));
+            else
+                unknown.Add(new UnknownAcl(user, acl.ResourceType, acl.ResourceName, acl.PatternType, acl.Operation));
+        }
+
         var byUser = bindings
             .GroupBy(entry => entry.User, StringComparer.Ordinal)
             .ToImmutableDictionary(
@@ -69,33 +97,6 @@ internal static class AclsMessage
                 user => user.Select(entry => entry.Acl).ToImmutableHashSet(),
                 StringComparer.Ordinal
             );
-        return new AclsResponse(byUser, totalCount) { Unknown = [.. unknown] };
-    }
-
-    /// <returns>The number of ACLs on the resource, including those of other users.</returns>
-    private static int ReadResource(
-        ref ResponseReader response,
-        IReadOnlySet<string>? users,
-        List<(string User, AclBinding Acl)> bindings,
-        List<UnknownAcl> unknown
-    )
-    {
-        var (type, name, pattern) = (response.ReadByte(), response.ReadString(), response.ReadByte());
-        var count = response.ReadArrayLength();
-        for (var index = 0; index < count; index++)
-        {
-            var user = AclFields.UserOf(response.ReadString());
-            var (host, operation, permission) = (response.ReadString(), response.ReadByte(), response.ReadByte());
-            response.SkipTaggedFields();
-            if (user is null || users?.Contains(user) == false)
-                continue;
-            if (AclFields.ToBinding(type, name, pattern, host, operation, permission) is { } acl)
-                bindings.Add((user, acl));
-            else
-                unknown.Add(new UnknownAcl(user, type, name ?? "", pattern, operation));
-        }
-
-        response.SkipTaggedFields();
-        return count;
+        return new AclsResponse(byUser, acls?.Count ?? 0) { Unknown = [.. unknown] };
     }
 }

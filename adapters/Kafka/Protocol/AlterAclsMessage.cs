@@ -16,50 +16,69 @@ internal static class AlterAclsMessage
     public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<AclChange> changes)
     {
         var isRemoval = changes[0].IsRemoval;
+        var groups = changes.Select(change => change.Acls.Select(acl => AclFields.Encode(change.Name, acl)).ToList());
+        var request = Create([.. groups], isRemoval)
+            .Map<IReadOnlyList<CallResult<bool>>>(errors =>
+                [.. changes.Zip(errors, (change, error) => CallResult.Of(change, error))]
+            );
+        return request with { Operation = WriteBatch.Describe(changes, request.Operation) };
+    }
+
+    /// <summary>Adds ACLs of any principal. The request fails with the first error.</summary>
+    public static BrokerRequest<bool> Add(IReadOnlyCollection<LiveAcl> acls) =>
+        Create([acls], isRemoval: false).FailOnAnyError();
+
+    /// <summary>Removes exactly these ACLs. The request fails with the first error.</summary>
+    public static BrokerRequest<bool> Remove(IReadOnlyCollection<LiveAcl> acls) =>
+        Create([acls], isRemoval: true).FailOnAnyError();
+
+    private static BrokerRequest<List<Error>> Create(List<IReadOnlyCollection<LiveAcl>> groups, bool isRemoval)
+    {
         var key = isRemoval ? ApiKey.DeleteAcls : ApiKey.CreateAcls;
         return new(
-            WriteBatch.Describe(changes, isRemoval ? "remove ACLs" : "add ACLs"),
+            isRemoval ? "remove ACLs" : "add ACLs",
             new ApiRange(key, 2, 3),
-            version => Write(key, version, changes),
-            (_, response) => Read(changes, response)
+            version => Write(key, version, [.. groups.SelectMany(acls => acls)]),
+            (_, response) => Read(groups, isRemoval, response)
         );
     }
 
-    private static byte[] Write(ApiKey key, short version, IReadOnlyList<AclChange> changes)
+    /// <summary>An ACL to create has the same encoding as a filter that matches exactly that ACL.</summary>
+    private static byte[] Write(ApiKey key, short version, List<LiveAcl> acls)
     {
-        var request = new RequestWriter(key, version).ArrayLength(changes.Sum(change => change.Acls.Count));
-        foreach (var change in changes)
+        var request = new RequestWriter(key, version).ArrayLength(acls.Count);
+        foreach (var acl in acls)
         {
-            foreach (var acl in change.Acls)
-                AclFields.Write(request, change.Name, acl);
+            request.Byte(acl.ResourceType).Text(acl.ResourceName).Byte(acl.PatternType);
+            request.Text(acl.Principal).Text(acl.Host).Byte(acl.Operation).Byte(acl.Permission).NoTags();
         }
 
         return request.NoTags().ToArray();
     }
 
-    /// <summary>Reads one result per ACL. The results have the order of the request.</summary>
-    private static List<CallResult<bool>> Read(IReadOnlyList<AclChange> changes, ReadOnlySpan<byte> bytes)
+    /// <summary>Returns the first error of each group. The results have the order of the request.</summary>
+    private static List<Error> Read(List<IReadOnlyCollection<LiveAcl>> groups, bool isRemoval, ReadOnlySpan<byte> bytes)
     {
         var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
-        if (response.ReadArrayLength() != changes.Sum(change => change.Acls.Count))
+        if (response.ReadArrayLength() != groups.Sum(acls => acls.Count))
             throw new IOException("the broker's response does not contain one result per ACL");
-        var results = new List<CallResult<bool>>(changes.Count);
-        foreach (var change in changes)
+        var errors = new List<Error>(groups.Count);
+        foreach (var acls in groups)
         {
             var error = new Error(ErrorCode.NoError);
-            for (var count = change.Acls.Count; count > 0; count--)
+            for (var count = acls.Count; count > 0; count--)
             {
                 error = FirstError(error, response.ReadItemError());
-                if (change.IsRemoval)
+                if (isRemoval)
                     error = ReadRemoved(error, ref response);
                 response.SkipTaggedFields();
             }
 
-            results.Add(CallResult.Of(change, error));
+            errors.Add(error);
         }
 
-        return results;
+        return errors;
     }
 
     /// <summary>Reads the ACLs that matched a filter, each with the result of its deletion.</summary>

@@ -44,4 +44,12 @@ internal static class CallResult
             return new CallResult<bool>(!error.IsError);
         return new CallResult<bool>(false, KafkaErrors.ToException(write.Operation, error));
     }
+
+    /// <summary>Returns a request that throws the first error of any of its items.</summary>
+    public static BrokerRequest<bool> FailOnAnyError(this BrokerRequest<List<Error>> request) =>
+        request.Map(errors =>
+            errors.Find(error => error.IsError) is { } first
+                ? throw KafkaErrors.ToException(request.Operation, first)
+                : true
+        );
 }

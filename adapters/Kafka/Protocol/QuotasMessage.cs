@@ -23,14 +23,17 @@ internal static class QuotasMessage
     private const ApiKey Key = ApiKey.DescribeClientQuotas;
     private const byte ExactName = 0;
 
-    /// <summary>Requests all quotas, with an empty filter that is not strict.</summary>
-    public static BrokerRequest<ImmutableDictionary<QuotaEntity, QuotaLimits>> Request { get; } =
+    /// <summary>Requests all quotas with Kafka's names. The filter is empty and not strict.</summary>
+    public static BrokerRequest<List<LiveQuota>> Verbatim { get; } =
         new(
             Operation,
             new ApiRange(Key, 1, 1),
             static version => new RequestWriter(Key, version).ArrayLength(0).Boolean(false).NoTags().ToArray(),
             static (_, response) => Read(response)
         );
+
+    /// <summary>Requests all quotas whose entity types are known.</summary>
+    public static BrokerRequest<ImmutableDictionary<QuotaEntity, QuotaLimits>> Request { get; } = Verbatim.Map(Decode);
 
     /// <summary>
     /// Requests the quota that applies to a user regardless of the client id. The strict filter excludes all other
@@ -50,36 +53,29 @@ internal static class QuotasMessage
                     .Boolean(true)
                     .NoTags()
                     .ToArray(),
-            static (_, response) => Read(response)
+            static (_, response) => Decode(Read(response))
         );
 
-    private static ImmutableDictionary<QuotaEntity, QuotaLimits> Read(ReadOnlySpan<byte> bytes)
+    /// <summary>Reads an entity, which has the same encoding in the response to a change.</summary>
+    public static IReadOnlyDictionary<string, string?> ReadEntity(ref ResponseReader response)
     {
-        var response = new ResponseReader(bytes);
-        response.ReadInt32(); // throttle time
-        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
-        var quotas = ImmutableDictionary.CreateBuilder<QuotaEntity, QuotaLimits>();
+        var entity = new SortedDictionary<string, string?>(StringComparer.Ordinal);
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
-            var entity = ReadEntity(ref response);
-            var limits = ReadLimits(ref response);
-            if (entity is not null)
-                quotas[entity] = limits;
+            entity[response.ReadString() ?? ""] = response.ReadString();
             response.SkipTaggedFields();
         }
 
-        return quotas.ToImmutable();
+        return entity;
     }
 
-    /// <summary>Reads an entity, which has the same encoding in the response to a change.</summary>
     /// <returns>Null if a part has an unknown type, such as Redpanda's <c>client-id-prefix</c>.</returns>
-    public static QuotaEntity? ReadEntity(ref ResponseReader response)
+    public static QuotaEntity? DecodeEntity(IReadOnlyDictionary<string, string?> parts)
     {
         var entity = new QuotaEntity();
-        for (var count = response.ReadArrayLength(); count > 0; count--)
+        foreach (var (type, text) in parts)
         {
-            var (type, name) = (response.ReadString(), new QuotaName(response.ReadString()));
-            response.SkipTaggedFields();
+            var name = new QuotaName(text);
             entity = type switch
             {
                 _ when entity is null => null,
@@ -94,14 +90,47 @@ internal static class QuotasMessage
         return entity;
     }
 
-    /// <summary>Reads the limits of one entity, and ignores limits that newer brokers may add.</summary>
-    private static QuotaLimits ReadLimits(ref ResponseReader response)
+    private static List<LiveQuota> Read(ReadOnlySpan<byte> bytes)
+    {
+        var response = new ResponseReader(bytes);
+        response.ReadInt32(); // throttle time
+        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
+        var quotas = new List<LiveQuota>();
+        for (var entries = response.ReadArrayLength(); entries > 0; entries--)
+        {
+            var entity = ReadEntity(ref response);
+            var limits = new SortedDictionary<string, double>(StringComparer.Ordinal);
+            for (var count = response.ReadArrayLength(); count > 0; count--)
+            {
+                limits[response.ReadString() ?? ""] = response.ReadFloat64();
+                response.SkipTaggedFields();
+            }
+
+            response.SkipTaggedFields();
+            quotas.Add(new LiveQuota(entity, limits));
+        }
+
+        return quotas;
+    }
+
+    private static ImmutableDictionary<QuotaEntity, QuotaLimits> Decode(List<LiveQuota> quotas)
+    {
+        var decoded = ImmutableDictionary.CreateBuilder<QuotaEntity, QuotaLimits>();
+        foreach (var quota in quotas)
+        {
+            if (DecodeEntity(quota.Entity) is { } entity)
+                decoded[entity] = DecodeLimits(quota);
+        }
+
+        return decoded.ToImmutable();
+    }
+
+    /// <summary>Ignores the limits that newer brokers may add.</summary>
+    private static QuotaLimits DecodeLimits(LiveQuota quota)
     {
         var limits = QuotaLimits.None;
-        for (var count = response.ReadArrayLength(); count > 0; count--)
+        foreach (var (limit, value) in quota.Limits)
         {
-            var (limit, value) = (response.ReadString(), response.ReadFloat64());
-            response.SkipTaggedFields();
             limits = limit switch
             {
                 ProducerByteRate => limits with { ProducerByteRate = (long)value },

@@ -9,59 +9,80 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// </summary>
 internal static class SetQuotaMessage
 {
+    private const string Operation = "set quotas";
     private const ApiKey Key = ApiKey.AlterClientQuotas;
 
     /// <param name="changes">At most one change per entity.</param>
     public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<QuotaChange> changes) =>
+        Create(WriteBatch.Describe(changes, Operation), [.. changes.Select(EntryOf)])
+            // Kafka returns the results in any order.
+            .Map(results => results.ToLookup(result => result.Entity, result => result.Error))
+            .Map<IReadOnlyList<CallResult<bool>>>(errors =>
+                [.. changes.Select(change => CallResult.Of(change, errors[change.Entity].FirstOrDefault()))]
+            );
+
+    /// <summary>Sets the given limits and keeps the others. The request fails with the first error.</summary>
+    public static BrokerRequest<bool> Merge(IEnumerable<LiveQuota> quotas) =>
+        Create(Operation, [.. quotas.Select(EntryOf)])
+            .Map(results => results.ConvertAll(result => result.Error))
+            .FailOnAnyError();
+
+    private static BrokerRequest<List<(QuotaEntity? Entity, Error Error)>> Create(
+        string operation,
+        List<Entry> entries
+    ) => new(operation, new ApiRange(Key, 1, 1), version => Write(version, entries), static (_, bytes) => Read(bytes));
+
+    /// <summary>Kafka accepts the removal of a limit that is not set or that does not apply to the entity.</summary>
+    private static Entry EntryOf(QuotaChange change) =>
         new(
-            WriteBatch.Describe(changes, "set quotas"),
-            new ApiRange(Key, 1, 1),
-            version => Write(version, changes),
-            (_, response) => Read(changes, response)
+            change.EntityParts(),
+            [
+                (QuotasMessage.ProducerByteRate, change.Limits.ProducerByteRate),
+                (QuotasMessage.ConsumerByteRate, change.Limits.ConsumerByteRate),
+                (QuotasMessage.RequestPercentage, change.Limits.RequestPercentage),
+                (QuotasMessage.ControllerMutationRate, change.Limits.ControllerMutationRate),
+                (QuotasMessage.ConnectionCreationRate, change.Limits.ConnectionCreationRate),
+            ]
         );
 
-    private static byte[] Write(short version, IReadOnlyList<QuotaChange> changes)
+    private static Entry EntryOf(LiveQuota quota) =>
+        new(
+            [.. quota.Entity.Select(part => (part.Key, part.Value))],
+            [.. quota.Limits.Select(limit => (limit.Key, (double?)limit.Value))]
+        );
+
+    private static byte[] Write(short version, List<Entry> entries)
     {
-        var request = new RequestWriter(Key, version).ArrayLength(changes.Count);
-        foreach (var change in changes)
-            WriteEntry(request, change.EntityParts(), change.Limits);
+        var request = new RequestWriter(Key, version).ArrayLength(entries.Count);
+        foreach (var (entity, limits) in entries)
+        {
+            request.ArrayLength(entity.Count);
+            foreach (var (type, name) in entity)
+                request.Text(type).Text(name).NoTags();
+            request.ArrayLength(limits.Count);
+            foreach (var (limit, value) in limits)
+                request.Text(limit).Float64(value ?? 0).Boolean(value is null).NoTags();
+            request.NoTags();
+        }
+
         return request.Boolean(false).NoTags().ToArray(); // validateOnly is false
     }
 
-    private static void WriteEntry(RequestWriter request, List<(string Type, string? Name)> entity, QuotaLimits limits)
-    {
-        request.ArrayLength(entity.Count);
-        foreach (var (type, name) in entity)
-            request.Text(type).Text(name).NoTags();
-        (string Name, double? Value)[] entries =
-        [
-            (QuotasMessage.ProducerByteRate, limits.ProducerByteRate),
-            (QuotasMessage.ConsumerByteRate, limits.ConsumerByteRate),
-            (QuotasMessage.RequestPercentage, limits.RequestPercentage),
-            (QuotasMessage.ControllerMutationRate, limits.ControllerMutationRate),
-            (QuotasMessage.ConnectionCreationRate, limits.ConnectionCreationRate),
-        ];
-        request.ArrayLength(entries.Length);
-        // Kafka accepts the removal of a limit that is not set or that does not apply to the entity.
-        foreach (var (limit, value) in entries)
-            request.Text(limit).Float64(value ?? 0).Boolean(value is null).NoTags();
-        request.NoTags();
-    }
-
-    /// <summary>Matches the results by entity, because Kafka returns them in any order.</summary>
-    private static List<CallResult<bool>> Read(IReadOnlyList<QuotaChange> changes, ReadOnlySpan<byte> bytes)
+    private static List<(QuotaEntity? Entity, Error Error)> Read(ReadOnlySpan<byte> bytes)
     {
         var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
-        var errors = new Dictionary<QuotaEntity, Error>();
+        var results = new List<(QuotaEntity?, Error)>();
         for (var count = response.ReadArrayLength(); count > 0; count--)
         {
             var error = response.ReadItemError();
-            if (QuotasMessage.ReadEntity(ref response) is { } entity)
-                errors[entity] = error;
+            results.Add((QuotasMessage.DecodeEntity(QuotasMessage.ReadEntity(ref response)), error));
             response.SkipTaggedFields();
         }
 
-        return [.. changes.Select(change => CallResult.Of(change, errors.GetValueOrDefault(change.Entity)))];
+        return results;
     }
+
+    /// <param name="Limits">A null value removes the limit.</param>
+    private sealed record Entry(List<(string Type, string? Name)> Entity, List<(string Name, double? Value)> Limits);
 }

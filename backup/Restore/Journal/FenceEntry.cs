@@ -1,4 +1,4 @@
-using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Adapters.Kafka.Protocol;
 
 namespace GitOpsKafka.Backup.Restore.Journal;
 

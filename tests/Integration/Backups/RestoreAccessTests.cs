@@ -1,12 +1,11 @@
 using System.Text.Json;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Backup.Restore.Protocol;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
@@ -337,7 +336,7 @@ public sealed class RestoreAccessTests(SharedCaptureBrokers brokers)
                 + "\"sourceOffset\":0,\"targetOffset\":0,\"count\":10}",
             (await RunAsync("offsets --id undo", 0)).Output
         );
-        await scenario.Kafka.Client.SendAnyAsync(AccessWriteMessages.DeleteAcls([cluster]), default);
+        await scenario.Kafka.Client.SendAnyAsync(AlterAclsMessage.Remove([cluster]), default);
 
         async Task<(string Output, string Error)> RunAsync(string line, int expectedCode)
         {
@@ -384,7 +383,7 @@ public sealed class RestoreAccessTests(SharedCaptureBrokers brokers)
 
     private static async Task CreateAclsAsync(RestoreScenario scenario, params LiveAcl[] acls)
     {
-        await scenario.Kafka.Client.SendAnyAsync(AccessWriteMessages.CreateAcls(acls), default);
+        await scenario.Kafka.Client.SendAnyAsync(AlterAclsMessage.Add(acls), default);
         await Eventually.TrueAsync(
             async () => (await scenario.ReadAclsAsync(acls[^1].ResourceName)).Contains(acls[^1]),
             "the ACLs"

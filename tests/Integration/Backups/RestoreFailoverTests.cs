@@ -1,8 +1,7 @@
 using System.Security.Cryptography;
+using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Backup.Restore.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
@@ -42,7 +41,7 @@ public sealed class RestoreFailoverTests
             new Dictionary<string, string?> { ["client-id"] = null },
             new Dictionary<string, double> { ["producer_byte_rate"] = 300_000 }
         );
-        await kafka.Client.SendAnyAsync(AccessWriteMessages.SetQuotas([quota]), default);
+        await kafka.Client.SendAnyAsync(SetQuotaMessage.Merge([quota]), default);
         using var runner = scenario.CreateRunner();
 
         var run = runner.RunAsync(default);
