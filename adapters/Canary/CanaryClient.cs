@@ -10,7 +10,6 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
-using PartitionId = GitOpsKafka.Adapters.Kafka.Records.PartitionId;
 
 namespace GitOpsKafka.Adapters.Canary;
 
@@ -165,7 +164,7 @@ internal sealed class CanaryClient(
     private static CanaryPartition ToCanaryPartition(LivePartition partition) =>
         new(
             partition.TopicId,
-            partition.Id.Partition,
+            partition.Id.Number,
             partition.Leader,
             partition.LeaderEpoch,
             [.. partition.ReplicaIds],

@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
-using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
 
 namespace GitOpsKafka.Adapters.Kafka;
 
@@ -26,7 +25,7 @@ internal sealed class NextRecordFinder(KafkaMetadata metadata, BrokerCalls calls
             {
                 var id = read.Partition.Id;
                 if (response.Value?.Find(read.Partition) is { Error: ErrorCode.NoError } fetched)
-                    found[new PartitionId(id.Topic, id.Partition)] = Search(fetched, read);
+                    found[id] = Search(fetched, read);
             }
         }
 

@@ -4,6 +4,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Capture;

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Capture;
 
@@ -166,5 +166,5 @@ internal sealed class GroupHoldback
     private static PartitionId IdOf(GroupOffset offset) => new(offset.Topic, offset.Partition);
 
     private static Watermark WatermarkOf(PartitionPlan plan) =>
-        new(plan.Cut.Live.Id.Topic, plan.Cut.Live.Id.Partition, plan.Cut.HighWatermark);
+        new(plan.Cut.Live.Id.Topic, plan.Cut.Live.Id.Number, plan.Cut.HighWatermark);
 }

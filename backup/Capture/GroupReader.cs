@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Capture;

@@ -36,7 +36,7 @@ internal sealed class GroupStates(Checkpoint? previous, ClusterCut cut, IReadOnl
         if (unknown is not null && known.Type == GroupKind.Share)
             kept.AddRange(earlier.Where(offset => unknown.Contains(new(offset.Topic, offset.Partition))));
         var unstarted = (unknown ?? [])
-            .Select(partition => (partition.Topic, partition.Partition))
+            .Select(partition => (partition.Topic, Partition: partition.Number))
             .Except(kept.Select(offset => (offset.Topic, offset.Partition)))
             .Where(entry => _partitions.ContainsKey(entry.Topic))
             .GroupBy(entry => entry.Topic, entry => entry.Partition)
@@ -68,5 +68,5 @@ internal sealed class GroupStates(Checkpoint? previous, ClusterCut cut, IReadOnl
         ];
 
     private static GroupOffset ToState(CommittedOffset offset) =>
-        new(offset.Partition.Topic, offset.Partition.Partition, offset.Offset, offset.Metadata);
+        new(offset.Partition.Topic, offset.Partition.Number, offset.Offset, offset.Metadata);
 }

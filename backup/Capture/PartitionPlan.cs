@@ -271,14 +271,14 @@ internal sealed class PartitionPlan
     private PartitionState NewHistory() =>
         new()
         {
-            Partition = Cut.Live.Id.Partition,
+            Partition = Cut.Live.Id.Number,
             Generation = _round.Sequence,
             NextOffset = Cut.LogStart,
             LogStartOffset = Cut.LogStart,
             BeganAt = _round.Time,
         };
 
-    private HistoryKey KeyOf(long generation) => new(_topicId, Cut.Live.Id.Partition, generation);
+    private HistoryKey KeyOf(long generation) => new(_topicId, Cut.Live.Id.Number, generation);
 
     private CopyTask CreateTask(long generation, long from, int? lastEpoch) =>
         new(KeyOf(generation), Cut.Live, GetRetentionClass(), from, Cut.End, lastEpoch);

@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Capture;
 

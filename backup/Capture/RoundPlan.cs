@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Capture;
 
@@ -78,7 +78,7 @@ internal sealed class RoundPlan
     public IEnumerable<BackupGap> NewGaps =>
         from plan in Partitions
         from gap in plan.Gaps
-        select new BackupGap(plan.Cut.Live.Id.Topic, plan.Cut.Live.Id.Partition, gap.From, gap.To, _round.Time);
+        select new BackupGap(plan.Cut.Live.Id.Topic, plan.Cut.Live.Id.Number, gap.From, gap.To, _round.Time);
 
     /// <summary>Applies the result of the tasks, and returns the checkpoint to store. Call it once.</summary>
     /// <param name="finishedAt">When the copying ended.</param>

@@ -39,7 +39,7 @@ internal sealed class ShareAcknowledgements(
     {
         var byKey = starts
             .Where(start => cluster.Topics.ContainsKey(start.Partition.Topic))
-            .ToDictionary(start => $"{group}:{TopicIds.Format(TopicIdOf(start))}:{start.Partition.Partition}");
+            .ToDictionary(start => $"{group}:{TopicIds.Format(TopicIdOf(start))}:{start.Partition.Number}");
         if (byKey.Count == 0)
             return [];
         var coordinators = await client.SendAnyAsync(

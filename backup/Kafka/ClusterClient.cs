@@ -7,7 +7,6 @@ using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
-using PartitionId = GitOpsKafka.Adapters.Kafka.Records.PartitionId;
 
 namespace GitOpsKafka.Backup.Kafka;
 
@@ -242,7 +241,7 @@ internal sealed class ClusterClient : IDisposable
     )
     {
         var request = ListOffsetsMessage.Create(
-            partitions.ConvertAll(partition => (ToProtocol(partition.Id), partition.LeaderEpoch)),
+            partitions.ConvertAll(partition => (partition.Id, partition.LeaderEpoch)),
             kind switch
             {
                 OffsetKind.LogStart => ListOffsetsMessage.Earliest,
@@ -257,9 +256,7 @@ internal sealed class ClusterClient : IDisposable
         return partitions.ToDictionary(
             partition => partition.Id,
             partition =>
-                CallResult
-                    .OfItem(ToProtocol(partition.Id), response, "list the offsets of partition")
-                    .Map(found => found.Offset)
+                CallResult.OfItem(partition.Id, response, "list the offsets of partition").Map(found => found.Offset)
         );
     }
 
@@ -268,14 +265,8 @@ internal sealed class ClusterClient : IDisposable
             ? "Upgrade the brokers. Backups and restores identify topics by ID, which needs at least Kafka 3.1."
             : "Check that the brokers are available and accept this client.";
 
-    private static Platform.Observation.PartitionId ToProtocol(PartitionId id) => new(id.Topic, id.Partition);
-
     private static List<CommittedOffset> ToCommittedOffsets(List<GroupOffset> offsets) =>
-        offsets.ConvertAll(offset => new CommittedOffset(
-            new PartitionId(offset.Partition.Topic, offset.Partition.Number),
-            offset.Offset,
-            offset.Metadata
-        )
+        offsets.ConvertAll(offset => new CommittedOffset(offset.Partition, offset.Offset, offset.Metadata)
         {
             LeaderEpoch = offset.LeaderEpoch,
         });

@@ -1,8 +1,8 @@
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Restore;
@@ -58,7 +58,7 @@ internal static class RestoreErrors
     public static BackupException ForeignWrite(PartitionId partition, string detail) =>
         new(
             BackupReasons.ForeignWrite,
-            $"Another client wrote to partition {partition.Partition} of topic {partition.Topic} during the restore: "
+            $"Another client wrote to partition {partition.Number} of topic {partition.Topic} during the restore: "
                 + $"{detail}. Stop that client. {StartOver}"
         );
 

@@ -6,6 +6,7 @@ using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Losses;
 using GitOpsKafka.Backup.Restore.Records;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -5,6 +5,7 @@ using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Protocol;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -72,7 +72,7 @@ internal static class FetchMessage
                 request.Text(read.Partition.Id.Topic);
             request
                 .ArrayLength(1)
-                .Int32(read.Partition.Id.Partition)
+                .Int32(read.Partition.Id.Number)
                 .Int32(read.Partition.LeaderEpoch)
                 .Int64(read.Position);
             if (version >= 12)

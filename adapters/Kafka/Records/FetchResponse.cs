@@ -12,6 +12,6 @@ internal sealed record FetchResponse(
 
     /// <summary>Returns the result for a partition, or null if the response omits it.</summary>
     public FetchedPartition? Find(LivePartition partition) =>
-        Partitions.GetValueOrDefault((partition.TopicId, null, partition.Id.Partition))
-        ?? Partitions.GetValueOrDefault((null, partition.Id.Topic, partition.Id.Partition));
+        Partitions.GetValueOrDefault((partition.TopicId, null, partition.Id.Number))
+        ?? Partitions.GetValueOrDefault((null, partition.Id.Topic, partition.Id.Number));
 }

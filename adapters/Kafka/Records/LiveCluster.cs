@@ -44,7 +44,7 @@ internal sealed record LiveCluster(
     public LivePartition? Find(Guid topicId, PartitionId partition) =>
         Topics.TryGetValue(partition.Topic, out var topic)
         && topic.Id == topicId
-        && partition.Partition < topic.Partitions.Length
-            ? topic.Partitions[partition.Partition]
+        && partition.Number < topic.Partitions.Length
+            ? topic.Partitions[partition.Number]
             : null;
 }

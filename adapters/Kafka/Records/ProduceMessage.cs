@@ -1,6 +1,7 @@
 using System.Buffers;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Records;
 
@@ -55,7 +56,7 @@ internal static class ProduceMessage
         {
             request.Text(topic.Key).ArrayLength(topic.Count());
             foreach (var batch in topic)
-                request.Int32(batch.Partition.Partition).Bytes(batch.Bytes).NoTags();
+                request.Int32(batch.Partition.Number).Bytes(batch.Bytes).NoTags();
             request.NoTags();
         }
 

@@ -1,4 +1,5 @@
 using Confluent.Kafka;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Records;
 

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Adapters.Kafka.Records;
 

@@ -26,7 +26,7 @@ internal static class ShareStateMessage
     private static byte[] Write(short version, string group, Guid topicId, CommittedOffset start)
     {
         var request = new RequestWriter(Versions.Key, version).Text(group).ArrayLength(1).Uuid(topicId);
-        request.ArrayLength(1).Int32(start.Partition.Partition).Int32(start.LeaderEpoch).NoTags();
+        request.ArrayLength(1).Int32(start.Partition.Number).Int32(start.LeaderEpoch).NoTags();
         return request.NoTags().NoTags().ToArray();
     }
 

@@ -29,7 +29,7 @@ internal static class AlterShareOffsetsMessage
         {
             request.Text(topic.Key).ArrayLength(topic.Count());
             foreach (var offset in topic)
-                request.Int32(offset.Partition.Partition).Int64(offset.Offset).NoTags();
+                request.Int32(offset.Partition.Number).Int64(offset.Offset).NoTags();
             request.NoTags();
         }
 

@@ -39,7 +39,7 @@ internal static class OffsetCommitMessage
             request.Text(topic.Key).ArrayLength(topic.Count());
             foreach (var offset in topic)
             {
-                request.Int32(offset.Partition.Partition).Int64(offset.Offset).Int32(NoLeaderEpoch);
+                request.Int32(offset.Partition.Number).Int64(offset.Offset).Int32(NoLeaderEpoch);
                 request.Text(offset.Metadata ?? "").NoTags();
             }
 

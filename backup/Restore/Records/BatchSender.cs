@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Platform.Observation;
 using BrokerView = GitOpsKafka.Platform.Observation.BrokerView;
 
 namespace GitOpsKafka.Backup.Restore.Records;
@@ -123,7 +124,7 @@ internal sealed class BatchSender : IAsyncDisposable
 
     private static BackupException ToException(PartitionId partition, Error error)
     {
-        var operation = $"write to partition {partition.Partition} of topic {partition.Topic}";
+        var operation = $"write to partition {partition.Number} of topic {partition.Topic}";
         const string CheckTopic = "Check the configuration of the topic and of the brokers, and run the restore again.";
         return error.Code switch
         {

@@ -108,7 +108,7 @@ internal sealed class RecordTransfer(
     private static BackupException Mismatch(TargetPartition partition, string detail) =>
         new(
             BackupReasons.RestoreMismatch,
-            $"Partition {partition.Id.Partition} of topic {partition.Id.Topic} does not match the backup: {detail}. "
+            $"Partition {partition.Id.Number} of topic {partition.Id.Topic} does not match the backup: {detail}. "
                 + $"Check that nothing changes the topic or its configuration. {RestoreErrors.StartOver}"
         );
 

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

@@ -22,7 +22,7 @@ internal sealed class TargetPartitions
     {
         foreach (var partition in _byTopic[topic.TargetName])
         {
-            partition.Records = topic.RecordsByPartition[partition.Id.Partition];
+            partition.Records = topic.RecordsByPartition[partition.Id.Number];
             partition.Written = Math.Min(partition.Written, partition.Records);
         }
     }
@@ -33,7 +33,7 @@ internal sealed class TargetPartitions
         if (_byTopic.TryGetValue(live.Name, out var known) && known.All(partition => partition.Live.TopicId == live.Id))
         {
             foreach (var partition in known)
-                partition.Live = live.Partitions[partition.Id.Partition];
+                partition.Live = live.Partitions[partition.Id.Number];
             return;
         }
 

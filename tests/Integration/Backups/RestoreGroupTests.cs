@@ -1,8 +1,8 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 using static GitOpsKafka.Tests.Integration.Backups.RestoreScenario;

@@ -3,6 +3,7 @@ using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
 
@@ -86,7 +87,7 @@ public sealed class RequestVersionTests(SharedCaptureBrokers brokers)
         var broker = await brokers.GetAsync();
         var kafka = broker.Kafka;
         var topic = (await kafka.CreateTopicAsync("versions.offsets")).Name;
-        var partition = new Platform.Observation.PartitionId(topic, 0);
+        var partition = new PartitionId(topic, 0);
         await kafka.ProduceAsync(topic, 0, "first", "second", "third");
         await kafka.CommitAsync("versions", topic, 0, 2);
         var segment = new DirectoryInfo(Path.Combine(broker.DataFolder, $"{partition}")).GetFiles("*.log").Single();

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
+using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

@@ -3,6 +3,7 @@ using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

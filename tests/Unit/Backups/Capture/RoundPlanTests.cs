@@ -5,6 +5,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Platform.Backups;
+using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

@@ -5,6 +5,7 @@ using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Records;
 using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;
