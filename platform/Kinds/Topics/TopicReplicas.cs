@@ -44,17 +44,22 @@ public static class TopicReplicas
 
     /// <summary>
     /// Returns whether this many brokers store each partition. Every broker reports its own disks, so one broker with
-    /// outdated metadata cannot hide the replicas of the others.
+    /// outdated metadata cannot hide the replicas of the others. Returns false if a listed broker did not respond.
     /// </summary>
     public static bool AreStoredOn(int brokers, TopicView view, KafkaPlacementView placement)
     {
-        var copies = placement
+        var replicas = placement
             .LogDirs.Values.OfType<Observed<ImmutableArray<LogDirContents>>.Known>()
             .SelectMany(logDirs => logDirs.Value)
             .SelectMany(logDir => logDir.Replicas)
             .Where(replica => replica.Partition.Topic == view.Name && !replica.IsFuture)
             .ToLookup(replica => replica.Partition);
-        return view.Partitions.All(partition => copies[new PartitionId(view.Name, partition.Id)].Count() == brokers);
+        return view.Partitions.All(partition =>
+            partition.Replicas.All(broker =>
+                placement.LogDirs.GetValueOrDefault(broker) is Observed<ImmutableArray<LogDirContents>>.Known
+            )
+            && replicas[new PartitionId(view.Name, partition.Id)].Count() == brokers
+        );
     }
 
     /// <param name="cluster">The live cluster. Brokers beyond its desired count are about to be removed.</param>

@@ -25,7 +25,7 @@ public static class TopicStatus
     }
 
     /// <summary>Returns the status of a topic in a managed cluster that matches its manifest.</summary>
-    /// <param name="factor">The replication factor, if a source that is more reliable than the view confirms it.</param>
+    /// <param name="factor">The replication factor, if a more reliable source than the view confirms it.</param>
     public static KafkaTopicStatus UpToDate(KubeObject live, TopicView view, int? factor, DateTimeOffset now)
     {
         var status = Of(live, view, new Health.Ready("TopicReady", $"topic {view.Name} is up to date"), now);
