@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
@@ -11,7 +12,10 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// <param name="describeCluster">Reads the cluster metadata, which names the current controller.</param>
 internal sealed class ControllerCalls(BrokerCalls calls, Func<CancellationToken, Task<KafkaView>> describeCluster)
 {
-    private const int MaxAttempts = 3;
+    private const int MaxAttempts = 6;
+
+    /// <summary>The attempts span 1.5 s, because metadata can name a stopped broker, or none in an election.</summary>
+    private static readonly Backoff Backoff = new(TimeSpan.FromMilliseconds(50), TimeSpan.FromSeconds(1));
 
     /// <summary>
     /// Sends the request, and retries if the controller has moved or is unreachable. The retry is safe, because the
@@ -24,23 +28,24 @@ internal sealed class ControllerCalls(BrokerCalls calls, Func<CancellationToken,
     {
         for (var attempt = 1; ; attempt++)
         {
+            var cluster = await describeCluster(cancellationToken);
             try
             {
-                return await calls.RequestAsync(
-                    FindController(request.Operation, await describeCluster(cancellationToken)),
-                    request,
-                    cancellationToken
-                );
+                return await calls.RequestAsync(FindController(request.Operation, cluster), request, cancellationToken);
             }
             catch (KafkaAdminException failure)
                 when (attempt < MaxAttempts && failure.InnerException is NotControllerException or SocketException)
             {
-                // The next attempt looks up the controller again. The last attempt lets the exception propagate.
+                await Task.Delay(Backoff.Delay(attempt - 1), TimeProvider.System, cancellationToken);
             }
         }
     }
 
     private static BrokerView FindController(string operation, KafkaView cluster) =>
         cluster.Brokers.FirstOrDefault(broker => broker.Id == cluster.ControllerId)
-        ?? throw new KafkaAdminException(isRejection: false, $"{operation}: the cluster has no active controller");
+        ?? throw new KafkaAdminException(
+            isRejection: false,
+            $"{operation}: the cluster has no active controller",
+            new NotControllerException()
+        );
 }

@@ -107,12 +107,12 @@ public sealed class BrokerCallsTests
     }
 
     [Fact]
-    public async Task Controller_discovery_stops_after_three_attempts()
+    public async Task Controller_discovery_stops_after_six_attempts()
     {
         await using var broker = Broker(1, "0000 0001", NotController);
 
         var failure = await Assert.ThrowsAsync<KafkaAdminException>(() =>
-            Controller([broker.View], 1, 1, 1, 1).RequestAsync(AddVoter, default)
+            Controller([broker.View], 1).RequestAsync(AddVoter, default)
         );
 
         Assert.Equal(
@@ -120,7 +120,7 @@ public sealed class BrokerCallsTests
             (failure.Message, failure.IsRejection)
         );
         Assert.Equal(41, failure.Code);
-        Assert.Equal(3, broker.Requests.Count);
+        Assert.Equal(6, broker.Requests.Count);
     }
 
     [Fact]
@@ -144,12 +144,18 @@ public sealed class BrokerCallsTests
         new(id, (key, _) => key == 18 ? $"{ApiVersionsHeader} 02 0050 {range} 00 00000000 00" : response);
 
     /// <summary>Creates a client for a cluster whose controller changes.</summary>
-    /// <param name="controllers">The controller id that each successive metadata request returns.</param>
+    /// <param name="controllers">The controller id of each successive metadata response. The last one repeats.</param>
     private static ControllerCalls Controller(BrokerView[] brokers, params int[] controllers)
     {
         var controllerIds = new Queue<int>(controllers);
         return new ControllerCalls(Calls, _ =>
-            Task.FromResult(new KafkaView("c", controllerIds.Dequeue(), [.. brokers]))
+            Task.FromResult(
+                new KafkaView(
+                    "c",
+                    controllerIds.Count > 1 ? controllerIds.Dequeue() : controllerIds.Peek(),
+                    [.. brokers]
+                )
+            )
         );
     }
 }
