@@ -78,7 +78,7 @@ internal sealed class ReconnectingKafkaAdmin(
         {
             // The client certificate or the CAs may have been rotated, so the next call resolves the endpoint again.
             _hasFailed = true;
-            if (failure.InnerException is TimeoutException or ObjectDisposedException)
+            if (failure.InnerException is TimeoutException)
                 _brokenLease = lease;
             throw;
         }

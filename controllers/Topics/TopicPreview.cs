@@ -10,7 +10,7 @@ namespace GitOpsKafka.Controllers.Topics;
 /// <summary>Finds out whether Kafka would accept the change of a topic, and how many records are at risk.</summary>
 internal static class TopicPreview
 {
-    /// <summary>A Kafka client has many requests in progress on one connection.</summary>
+    /// <summary>A Kafka client combines concurrent calls into shared requests.</summary>
     public const int MaxConcurrent = 32;
 
     private const string Retention = "retention.ms";

@@ -57,6 +57,27 @@ public sealed class QuotaTests
         await WaitForQuotasAsync(admin, []);
     }
 
+    [SkippableFact]
+    [Trait("Category", "Soak")]
+    public async Task Mutation_quota_delays_topic_writes_and_fails_none()
+    {
+        Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
+        await using var broker = await KafkaBroker.StartNewAsync(default, TestDependencies.Current.Kafka());
+        using var admin = new KafkaAdmin(broker.BootstrapServers, TimeSpan.FromSeconds(30));
+        var quotas = new Dictionary<QuotaEntity, QuotaLimits> { [AnyClient] = new() { ControllerMutationRate = 5 } };
+        await admin.SetQuotaAsync(AnyClient, quotas[AnyClient], default);
+        await WaitForQuotasAsync(admin, quotas);
+        // The 80 partitions exceed the burst of 11 seconds that Kafka allows.
+        var topics = Enumerable.Range(0, 20).Select(number => $"orders-{number}").ToList();
+
+        await Task.WhenAll(
+            topics.Select(topic => admin.CreateTopicAsync(topic, 4, 1, new Dictionary<string, string>(), default))
+        );
+        var deleted = await Task.WhenAll(topics.Take(5).Select(topic => admin.DeleteTopicAsync(topic, default)));
+
+        Assert.All(deleted, Assert.True);
+    }
+
     private static Task WaitForQuotasAsync(KafkaAdmin admin, Dictionary<QuotaEntity, QuotaLimits> quotas) =>
         Eventually.TrueAsync(
             async () => (await admin.DescribeQuotasAsync(default)).ToHashSet().SetEquals(quotas),

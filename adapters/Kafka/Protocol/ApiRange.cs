@@ -3,11 +3,15 @@ namespace GitOpsKafka.Adapters.Kafka.Protocol;
 /// <summary>An inclusive range of versions of one Kafka API. Immutable.</summary>
 internal sealed record ApiRange(ApiKey Key, short MinVersion, short MaxVersion)
 {
-    /// <summary>Returns the highest version in both ranges, or null if they do not overlap.</summary>
-    public short? HighestCommonVersion(ApiRange other) =>
-        Math.Min(MaxVersion, other.MaxVersion) is var highest && highest >= Math.Max(MinVersion, other.MinVersion)
-            ? highest
-            : null;
+    /// <summary>If set, the client uses a later version only if the broker requires it.</summary>
+    public short? Preferred { get; init; }
+
+    /// <summary>Returns the highest or the preferred version in both ranges, or null if they do not overlap.</summary>
+    public short? Negotiate(ApiRange broker)
+    {
+        var (lowest, highest) = (Math.Max(MinVersion, broker.MinVersion), Math.Min(MaxVersion, broker.MaxVersion));
+        return lowest <= highest ? Math.Clamp(Preferred ?? highest, lowest, highest) : null;
+    }
 
     public override string ToString() => MinVersion == MaxVersion ? $"{MinVersion}" : $"{MinVersion} to {MaxVersion}";
 }

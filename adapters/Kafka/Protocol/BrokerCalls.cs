@@ -40,7 +40,7 @@ internal sealed class BrokerCalls
     /// <param name="timeout">The timeout for one broker, including the wait for a free connection.</param>
     public static BrokerCalls Pooled(BrokerPool pool, TimeSpan timeout) => new(timeout, pool);
 
-    /// <summary>Sends the request in the highest version that both sides support.</summary>
+    /// <summary>Sends the request in a version that both sides support.</summary>
     /// <exception cref="KafkaAdminException">
     /// The broker did not respond, reported an error, or supports no common version of the request. The last case is a
     /// rejection.

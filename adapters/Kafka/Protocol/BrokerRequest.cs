@@ -34,7 +34,4 @@ internal sealed record BrokerRequest<T>(
             GetBuffer = GetBuffer,
             WriteBuffered = WriteBuffered,
         };
-
-    /// <summary>Returns the same request without the later versions.</summary>
-    public BrokerRequest<T> UpTo(short version) => this with { Versions = Versions with { MaxVersion = version } };
 }

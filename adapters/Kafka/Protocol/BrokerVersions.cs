@@ -22,12 +22,12 @@ internal sealed record BrokerVersions(ImmutableDictionary<ApiKey, ApiRange> Requ
     public ImmutableSortedDictionary<string, int> Finalized { get; init; } =
         ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal);
 
-    /// <summary>Returns the highest version that both the client and the broker support.</summary>
+    /// <summary>Returns the best version that both the client and the broker support.</summary>
     /// <exception cref="UnsupportedApiVersionException">There is no common version.</exception>
     public short NegotiateVersion(ApiRange clientRange)
     {
         var brokerRange = Requests.GetValueOrDefault(clientRange.Key);
-        return brokerRange?.HighestCommonVersion(clientRange)
+        return (brokerRange is null ? null : clientRange.Negotiate(brokerRange))
             ?? throw new UnsupportedApiVersionException(clientRange, brokerRange);
     }
 }

@@ -3,8 +3,9 @@ using Confluent.Kafka;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// CreatePartitions, versions 2 and 3, which the controller serves. In version 3, it fails a topic that exceeds the
-/// client's quota. Pure. Source: KIP-599 and https://kafka.apache.org/protocol#The_Messages_CreatePartitions.
+/// CreatePartitions, versions 2 and 3, which the controller serves. In the preferred version 2, a mutation
+/// quota only delays the client. In later versions, Kafka fails the topics that exceed it. Pure. Source: KIP-599 and
+/// https://kafka.apache.org/protocol#The_Messages_CreatePartitions.
 /// </summary>
 internal static class CreatePartitionsMessage
 {
@@ -17,7 +18,7 @@ internal static class CreatePartitionsMessage
     ) =>
         new(
             "add partitions",
-            new ApiRange(ApiKey.CreatePartitions, 2, 3),
+            new ApiRange(ApiKey.CreatePartitions, 2, 3) { Preferred = 2 },
             version => Write(version, topics, timeout, validateOnly),
             static (_, bytes) => Read(bytes)
         );

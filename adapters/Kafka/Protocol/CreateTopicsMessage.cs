@@ -1,8 +1,9 @@
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// CreateTopics, versions 5 to 7, which the controller serves. From version 6, it fails a topic that exceeds the
-/// client's quota. Pure. Source: KIP-599 and https://kafka.apache.org/protocol#The_Messages_CreateTopics.
+/// CreateTopics, versions 5 to 7, which the controller serves. In the preferred version 5, a mutation
+/// quota only delays the client. In later versions, Kafka fails the topics that exceed it. Pure. Source: KIP-599 and
+/// https://kafka.apache.org/protocol#The_Messages_CreateTopics.
 /// </summary>
 internal static class CreateTopicsMessage
 {
@@ -15,7 +16,7 @@ internal static class CreateTopicsMessage
     ) =>
         new(
             "create topics",
-            new ApiRange(ApiKey.CreateTopics, 5, 7),
+            new ApiRange(ApiKey.CreateTopics, 5, 7) { Preferred = 5 },
             version => Write(version, topics, timeout, validateOnly),
             static (version, bytes) => Read(version, bytes)
         );

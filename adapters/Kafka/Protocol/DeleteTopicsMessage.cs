@@ -3,15 +3,16 @@ using Confluent.Kafka;
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 
 /// <summary>
-/// DeleteTopics, versions 5 and 6, which the controller serves. It fails a topic that exceeds the client's quota. Pure.
-/// Source: KIP-516, KIP-599 and https://kafka.apache.org/protocol#The_Messages_DeleteTopics.
+/// DeleteTopics, versions 4 to 6, which the controller serves. In the preferred version 4, a mutation
+/// quota only delays the client. In later versions, Kafka fails the topics that exceed it. Pure. Source: KIP-599 and
+/// https://kafka.apache.org/protocol#The_Messages_DeleteTopics.
 /// </summary>
 internal static class DeleteTopicsMessage
 {
     private const short FirstVersionWithIds = 6;
 
     public static BrokerRequest<List<Result>> ByName(IEnumerable<string> names, TimeSpan timeout) =>
-        Create(minVersion: 5, [.. names.Select(name => ((string?)name, Guid.Empty))], timeout);
+        Create(minVersion: 4, [.. names.Select(name => ((string?)name, Guid.Empty))], timeout);
 
     /// <summary>Creates a request that never deletes a newer topic with the same name.</summary>
     public static BrokerRequest<List<Result>> ById(IEnumerable<Guid> ids, TimeSpan timeout) =>
@@ -24,7 +25,7 @@ internal static class DeleteTopicsMessage
     ) =>
         new(
             "delete topics",
-            new ApiRange(ApiKey.DeleteTopics, minVersion, 6),
+            new ApiRange(ApiKey.DeleteTopics, minVersion, 6) { Preferred = 4 },
             version => Write(version, topics, timeout),
             static (version, bytes) => Read(version, bytes)
         );
@@ -51,7 +52,7 @@ internal static class DeleteTopicsMessage
         {
             var name = response.ReadString() ?? "";
             var id = version >= FirstVersionWithIds ? response.ReadUuid() : Guid.Empty;
-            results.Add(new Result(name, id, response.ReadItemError()));
+            results.Add(new Result(name, id, response.ReadItemError(hasMessage: version >= 5)));
             response.SkipTaggedFields();
         }
 

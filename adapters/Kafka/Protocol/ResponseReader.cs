@@ -61,9 +61,9 @@ internal ref struct ResponseReader
 
     /// <summary>Reads the error code and the message of one item of a write.</summary>
     /// <exception cref="NotControllerException">The whole request must be sent to another broker.</exception>
-    public Error ReadItemError()
+    public Error ReadItemError(bool hasMessage = true)
     {
-        var error = new Error((ErrorCode)ReadInt16(), ReadString() ?? "");
+        var error = new Error((ErrorCode)ReadInt16(), (hasMessage ? ReadString() : null) ?? "");
         return error.Code == ErrorCode.NotController ? throw new NotControllerException() : error;
     }
 

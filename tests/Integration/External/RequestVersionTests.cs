@@ -107,7 +107,7 @@ public sealed class RequestVersionTests(SharedCaptureBrokers brokers)
     }
 
     [SkippableTheory]
-    [InlineData(5, 2, 5)]
+    [InlineData(5, 2, 4)]
     [InlineData(6, 3, 5)]
     [InlineData(7, 3, 6)]
     public async Task Another_client_sees_the_topic_writes_of_every_version(short create, short expand, short delete)
@@ -120,16 +120,16 @@ public sealed class RequestVersionTests(SharedCaptureBrokers brokers)
         var topic = new NewTopic(name, 2, 1, new Dictionary<string, string> { ["retention.ms"] = "60000" });
 
         var created = await SendAsync(
-            CreateTopicsMessage
-                .Create([topic with { Name = "not valid" }, topic], timeout, validateOnly: false)
-                .UpTo(create)
+            CreateTopicsMessage.Create([topic with { Name = "not valid" }, topic], timeout, validateOnly: false),
+            create
         );
         await AwaitPartitionsAsync(2);
         var expanded = await SendAsync(
-            CreatePartitionsMessage.Create([("missing", 3), (name, 3)], timeout, validateOnly: false).UpTo(expand)
+            CreatePartitionsMessage.Create([("missing", 3), (name, 3)], timeout, validateOnly: false),
+            expand
         );
         await AwaitPartitionsAsync(3);
-        var deleted = await SendAsync(DeleteTopicsMessage.ByName(["missing", name], timeout).UpTo(delete));
+        var deleted = await SendAsync(DeleteTopicsMessage.ByName(["missing", name], timeout), delete);
         await AwaitPartitionsAsync(null);
 
         Assert.Equal("60000", created.Single(result => result.Topic == name).Config["retention.ms"]);
@@ -138,7 +138,8 @@ public sealed class RequestVersionTests(SharedCaptureBrokers brokers)
         Assert.Equal(expected, expanded.Select(result => (result.Topic, result.Error.Code)).Order());
         Assert.Equal(expected, deleted.Select(result => (result.Topic, result.Error.Code)).Order());
 
-        Task<T> SendAsync<T>(BrokerRequest<T> request) => kafka.Client.SendAnyAsync(request, default);
+        Task<T> SendAsync<T>(BrokerRequest<T> request, short version) =>
+            kafka.Client.SendAnyAsync(request with { Versions = new(request.Versions.Key, version, version) }, default);
 
         Task AwaitPartitionsAsync(int? count) =>
             Eventually.TrueAsync(
