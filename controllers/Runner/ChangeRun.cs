@@ -29,6 +29,9 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     /// <summary>The mover of this run; null until replicas must be moved.</summary>
     public ReplicaMover? Mover { get; set; }
 
+    /// <summary>How often this change has removed the throttle of its topic.</summary>
+    public int ThrottleRemovals { get; set; }
+
     /// <returns>The remaining change; null if the live state matches the desired state.</returns>
     public Change? Plan(ObservedState observed) =>
         Planner.PlanOne(desired, Request.Cause.ActiveCommit, observed, Request.ChangeId);

@@ -65,7 +65,8 @@ internal sealed class TopicReplicator(
                 return await CancelMovesAsync(run, kafka, obsolete.Partitions, cancellationToken);
             case ReplicationStep.RemoveThrottle:
                 await RemoveThrottleAsync(kafka, topic, placement, cancellationToken);
-                return new StepResult.Replan();
+                // A lagging broker keeps reporting the throttle, so only the first removal is checked immediately.
+                return run.ThrottleRemovals++ == 0 ? new StepResult.Replan() : TopicWriter.WaitForReport;
             case ReplicationStep.Unreported:
                 return TopicWriter.WaitForReport;
             case ReplicationStep.Wait wait:

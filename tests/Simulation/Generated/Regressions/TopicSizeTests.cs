@@ -45,6 +45,15 @@ public sealed class TopicSizeTests
         Assert.Empty(failures);
     }
 
+    [Fact]
+    public void Change_waits_for_a_lagging_broker_that_still_reports_its_throttle() =>
+        AssertStatusIsCurrent(
+            WithTopicField("replicationFactor", 2),
+            WithTopicField("replicationFactor", 3),
+            "alter-topic",
+            skippedWrites: 1
+        );
+
     private static ManifestSet WithTopicField(string field, int? value)
     {
         var topic = ThreeBrokers.Manifests.Get(ThreeBrokers.SubjectOf(KafkaTopic.KindName)!);
@@ -55,11 +64,19 @@ public sealed class TopicSizeTests
         return ThreeBrokers.Manifests.With(topic);
     }
 
-    private static void AssertStatusIsCurrent(ManifestSet before, ManifestSet after, string operation)
+    private static void AssertStatusIsCurrent(
+        ManifestSet before,
+        ManifestSet after,
+        string operation,
+        int skippedWrites = 0
+    )
     {
         HistoryStep[] steps = [new("install", before.ToFiles()), new("resize", after.ToFiles())];
         var sweep = new WorkloadSweep(new Workload("resize", Prerequisites.For(steps), [steps[0]], steps[1], null));
-        var write = sweep.Writes.First(recorded => recorded.Write.Operation == operation).Write;
+        var write = sweep
+            .Writes.Where(recorded => recorded.Write.Operation == operation)
+            .ElementAt(skippedWrites)
+            .Write;
 
         var (failures, _) = sweep.Run(new Fault.KafkaLags(write));
 

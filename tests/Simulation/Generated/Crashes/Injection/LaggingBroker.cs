@@ -13,12 +13,15 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 /// </summary>
 internal sealed class LaggingBroker(VirtualClock clock)
 {
+    private const int MaxResponses = 5000;
+
     /// <summary>How long the broker responds, counted from the first outdated response.</summary>
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(20);
 
     private (ResourceKey Key, IKafkaAdmin Admin)? _lastWritten;
     private Metadata? _metadata;
     private bool _isServing;
+    private int _responses;
 
     /// <summary>The end of the outdated responses; null before the first one.</summary>
     public TimeSpan? Until { get; private set; }
@@ -64,6 +67,9 @@ internal sealed class LaggingBroker(VirtualClock clock)
         LastMetadataReads[cluster.ToString()] = clock.Elapsed;
         if (!_isServing || _metadata?.Cluster != cluster || clock.Elapsed >= Until)
             return current;
+        // A simulated request takes no time, so a loop without a pause would never reach the end of the lag.
+        if (++_responses > MaxResponses)
+            throw new InvalidOperationException($"a process repeats {read.Operation} without a pause");
         Until ??= clock.Elapsed + Duration;
         return new Admin(current, _metadata);
     }
