@@ -28,6 +28,7 @@ public abstract class BadInputTests(LivePlatform platform, ITestOutputHelper out
         """;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Invalid_commits_are_rejected_and_the_next_valid_commit_recovers() =>
         RunOnPlatformAsync(async () =>
         {

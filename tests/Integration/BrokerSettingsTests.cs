@@ -29,6 +29,7 @@ public sealed class BrokerSettingsTests
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Running_brokers_get_the_configuration_from_Git(string version)
     {
         Skip.If(

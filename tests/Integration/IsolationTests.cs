@@ -42,6 +42,7 @@ public sealed class IsolationTests
     private long _offset;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Dead_cluster_and_invalid_topic_delay_no_other_change()
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);

@@ -15,6 +15,7 @@ public sealed class RunTests
     private static readonly CancellationToken None = CancellationToken.None;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Single_process_reconciles_a_repository_and_validates_applied_resources()
     {
         Skip.If(

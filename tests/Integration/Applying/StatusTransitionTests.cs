@@ -135,6 +135,7 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
 
     [SkippableTheory]
     [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
+    [Trait("Category", "Soak")]
     public async Task Invalid_status_is_rejected_and_has_one_event_that_kubectl_describes(bool isModern)
     {
         var (plane, api) = await servers.GetAsync(isModern);

@@ -51,6 +51,7 @@ public sealed class BackupProcessTests(SharedCaptureBrokers brokers) : IDisposab
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Pod_reports_a_store_fault_recovers_and_resumes_after_a_restart()
     {
         var kafka = (await brokers.GetAsync()).Kafka;

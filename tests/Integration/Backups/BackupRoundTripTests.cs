@@ -40,6 +40,7 @@ public sealed class BackupRoundTripTests(SharedCaptureBrokers brokers) : IDispos
     private int _written;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Independent_client_finds_the_same_records_and_positions_in_a_new_cluster()
     {
         var dependencies = TestDependencies.Current;

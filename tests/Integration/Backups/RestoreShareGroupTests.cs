@@ -11,6 +11,7 @@ namespace GitOpsKafka.Tests.Integration.Backups;
 public sealed class RestoreShareGroupTests(SharedCaptureBrokers brokers)
 {
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Renamed_topic_gets_the_start_offset_and_the_group_gets_the_valid_settings()
     {
         var broker = await brokers.GetAsync();

@@ -57,6 +57,7 @@ public sealed class SourceRepairTests(SharedCaptureBrokers brokers) : IDisposabl
     [SkippableTheory]
     [InlineData("block")]
     [InlineData("index")]
+    [Trait("Category", "Soak")]
     public async Task Samples_continue_after_restarts_until_they_reach_a_damaged_pack(string part)
     {
         var topic = $"repair-{part}";

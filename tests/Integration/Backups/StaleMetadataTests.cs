@@ -6,6 +6,7 @@ public sealed class StaleMetadataTests(SharedCaptureBrokers brokers)
     private const string Topic = "stale.orders";
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Deleted_topic_does_not_get_the_offsets_of_its_successor()
     {
         var kafka = (await brokers.GetAsync()).Kafka;

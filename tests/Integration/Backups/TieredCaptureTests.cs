@@ -11,6 +11,7 @@ public sealed class TieredCaptureTests
     private const string Tiered = "shop.archive";
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Slow_remote_storage_loses_nothing_and_blocks_no_other_topic() => RunAsync("4.3.1");
 
     [SkippableFact]

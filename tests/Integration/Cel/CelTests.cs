@@ -39,6 +39,7 @@ public sealed partial class CelTests(ITestOutputHelper output)
     ];
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Crd_constraints_reject_the_same_writes_as_the_rules_with_the_same_messages()
     {
         Skip.If(

@@ -40,6 +40,7 @@ public sealed class PolicyTests(ITestOutputHelper output)
     /// policies that deny the write.
     /// </summary>
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Policies_reject_the_same_writes_as_the_rules_with_the_same_messages()
     {
         Skip.If(

@@ -49,6 +49,7 @@ public sealed class OAuthListenerTests : IAsyncLifetime, IDisposable
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Listener_accepts_only_valid_tokens_and_applies_the_ACLs_of_their_subject(string version)
     {
         var environment = await StartAsync(version, isolates: true);

@@ -96,6 +96,7 @@ public sealed class ConsoleRbacTests(ITestOutputHelper output) : IAsyncLifetime
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Bindings_decide_what_each_person_sees()
     {
         await InstallAsync("operators");

@@ -16,6 +16,7 @@ public sealed class EventTopicAuthenticationTests(ITestOutputHelper output)
     private static readonly Dictionary<string, string> ShortSessions = new() { ["connections.max.reauth.ms"] = "2000" };
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task New_password_is_loaded_without_a_restart_and_no_event_is_lost()
     {
         await using var kafka = await SecuredKafka.StartAsync(settings: ShortSessions);

@@ -16,6 +16,7 @@ public sealed class ReconcilerKillTests(CrashServers servers, ITestOutputHelper 
     private static readonly TimeSpan MaxLifetime = TimeSpan.FromSeconds(3);
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Reconciler_killed_at_random_loses_no_commit()
     {
         Skip.If(servers.SkipReason is not null, servers.SkipReason);

@@ -33,6 +33,7 @@ public sealed class ShallowFetchTests(GitServers servers) : IClassFixture<GitSer
 
     [SkippableTheory]
     [MemberData(nameof(Transports))]
+    [Trait("Category", "Soak")]
     public async Task Shallow_clone_tracks_merges_resets_and_rewrites(string transport)
     {
         var repository = await servers.CreateRepositoryAsync();

@@ -58,6 +58,7 @@ public sealed class AccessTests
     ];
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task User_with_acls_produces_with_its_Secret_and_user_without_acls_is_denied()
     {
         const string Version = "4.3.1";

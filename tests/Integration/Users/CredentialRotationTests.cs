@@ -18,6 +18,7 @@ public sealed class CredentialRotationTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Graceful_rotation_fails_no_connection_and_immediate_rotation_does(string version)
     {
         var skipReason = TestDependencies.Current.KafkaVersionSkipReason(version);

@@ -59,6 +59,7 @@ public sealed class LostKeyTests
     [InlineData(4)]
     [InlineData(5)]
     [InlineData(6)]
+    [Trait("Category", "Soak")]
     public async Task Key_can_be_deleted_at_any_step_of_a_rotation(int steps)
     {
         _harness.Desired = _harness.Desired with { Rotations = RotationRequests.Parse("cluster") };

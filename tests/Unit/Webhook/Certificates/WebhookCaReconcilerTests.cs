@@ -183,6 +183,7 @@ public sealed class WebhookCaReconcilerTests
     [InlineData(3)]
     [InlineData(4)]
     [InlineData(5)]
+    [Trait("Category", "Soak")]
     public async Task API_servers_trust_every_replica_at_all_times(int seed)
     {
         var simulation = new WebhookReplicaSimulation(seed, count: 3);
