@@ -10,32 +10,34 @@ internal sealed class CommitEntry : RepositoryEntry
     /// <summary>PATH_MAX on Linux. No checkout can create a link with a longer target.</summary>
     private const int MaxLinkBytes = 4096;
 
-    private readonly Repository _repository;
+    private readonly FolderCache _folders;
     private GitTree? _tree;
 
-    private CommitEntry(Repository repository, CommitEntry? parent, string name, EntryKind kind, string id)
+    private CommitEntry(FolderCache folders, CommitEntry? parent, string name, EntryKind kind, string id)
         : base(parent, name, kind)
     {
-        _repository = repository;
+        _folders = folders;
         Id = id;
     }
 
     public override string Id { get; }
 
-    public override long Size => _repository.ObjectDatabase.RetrieveObjectMetadata(new ObjectId(Id)).Size;
+    public override long Size => _folders.Repository.ObjectDatabase.RetrieveObjectMetadata(new ObjectId(Id)).Size;
 
     public override string LinkTarget => Size > MaxLinkBytes ? "/" : LoadBlob().GetContentText();
 
-    private GitTree Tree => _tree ??= GitTree.Read(_repository, Id);
+    private GitTree Tree => _tree ??= GitTree.Read(_folders.Repository, Id);
 
     /// <summary>Returns a folder of the commit.</summary>
     /// <param name="path">Relative to the repository root; empty for the root.</param>
     /// <exception cref="DesiredSourceException">The commit has no such folder.</exception>
-    public static RepositoryEntry Folder(Repository repository, Commit commit, string path)
+    public static RepositoryEntry Folder(Repository repository, Commit commit, string path, FolderCache? folders = null)
     {
+        folders ??= new FolderCache(maxEntries: 0);
+        folders.BeginCommit(repository);
         var parts = RepositoryPath.Split(path);
         var normalizedPath = string.Join('/', parts);
-        RepositoryEntry? entry = new CommitEntry(repository, null, "", EntryKind.Folder, commit.Tree.Sha);
+        RepositoryEntry? entry = new CommitEntry(folders, null, "", EntryKind.Folder, commit.Tree.Sha);
         foreach (var part in parts)
             entry = entry?.Child(part);
         if (entry is { Kind: EntryKind.Folder })
@@ -55,13 +57,23 @@ internal sealed class CommitEntry : RepositoryEntry
         return bytes;
     }
 
-    public override IReadOnlyList<RepositoryEntry> Children() => [.. Tree.List().Select(Wrap)];
+    public override IReadOnlyList<RepositoryEntry> Children()
+    {
+        var children = _folders.GetOrList(this, () => [.. Tree.List().Select(Wrap)]);
+        // A relative path that leaves an unchanged folder must lead to the current commit.
+        if (children is [var first, ..] && first.Parent != this)
+        {
+            foreach (var child in children)
+                child.Parent = this;
+        }
+        return children;
+    }
 
     public override RepositoryEntry? Child(string childName) =>
         Kind == EntryKind.Folder && Tree.Find(childName) is { } entry ? Wrap(entry) : null;
 
-    private CommitEntry Wrap(GitTree.Entry entry) => new(_repository, this, entry.Name, entry.Kind, entry.Id);
+    private CommitEntry Wrap(GitTree.Entry entry) => new(_folders, this, entry.Name, entry.Kind, entry.Id);
 
     private Blob LoadBlob() =>
-        _repository.Lookup<Blob>(new ObjectId(Id)) ?? throw new NotFoundException($"object {Id} is missing");
+        _folders.Repository.Lookup<Blob>(new ObjectId(Id)) ?? throw new NotFoundException($"object {Id} is missing");
 }

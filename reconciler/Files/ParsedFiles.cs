@@ -10,12 +10,15 @@ namespace GitOpsKafka.Reconciler.Files;
 /// </summary>
 internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSourceOptions options)
 {
-    private Dictionary<string, Entry> _cache = new(StringComparer.Ordinal);
+    /// <summary>The files of the previous revision, sorted by name.</summary>
+    private List<Entry> _cache = [];
 
+    /// <param name="sources">Sorted by name.</param>
     /// <param name="errors">Receives the files that are too large.</param>
     public ParsedCommit<TFile> Read(IReadOnlyList<ManifestSource> sources, List<ManifestError> errors)
     {
-        var next = new Dictionary<string, Entry>(sources.Count, StringComparer.Ordinal);
+        var next = new List<Entry>(sources.Count);
+        var position = 0;
         var files = new List<TFile>(sources.Count);
         var schemas = new SchemaFileLoader(options.MaxTotalBytes);
         var parsedCount = 0;
@@ -23,10 +26,7 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
         var aliasNodes = 0L;
         foreach (var source in sources)
         {
-            var entry =
-                _cache.GetValueOrDefault(source.Name) is { Id: not null } cached && cached.Id == source.Id
-                    ? cached
-                    : null;
+            var entry = FindCached(source, ref position);
             var size = entry?.Size ?? source.Size;
             if (size > options.MaxFileBytes)
             {
@@ -48,13 +48,13 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
                 break;
             }
 
-            if (entry is null || (entry.Schemas.Count > 0 && !HasSameSchemas(entry, source, schemas)))
+            if (entry is null || (entry.Schemas.Length > 0 && !HasSameSchemas(entry, source, schemas)))
             {
                 entry = Parse(source, size, schemas);
                 parsedCount++;
             }
 
-            next[source.Name] = entry;
+            next.Add(entry);
 
             // Parsed files stay in memory, so reading stops at the limit instead of checking it afterward.
             aliasNodes += reading.AliasNodes(entry.File);
@@ -69,6 +69,18 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
 
         _cache = next;
         return new ParsedCommit<TFile>(files, parsedCount);
+    }
+
+    /// <param name="position">The first cached file that may have the name. It moves past that name.</param>
+    private Entry? FindCached(ManifestSource source, ref int position)
+    {
+        while (position < _cache.Count && string.CompareOrdinal(_cache[position].Name, source.Name) <= 0)
+        {
+            var cached = _cache[position++];
+            if (cached.Name == source.Name)
+                return cached.Id is not null && cached.Id == source.Id ? cached : null;
+        }
+        return null;
     }
 
     private void RejectTooLarge(ManifestSource source, long size, List<TFile> files, List<ManifestError> errors)
@@ -100,11 +112,11 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
     private Entry Parse(ManifestSource source, long size, SchemaFileLoader schemas)
     {
         if (reading.ParseInContext is not { } parse)
-            return new Entry(source.Id, size, reading.Parse(source.Name, source.Read()), []);
+            return new Entry(source.Name, source.Id, size, reading.Parse(source.Name, source.Read()), []);
         var uses = new List<SchemaUse>();
         var defaultNamespace = source.Render?.Namespace ?? options.DefaultNamespace;
         var context = new ManifestContext(string.IsNullOrEmpty(defaultNamespace) ? null : defaultNamespace, Load);
-        return new Entry(source.Id, size, parse(source.Name, source.Read(), context), uses);
+        return new Entry(source.Name, source.Id, size, parse(source.Name, source.Read(), context), [.. uses]);
 
         SchemaFileContent Load(int line, string path)
         {
@@ -124,7 +136,7 @@ internal sealed class ParsedFiles<TFile>(ManifestReading<TFile> reading, GitSour
         return false;
     }
 
-    private sealed record Entry(string? Id, long Size, TFile File, IReadOnlyList<SchemaUse> Schemas);
+    private sealed record Entry(string Name, string? Id, long Size, TFile File, SchemaUse[] Schemas);
 
     private sealed record SchemaUse(int Line, string Path, SchemaFileContent Content);
 }

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Reconciler.Files;
 internal abstract class RepositoryEntry(RepositoryEntry? parent, string name, EntryKind kind)
 {
     /// <summary>The containing folder; null for the repository root.</summary>
-    public RepositoryEntry? Parent => parent;
+    public RepositoryEntry? Parent { get; protected set; } = parent;
 
     public string Name => name;
 
@@ -28,7 +28,7 @@ internal abstract class RepositoryEntry(RepositoryEntry? parent, string name, En
     /// <summary>The target of a symbolic link, as written.</summary>
     public abstract string LinkTarget { get; }
 
-    public RepositoryEntry Root => parent?.Root ?? this;
+    public RepositoryEntry Root => Parent?.Root ?? this;
 
     public abstract byte[] Read();
 

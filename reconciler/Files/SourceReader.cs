@@ -31,8 +31,10 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
         var sources = selection
             .PlainFiles.Select(ManifestSource.Of)
             .Concat(renders.Where(render => render.Result.Errors.Count == 0).Select(ManifestSource.Of))
-            .OrderBy(source => source.Name, StringComparer.Ordinal)
             .ToList();
+        // Git lists plain files in this order already.
+        if (sources.Skip(1).Where((source, previous) => CompareNames(sources[previous], source) > 0).Any())
+            sources.Sort(CompareNames);
         var parsed = _parsed.Read(sources, errors);
         List<ManifestError> warnings = [.. trees.SelectMany(tree => tree.Warnings), .. selection.Warnings];
         return new SourceContent<TFile>(parsed.Files, parsed.Parsed, [.. errors.Distinct()], warnings, renders)
@@ -43,4 +45,7 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
 
     /// <summary>Removes the cached renders that were not used since the last call.</summary>
     public void EvictUnusedRenders() => _renderer.EvictUnused();
+
+    private static int CompareNames(ManifestSource first, ManifestSource second) =>
+        string.CompareOrdinal(first.Name, second.Name);
 }

@@ -38,6 +38,7 @@ internal sealed class CommitReader<TFile>(
     private const int MaxFallbackCommits = 100;
 
     private readonly SourceReader<TFile> _files = new(options, reading);
+    private readonly FolderCache _folders = new(2 * options.MaxFiles);
     private readonly IgnoredFiles _ignored = new(options);
     private readonly FirstParentCounter _commitCounter = new();
     private readonly HistoryReader _history = new();
@@ -153,7 +154,7 @@ internal sealed class CommitReader<TFile>(
     private Revision ReadCommit(Repository repository, Commit commit, string branch)
     {
         var started = Stopwatch.GetTimestamp();
-        var folder = CommitEntry.Folder(repository, commit, options.Path);
+        var folder = CommitEntry.Folder(repository, commit, options.Path, _folders);
         var isTrusted = Signers?.Verify(repository, commit) != false;
         var content = Render(folder, isTrusted, commit.Sha);
         _isRetryable |= content.IsRetryable;

@@ -38,7 +38,10 @@ internal sealed record RenderSelection(
         var included = jobs.SelectMany(job => job.IncludedFolders.Where(path => path != job.Folder.Path)).ToHashSet();
         var roots = jobs.Where(job => job.Errors.Count > 0 || !included.Contains(job.Folder.Path)).ToList();
         var inputs = jobs.SelectMany(job => job.Inputs.Keys).ToHashSet();
-        var plain = trees.SelectMany(tree => tree.Files).DistinctBy(file => file.Path).Where(IsUnused).ToList();
+        var files = trees is [var only]
+            ? only.Files
+            : [.. trees.SelectMany(tree => tree.Files).DistinctBy(file => file.Path)];
+        var plain = jobs.Count == 0 ? files : [.. files.Where(IsUnused)];
         var warnings = trees
             .SelectMany(tree => tree.Unrendered)
             .Where(IsUnused)

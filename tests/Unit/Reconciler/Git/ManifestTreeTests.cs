@@ -26,6 +26,29 @@ public sealed class ManifestTreeTests : IDisposable
         Assert.StartsWith("more than 1010 files and folders", error.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void File_of_an_unchanged_folder_is_reused_and_leads_to_the_current_commit()
+    {
+        using var origin = new OriginRepository(_folder.Folder("platform.git"));
+        var folders = new FolderCache(maxEntries: 10);
+
+        var first = Read(schema: "first");
+        var second = Read(schema: "second");
+
+        Assert.Same(first, second);
+
+        RepositoryEntry Read(string schema)
+        {
+            origin.Commit("main", ("team/subjects/order.yaml", "kind: Schema"), ("order.avsc", schema));
+            using var repository = new Repository(origin.Path);
+            var root = CommitEntry.Folder(repository, repository.Branches["main"].Tip, "", folders);
+            var file = Assert.Single(ManifestTree.Walk(root, new JsonFiles(), maxFiles: 10).Files);
+            Assert.Equal(new(schema, null), new SchemaFileLoader(100).Load(file.Parent!, "../../order.avsc"));
+            Assert.Equal("kind: Schema"u8.ToArray(), file.Read());
+            return file;
+        }
+    }
+
     public void Dispose() => _folder.Dispose();
 
     private static Commit CommitDoubledTree(Repository repository, int depth)
