@@ -6,7 +6,6 @@ using GitOpsKafka.Controllers;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Reconciler.EventClusters;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Git;
@@ -96,25 +95,15 @@ public static class ReconcilerServices
     /// </param>
     internal static ManifestReading<ManifestFile> CreateReading(WatchCaches? live = null)
     {
-        var validator = new IncrementalValidator();
-        Revision? lastValid = null;
+        var revisions = new IncrementalRevisionReader();
         return new ManifestReading<ManifestFile>(
             (file, content) => ManifestParser.Parse(file, content, ManifestLimits.Default),
-            Assemble
+            (commit, files) => revisions.Read(commit, files, live is null ? null : new ObservedState(live.Observe()))
         )
         {
             ParseInContext = ManifestContext.Parse,
             AliasNodes = file => file.AliasNodes,
         };
-
-        Revision Assemble(Commit commit, IReadOnlyList<ManifestFile> files)
-        {
-            var validate = live is null ? null : LiveRatchet.For(commit, new ObservedState(live.Observe()), validator);
-            var revision = RevisionReader.Read(commit, files, validate, previous: lastValid);
-            if (revision.IsValid)
-                lastValid = revision;
-            return revision;
-        }
     }
 
     private static void AddPrimarySource(IServiceCollection services, IConfiguration configuration)

@@ -34,15 +34,6 @@ internal static class Snapshots
         return isChanged ? next.ToImmutable() : old;
     }
 
-    /// <summary>Returns the keys of the objects that were added, replaced or removed.</summary>
-    public static IEnumerable<ObjectKey> ChangedKeys(
-        ImmutableDictionary<ObjectKey, KubeObject> old,
-        ImmutableDictionary<ObjectKey, KubeObject> next
-    ) =>
-        next.Where(entry => !ReferenceEquals(old.GetValueOrDefault(entry.Key), entry.Value))
-            .Select(entry => entry.Key)
-            .Concat(old.Keys.Where(key => !next.ContainsKey(key)));
-
     public static ImmutableDictionary<ObjectKey, KubeObject> With(
         this ImmutableDictionary<ObjectKey, KubeObject> old,
         WatchEvent change
@@ -54,8 +45,10 @@ internal static class Snapshots
             { Type: WatchEventType.Deleted, Object: { } deleted } => old.Remove(deleted.Key),
             _ => old,
         };
-        if (!ReferenceEquals(next, old))
-            LiveIndexes.CarryOver(old, next, change.Object!.Key);
+        if (ReferenceEquals(next, old))
+            return old;
+        SnapshotChanges.Record(old, next, change.Object!.Key);
+        LiveIndexes.CarryOver(old, next, change.Object.Key);
         return next;
     }
 }

@@ -95,7 +95,7 @@ public sealed class WatchCache
             var next = previous.Replace(items);
             Deletions.Record(previous, next);
             _snapshot = next;
-            return [.. Snapshots.ChangedKeys(previous, next)];
+            return [.. SnapshotChanges.Between(previous, next).Select(change => change.Key)];
         }
     }
 

@@ -11,11 +11,10 @@ namespace GitOpsKafka.Platform.Manifests;
 /// Warnings that will not be listed are only counted, because every resource of a valid commit may have one. Not
 /// thread-safe.
 /// </summary>
-/// <param name="resourceCount">The expected number of resources.</param>
 /// <param name="limit">The maximum number of errors, and of warnings, to list.</param>
-internal sealed class RevisionProblems(int resourceCount, int limit)
+internal sealed class RevisionProblems(int limit)
 {
-    private readonly Dictionary<ResourceKey, (string File, int Line)> _definitions = new(resourceCount);
+    private readonly Dictionary<ResourceKey, (string File, int Line)> _definitions = [];
     private readonly List<ManifestError> _fileErrors = [];
 
     /// <summary>The file errors that the more specific violation of a rule replaces.</summary>
@@ -28,6 +27,9 @@ internal sealed class RevisionProblems(int resourceCount, int limit)
     private string? _lastFile;
     private bool _hasEnoughWarnings;
 
+    /// <summary>The number of warnings, including those that will not be listed.</summary>
+    public int WarningCount => _warnings.Count + _omittedWarnings;
+
     /// <summary>Adds the problems that the parser found. Call it before the resources of the file are added.</summary>
     public void AddFile(ManifestFile file)
     {
@@ -38,6 +40,16 @@ internal sealed class RevisionProblems(int resourceCount, int limit)
         _warnings.AddRange(file.Warnings.AsSpan());
         _omittedErrors += file.OmittedErrors;
         _omittedWarnings += file.OmittedWarnings;
+    }
+
+    /// <summary>Only counts the warnings of a file without errors, unless they may have to be listed.</summary>
+    /// <returns>False if the file must be added.</returns>
+    public bool TryCount(int warnings)
+    {
+        if (warnings > 0 && _warnings.Count <= limit)
+            return false;
+        _omittedWarnings += warnings;
+        return true;
     }
 
     /// <summary>Adds the problems of a document that has a resource.</summary>

@@ -11,6 +11,8 @@ namespace GitOpsKafka.Platform.Manifests;
 /// </summary>
 public static class RevisionReader
 {
+    internal const int MaxErrors = 1_000;
+
     /// <param name="files">The parsed files, in any order.</param>
     /// <param name="validate">
     /// Validates one resource. Null applies all rules as they apply to a commit. It also runs if the resource violates
@@ -20,24 +22,19 @@ public static class RevisionReader
     /// The maximum number of errors, and of warnings, to list. The rest are only counted.
     /// </param>
     /// <param name="isComplete">Whether a resource that is not in the files is assumed not to exist.</param>
-    /// <param name="previous">
-    /// An earlier revision, whose sorted resources are updated instead of sorting all of them again. It does not affect
-    /// the result.
-    /// </param>
     public static Revision Read(
         Commit commit,
         IEnumerable<ManifestFile> files,
         Func<Resource, IRelatedResources, ValidationResult>? validate = null,
-        int maxErrors = 1_000,
-        bool isComplete = true,
-        Revision? previous = null
+        int maxErrors = MaxErrors,
+        bool isComplete = true
     )
     {
         validate ??= DefaultValidator(commit);
         var sorted = files.OrderBy(file => file.File, StringComparer.Ordinal).ToList();
         List<DesiredResource> validResources = [.. sorted.SelectMany(file => file.Resources)];
         var related = new RelatedResourceSet(validResources.Select(desired => desired.Value), isComplete);
-        var problems = new RevisionProblems(validResources.Count, maxErrors);
+        var problems = new RevisionProblems(maxErrors);
         foreach (var file in sorted)
         {
             problems.AddFile(file);
@@ -50,7 +47,7 @@ public static class RevisionReader
 
         var reportedErrors = problems.ListErrors(CheckAliasLimit(sorted));
         var resources = reportedErrors.IsEmpty
-            ? SortByKey(validResources, previous)
+            ? validResources.ToImmutableSortedDictionary(resource => resource.Key, resource => resource)
             : ImmutableSortedDictionary<ResourceKey, DesiredResource>.Empty;
         return new Revision(commit, resources, reportedErrors, problems.ListWarnings())
         {
@@ -67,34 +64,11 @@ public static class RevisionReader
         return new ManifestError(file, 0, 0, null, YamlRules.AliasExpansion, message);
     }
 
-    /// <param name="resources">Their keys are unique.</param>
-    private static ImmutableSortedDictionary<ResourceKey, DesiredResource> SortByKey(
-        List<DesiredResource> resources,
-        Revision? previous
-    )
-    {
-        if (previous is not { Resources.IsEmpty: false })
-            return resources.ToImmutableSortedDictionary(resource => resource.Key, resource => resource);
-
-        // The resources of an unchanged file are the same instances in both revisions.
-        var added = new HashSet<DesiredResource>(resources, ReferenceEqualityComparer.Instance);
-        var sorted = previous.Resources.ToBuilder();
-        foreach (var (key, resource) in previous.Resources)
-        {
-            if (!added.Remove(resource))
-                sorted.Remove(key);
-        }
-
-        foreach (var resource in added)
-            sorted.Add(resource.Key, resource);
-        return sorted.ToImmutable();
-    }
-
     /// <summary>
     /// Reports the file at which the revision exceeds the alias limit, unless that file already reports the error
     /// itself.
     /// </summary>
-    private static IEnumerable<ManifestError> CheckAliasLimit(List<ManifestFile> files)
+    internal static IEnumerable<ManifestError> CheckAliasLimit(IEnumerable<ManifestFile> files)
     {
         var limit = ManifestLimits.Default.MaxAliasNodes;
         var total = 0L;

@@ -53,4 +53,7 @@ public sealed record ResourceType(string Group, string Version, string Plural, s
     public string ApiVersion => Group.Length == 0 ? Version : $"{Group}/{Version}";
 
     public override string ToString() => Group.Length == 0 ? Plural : $"{Plural}.{Group}";
+
+    /// <summary>Every lookup of an object hashes its type, and the kind alone tells the types apart.</summary>
+    public override int GetHashCode() => Kind.GetHashCode(StringComparison.Ordinal);
 }

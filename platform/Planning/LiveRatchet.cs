@@ -12,23 +12,17 @@ public static class LiveRatchet
 {
     /// <summary>Returns the validation function for the resources of a commit.</summary>
     /// <param name="live">Must contain all of our kinds.</param>
-    /// <param name="validator">Reuses the results of the previous commit; null to run all rules.</param>
-    public static Func<Resource, IRelatedResources, ValidationResult> For(
-        Commit commit,
-        ObservedState live,
-        IncrementalValidator? validator = null
-    ) =>
+    public static Func<Resource, IRelatedResources, ValidationResult> For(Commit commit, ObservedState live) =>
         (resource, related) =>
-            Validate(new RuleInput(null, resource, related) { Time = commit.Time, IsFromGit = true }, live, validator);
+            Validate(new RuleInput(null, resource, related) { Time = commit.Time, IsFromGit = true }, live);
 
     /// <summary>Runs all rules, and turns the denials that the applied resource has too into warnings.</summary>
-    internal static ValidationResult Validate(
-        RuleInput input,
-        ObservedState live,
-        IncrementalValidator? validator = null
-    )
+    internal static ValidationResult Validate(RuleInput input, ObservedState live) =>
+        Apply(RuleSet.Validate(input), input, live);
+
+    /// <param name="result">The result of all rules for the input.</param>
+    internal static ValidationResult Apply(ValidationResult result, RuleInput input, ObservedState live)
     {
-        var result = validator is null ? RuleSet.Validate(input) : validator.Validate(input);
         if (result.IsAllowed || LastApplied(input.Subject, live) is not { } applied)
             return result;
 

@@ -22,6 +22,10 @@ internal readonly record struct RelatedQuery(
         yield return new RelatedQuery(kind, @namespace);
         yield return new RelatedQuery(kind, @namespace, resource.Metadata.Name);
         foreach (var index in indexes)
-            yield return new RelatedQuery(kind, ResourceIndex.NamespaceOf(resource), index.KeyOf(resource), index);
+            yield return In(index, resource);
     }
+
+    /// <summary>Returns the query that finds the resource in an index of its kind.</summary>
+    public static RelatedQuery In(ResourceIndex index, Resource resource) =>
+        new(resource.GetType().Name, ResourceIndex.NamespaceOf(resource), index.KeyOf(resource), index);
 }

@@ -10,7 +10,8 @@ namespace GitOpsKafka.Platform.Rules;
 public sealed class RelatedResourceSet : IRelatedResources
 {
     private readonly Dictionary<(string Kind, string Namespace, string Name), Resource> _byKey = [];
-    private readonly ILookup<(string Kind, string Namespace), Resource> _byKind;
+    private readonly ILookup<(string Kind, string Namespace), Resource> _byNamespace;
+    private readonly ILookup<string, Resource> _byKind;
     private readonly ConcurrentDictionary<ResourceIndex, ILookup<(string Namespace, string Key), Resource>> _indexes =
     [];
 
@@ -22,20 +23,20 @@ public sealed class RelatedResourceSet : IRelatedResources
             _byKey.EnsureCapacity(count);
         foreach (var resource in resources)
             _byKey.TryAdd((resource.GetType().Name, resource.Metadata.Namespace, resource.Metadata.Name), resource);
-        _byKind = _byKey.ToLookup(entry => (entry.Key.Kind, entry.Key.Namespace), entry => entry.Value);
+        _byKind = _byKey.ToLookup(entry => entry.Key.Kind, entry => entry.Value);
+        _byNamespace = _byKey.ToLookup(entry => (entry.Key.Kind, entry.Key.Namespace), entry => entry.Value);
     }
 
     public bool IsComplete { get; }
 
     public Resource? Find(ResourceKey key) => _byKey.GetValueOrDefault((key.Kind, key.Namespace, key.Name));
 
-    public IEnumerable<Resource> InAllNamespaces(string kind) =>
-        _byKind.Where(group => group.Key.Kind == kind).SelectMany(group => group);
+    public IEnumerable<Resource> InAllNamespaces(string kind) => _byKind[kind];
 
     public IEnumerable<T> OfKind<T>(string @namespace)
         where T : Resource => OfKind(typeof(T).Name, @namespace).Cast<T>();
 
-    public IEnumerable<Resource> OfKind(string kind, string @namespace) => _byKind[(kind, @namespace)];
+    public IEnumerable<Resource> OfKind(string kind, string @namespace) => _byNamespace[(kind, @namespace)];
 
     public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
         where T : Resource
@@ -46,10 +47,4 @@ public sealed class RelatedResourceSet : IRelatedResources
         );
         return table[(@namespace, key)].Cast<T>();
     }
-
-    /// <summary>Returns the resources for which the other set has no resource or a different instance.</summary>
-    internal IEnumerable<Resource> Except(RelatedResourceSet other) =>
-        _byKey
-            .Where(entry => !ReferenceEquals(entry.Value, other._byKey.GetValueOrDefault(entry.Key)))
-            .Select(entry => entry.Value);
 }

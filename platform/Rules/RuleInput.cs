@@ -10,7 +10,7 @@ public sealed record RuleInput(Resource? Old, Resource? New, IRelatedResources R
 {
     /// <summary>
     /// The time of the write, which determines whether a rule exception has expired. Null if it is unknown.
-    /// Nothing else may depend on it, because <see cref="IncrementalValidator"/> reuses results for later commits.
+    /// Nothing else may depend on it, because the reconciler reuses results for later commits.
     /// </summary>
     public DateTimeOffset? Time { get; init; }
 

@@ -30,8 +30,8 @@ internal static class EditValidator
 
     private static readonly ConditionalWeakTable<ManifestSet, Revision> Revisions = [];
 
-    /// <summary>Most commits differ from the previous one in one resource. A validator is not thread-safe.</summary>
-    private static readonly ThreadLocal<IncrementalValidator> Validator = new(() => new IncrementalValidator());
+    /// <summary>Most commits differ from the previous one in one resource. A reader is not thread-safe.</summary>
+    private static readonly ThreadLocal<IncrementalRevisionReader> Reader = new(() => new IncrementalRevisionReader());
 
     /// <param name="live">The manifests that are applied, or null for a new installation.</param>
     public static EditResult Check(ManifestSet? live, ManifestSet next)
@@ -48,11 +48,7 @@ internal static class EditValidator
     }
 
     private static Revision Read(ManifestSet set) =>
-        RevisionReader.Read(AnyCommit, Parse(set), (resource, related) =>
-            Validator.Value!.Validate(
-                new RuleInput(null, resource, related) { Time = AnyCommit.Time, IsFromGit = true }
-            )
-        );
+        Reader.Value!.Read(AnyCommit, [.. Parse(set).OrderBy(file => file.File, StringComparer.Ordinal)]);
 
     private static IEnumerable<string> FindDenials(ManifestSet live, Revision revision)
     {

@@ -1,12 +1,12 @@
 using System.Text;
 using CsCheck;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
-public sealed class IncrementalValidatorTests
+public sealed class IncrementalRevisionReaderTests
 {
     private const string Exception = """exceptions: [{rule: KT-13, until: "1970-01-10", owner: ada, reason: test}]""";
 
@@ -23,6 +23,8 @@ public sealed class IncrementalValidatorTests
         Topic("d", "replicationFactor: 1"),
         Topic("e", $"replicationFactor: 1, {Exception}"),
         Topic("f", "partitions: 0"),
+        Topic("d", "partitions: many"),
+        Topic("h", "topicName: a.b") + "\n---\n" + Topic("i", "replicationFactor: 1"),
         Topic("g", "partitions: many"),
         Manifest("KafkaUser", "u", "clusterRef: {name: orders}, authentication: {type: scram-sha-512}"),
         Manifest("KafkaUser", "v", "clusterRef: {name: orders}, userName: u"),
@@ -33,17 +35,19 @@ public sealed class IncrementalValidatorTests
         World.Connector().Manifest.Json.GetRawText(),
     ];
 
-    [Fact]
-    public void Incremental_validation_equals_full_validation_after_every_commit_of_any_history() =>
+    [Theory]
+    [InlineData(1)]
+    [InlineData(1_000)]
+    public void Incremental_validation_equals_full_validation_after_every_commit_of_any_history(int maxErrors) =>
         Gen.Select(Gen.Int[0, 7], Gen.Int[-4, Manifests.Length - 1], Gen.Bool)
             .Array[50]
             .Sample(
                 commits =>
                 {
-                    var validator = new IncrementalValidator();
-                    var files = new Dictionary<int, ManifestFile>();
+                    var reader = new IncrementalRevisionReader(maxErrors);
+                    var files = new SortedDictionary<int, ManifestFile>();
                     var commit = World.Commit;
-                    Revision? lastValid = null;
+
                     var withLiveTopic = new World().Has(World.Cluster(brokers: 1)).Has(World.Topic("a.b")).Observed;
                     foreach (var (file, manifest, isTopicLive) in commits)
                     {
@@ -54,9 +58,8 @@ public sealed class IncrementalValidatorTests
                         commit = commit with { Time = commit.Time.AddHours(12) };
                         var live = isTopicLive ? withLiveTopic : new World().Observed;
 
-                        var full = RevisionReader.Read(commit, files.Values, LiveRatchet.For(commit, live));
-                        var validate = LiveRatchet.For(commit, live, validator);
-                        var incremental = RevisionReader.Read(commit, files.Values, validate, previous: lastValid);
+                        var full = RevisionReader.Read(commit, files.Values, LiveRatchet.For(commit, live), maxErrors);
+                        var incremental = reader.Read(commit, [.. files.Values], live);
 
                         Assert.Equal(Describe(full), Describe(incremental));
                         Assert.Equal<object>(
@@ -64,8 +67,6 @@ public sealed class IncrementalValidatorTests
                             incremental.Resources.Values,
                             ReferenceEqualityComparer.Instance
                         );
-                        if (incremental.IsValid)
-                            lastValid = incremental;
                     }
                 },
                 iter: 40,
@@ -75,13 +76,13 @@ public sealed class IncrementalValidatorTests
     [Fact]
     public void Only_changed_resources_and_those_whose_rules_query_them_are_validated_again()
     {
-        var validator = new IncrementalValidator();
-        var files = Enumerable.Range(0, 50).Select(number => Parse($"{number}.yaml", Topic($"t{number}"))).ToList();
+        var reader = new IncrementalRevisionReader();
+        var files = Enumerable.Range(0, 50).Select(number => Parse($"{number:00}.yaml", Topic($"t{number}"))).ToList();
         files.Add(Parse("cluster.yaml", Cluster(brokers: 3)));
         Assert.Equal(51, CountValidated());
         Assert.Equal(0, CountValidated());
 
-        files[0] = Parse("0.yaml", Topic("t0", "partitions: 12"));
+        files[0] = Parse("00.yaml", Topic("t0", "partitions: 12"));
         Assert.Equal(1, CountValidated());
 
         // The rules of every topic query the cluster.
@@ -90,13 +91,9 @@ public sealed class IncrementalValidatorTests
 
         int CountValidated()
         {
-            var revision = RevisionReader.Read(
-                World.Commit,
-                files,
-                LiveRatchet.For(World.Commit, new World().Observed, validator)
-            );
+            var revision = reader.Read(World.Commit, files, new World().Observed);
             Assert.Empty(revision.Errors);
-            return validator.ValidatedCount;
+            return reader.ValidatedCount;
         }
     }
 
@@ -104,9 +101,10 @@ public sealed class IncrementalValidatorTests
     public void Previous_revision_contributes_no_removed_or_edited_resource()
     {
         var cluster = Parse("cluster.yaml", Cluster(brokers: 3));
-        var previous = RevisionReader.Read(
+        var reader = new IncrementalRevisionReader();
+        var previous = reader.Read(
             World.Commit,
-            [cluster, Parse("a.yaml", Topic("audit")), Parse("o.yaml", Topic("orders"))]
+            [Parse("a.yaml", Topic("audit")), cluster, Parse("o.yaml", Topic("orders"))]
         );
         ManifestFile[] files =
         [
@@ -115,10 +113,14 @@ public sealed class IncrementalValidatorTests
             Parse("p.yaml", Topic("pay")),
         ];
 
-        var revision = RevisionReader.Read(World.Commit, files, previous: previous);
+        var revision = reader.Read(World.Commit, files);
 
         Assert.Equal(3, previous.Resources.Count);
         Assert.Equal(files.SelectMany(file => file.Resources), revision.Resources.Values);
+        Assert.Equal(
+            ["audit", "orders", "pay"],
+            SnapshotChanges.Between(previous.Resources, revision.Resources).Select(change => change.Key.Name).Order()
+        );
     }
 
     [Fact]
