@@ -6,7 +6,7 @@ namespace GitOpsKafka.Platform.Kinds;
 /// <summary>
 /// The definition of a kind whose plan reads only the <see cref="ResourceDifference"/> and the result of
 /// <see cref="SelectView"/>. <see cref="IncrementalPlanner"/> plans such a resource again only when one of them changes.
-/// Resources of other kinds are planned in every pass.
+/// That result may depend only on the parent, on its views and on its dependents.
 /// </summary>
 public interface ILocallyPlannedKind
 {

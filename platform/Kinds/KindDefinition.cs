@@ -61,6 +61,13 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// </summary>
     internal abstract IEnumerable<Rule> Rules { get; }
 
+    /// <summary>
+    /// Whether a plan reads only the views of the resource's own server, cluster-scoped objects, and the objects in its
+    /// namespace that are not applied in a server. <see cref="PlanScope"/> then omits the resource until one of them
+    /// changes. Default false.
+    /// </summary>
+    internal virtual bool IsPlannedWithinNamespace => false;
+
     /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
     internal virtual bool CanPlanInvalid => true;
 

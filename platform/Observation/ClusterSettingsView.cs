@@ -8,4 +8,10 @@ namespace GitOpsKafka.Platform.Observation;
 public sealed record ClusterSettingsView(
     string ClusterId,
     ImmutableSortedDictionary<int, ImmutableSortedDictionary<string, BrokerSetting>> Brokers
-);
+)
+{
+    public bool Equals(ClusterSettingsView? other) =>
+        ClusterId == other?.ClusterId && ViewEquality.AreEqual(Brokers, other.Brokers);
+
+    public override int GetHashCode() => HashCode.Combine(ClusterId, Brokers.Count);
+}

@@ -18,4 +18,9 @@ public sealed record TopicListing(ImmutableSortedDictionary<string, TopicView> T
 
     /// <summary>Returns why a topic is unreadable, or null if it is not.</summary>
     public IRequestFailure? FailureOf(string topic) => Unreadable.GetValueOrDefault(topic);
+
+    public bool Equals(TopicListing? other) =>
+        ViewEquality.AreEqual(Topics, other?.Topics) && ViewEquality.AreEqual(Unreadable, other?.Unreadable);
+
+    public override int GetHashCode() => Topics.Count;
 }

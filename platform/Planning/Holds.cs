@@ -84,15 +84,8 @@ public sealed class Holds
     private IEnumerable<TopicClaim> FindClaims(KindDefinition kind, IHoldingKind holding)
     {
         var holders = new SortedDictionary<ResourceKey, (Resource? Manifest, Resource? Live)>();
-        foreach (var revision in _revisions)
-        {
-            foreach (var (key, desired) in revision.Resources)
-            {
-                if (key.Kind == kind.Name)
-                    holders.TryAdd(key, (desired.Value, null));
-            }
-        }
-
+        foreach (var desired in _revisions.SelectMany(revision => revision.OfKind(kind.Name)))
+            holders.TryAdd(desired.Key, (desired.Value, null));
         foreach (var live in _observed.OfType(kind.Type).Values)
         {
             var key = ResourceKinds.ResourceOf(live.Key);

@@ -1,6 +1,7 @@
+using System.Collections;
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -13,11 +14,19 @@ public sealed record ObservedState(
     ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>> Objects
 )
 {
+    /// <summary>Up to this number of objects, a scan is faster than an index.</summary>
+    private const int MaxScannedObjects = 50;
+
+    private static readonly ConditionalWeakTable<
+        ImmutableDictionary<ObjectKey, KubeObject>,
+        ILookup<string, KubeObject>
+    > ByNamespace = [];
+
     public static ObservedState Unknown { get; } =
         new(ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>>.Empty);
 
     /// <summary>For each view type, the result of <see cref="ViewsOf"/>. No entry is empty.</summary>
-    private ImmutableDictionary<Type, object> Views { get; init; } = ImmutableDictionary<Type, object>.Empty;
+    private ImmutableDictionary<Type, IDictionary> Views { get; init; } = ImmutableDictionary<Type, IDictionary>.Empty;
 
     /// <summary>
     /// The resources and generated objects whose deletion was observed and that have not been recreated. An absent
@@ -44,6 +53,31 @@ public sealed record ObservedState(
         Objects.TryGetValue(type, out var objects)
             ? objects
             : throw new InvalidOperationException($"{type} was not observed");
+
+    /// <summary>Returns the live objects of the type in one namespace.</summary>
+    /// <inheritdoc cref="OfType"/>
+    public IEnumerable<KubeObject> InNamespace(ResourceType type, string @namespace)
+    {
+        var objects = OfType(type);
+        return objects.Count <= MaxScannedObjects
+            ? objects.Values.Where(live => live.Key.Namespace == @namespace)
+            : ByNamespace.GetValue(objects, all => all.Values.ToLookup(live => live.Key.Namespace))[@namespace];
+    }
+
+    /// <summary>Returns the objects of this state's types that differ from those of an earlier state.</summary>
+    public IEnumerable<(ObjectKey Key, KubeObject? Before, KubeObject? After)> ChangesSince(ObservedState earlier) =>
+        Objects.SelectMany(type =>
+            SnapshotChanges.Between(earlier.Objects.GetValueOrDefault(type.Key, []), type.Value)
+        );
+
+    /// <summary>Returns the servers with a view that the other state lacks, or has as another instance.</summary>
+    internal IEnumerable<ResourceKey> ServersWithViewsNotIn(ObservedState other) =>
+        from type in Views
+        let others = other.Views.GetValueOrDefault(type.Key)
+        where others != type.Value
+        from ResourceKey server in type.Value.Keys
+        where others?.Contains(server) != true || others[server] != type.Value[server]
+        select server;
 
     /// <summary>
     /// Returns the views of one type, by the key of the resource whose server reported them. A missing server is

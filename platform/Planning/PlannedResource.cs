@@ -1,21 +1,17 @@
 using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
-/// The result of planning one desired resource, with the inputs for which it is valid: the live resource or its
-/// deletion, whether the parent is being deleted, and the view of the server. Not thread-safe.
+/// The result of planning one desired resource, with the inputs for which it is valid: whether the parent is being
+/// deleted, and the view of the server. It is discarded when the live resource changes. Not thread-safe.
 /// </summary>
 internal sealed class PlannedResource(DesiredResource desired)
 {
     private readonly ILocallyPlannedKind? _kind = ResourceKinds.Get(desired.Key.Kind) as ILocallyPlannedKind;
     private readonly ResourceKey? _parent = ResourceKinds.Get(desired.Key.Kind).ParentOf(desired.Value);
 
-    private ObservedState? _observed;
-    private KubeObject? _live;
-    private ObservedDeletion? _deletion;
     private bool _isParentBeingDeleted;
     private object? _view;
 
@@ -27,30 +23,14 @@ internal sealed class PlannedResource(DesiredResource desired)
     private bool _isInSyncWithoutView;
     private object? _viewWhenInSync;
 
-    /// <summary>The position of the kind in <see cref="ResourceKinds.All"/>.</summary>
-    public int KindRank { get; } = ResourceKinds.Rank(desired.Key.Kind);
-
-    /// <summary>The number of the last pass that used this resource.</summary>
-    public long LastPass { get; set; }
-
-    public bool IsLive => _live is not null;
-
-    /// <summary>The block that the live resource reports; null if there is none.</summary>
-    public ReportedBlock? Block { get; private set; }
+    public DesiredResource Desired => desired;
 
     /// <summary>Reads the current inputs, and discards the results that were based on other ones.</summary>
     public void Update(ObservedState observed)
     {
-        if (ReferenceEquals(observed, _observed))
-            return;
-        var live = observed.Find(desired.Manifest.Key);
-        var deletion = live is null ? observed.Deleted.GetValueOrDefault(desired.Manifest.Key) : null;
         var isParentBeingDeleted = _parent is not null && TerminatingResources.IsBeingDeleted(_parent, observed);
-        if (live != _live || deletion != _deletion || isParentBeingDeleted != _isParentBeingDeleted)
+        if (isParentBeingDeleted != _isParentBeingDeleted)
         {
-            Block = live is null ? null : ReportedBlock.Of(live);
-            _live = live;
-            _deletion = deletion;
             _isParentBeingDeleted = isParentBeingDeleted;
             _change = null;
             _isInSyncWithoutView = false;
@@ -64,7 +44,6 @@ internal sealed class PlannedResource(DesiredResource desired)
         if (view is not null)
             _viewWhenInSync = Equals(view, _viewWhenInSync) ? view : null;
         _view = view;
-        _observed = observed;
     }
 
     /// <summary>Returns whether the result for the current inputs is known.</summary>

@@ -45,13 +45,14 @@ public static class Planner
         ResourcePlanner planResource
     )
     {
-        planResource = HoldPlanning.Wrap(planResource, revision, observed);
-        planResource = Duplicates.Wrap(planResource, revision, observed);
-        planResource = TenantPlanning.Wrap(planResource, revision, observed);
-        var ownedElsewhere = SourceOwnership.Plan(revision, observed);
+        var guarded = Duplicates.Wrap(HoldPlanning.Wrap(planResource, revision, observed), revision, observed);
+        // A hold or a shared server can block a resource whose own inputs are unchanged.
+        var resources = (guarded == planResource ? inventory.Unsettled : null) ?? revision.Resources.Values;
+        planResource = TenantPlanning.Wrap(guarded, revision, observed);
+        var ownedElsewhere = SourceOwnership.Plan(resources, revision.Commit, observed);
         var available = observed.Others.IsEmpty
-            ? revision.Resources.Values
-            : SourceOwnership.AvailableResources(revision, observed, ownedElsewhere);
+            ? resources
+            : SourceOwnership.AvailableResources(resources, observed, ownedElsewhere);
         // The resources are sorted by key, and the sort by kind is stable.
         var desiredChanges = available
             .Select(planResource.Invoke)

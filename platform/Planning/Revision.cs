@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
 
@@ -17,6 +18,8 @@ public sealed record Revision(
     ImmutableArray<ManifestError> Warnings
 )
 {
+    private static readonly ConditionalWeakTable<object, ILookup<string, DesiredResource>> ByKind = [];
+
     public bool IsValid => Errors.IsEmpty;
 
     /// <summary>How many documents were skipped because they belong to other tools.</summary>
@@ -35,4 +38,8 @@ public sealed record Revision(
     /// head is unknown or no longer valid, in which case no revision is active.
     /// </summary>
     public Revision? LastValid { get; init; }
+
+    /// <summary>Returns the resources of one kind, sorted by key.</summary>
+    public IEnumerable<DesiredResource> OfKind(string kind) =>
+        ByKind.GetValue(Resources, _ => Resources.ToLookup(entry => entry.Key.Kind, entry => entry.Value))[kind];
 }

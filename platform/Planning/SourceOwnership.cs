@@ -14,22 +14,21 @@ public static class SourceOwnership
     public const string Code = "HeldByAnotherSource";
 
     /// <returns>A blocked change for each resource that belongs to another source, sorted by key.</returns>
-    internal static ImmutableArray<Change> Plan(Revision revision, ObservedState observed) =>
+    internal static ImmutableArray<Change> Plan(
+        IEnumerable<DesiredResource> resources,
+        Commit commit,
+        ObservedState observed
+    ) =>
         observed.Others.IsEmpty
             ? []
-            :
-            [
-                .. revision
-                    .Resources.Values.Select(desired => PlanOne(desired, revision.Commit, observed))
-                    .OfType<Change>(),
-            ];
+            : [.. resources.Select(desired => PlanOne(desired, commit, observed)).OfType<Change>()];
 
     /// <summary>
     /// Returns the resources that are not blocked. Those that another source has released are flagged, because it then
     /// no longer matters whether that source took them from this one earlier.
     /// </summary>
     internal static IEnumerable<DesiredResource> AvailableResources(
-        Revision revision,
+        IEnumerable<DesiredResource> resources,
         ObservedState observed,
         ImmutableArray<Change> ownedElsewhere
     )
@@ -37,8 +36,8 @@ public static class SourceOwnership
         var otherSources = observed
             .Others.Revisions.Select(other => other.Commit.SourceLabel)
             .ToHashSet(StringComparer.Ordinal);
-        return revision
-            .Resources.Values.ExceptBy(ownedElsewhere.Select(change => change.Key), desired => desired.Key)
+        return resources
+            .ExceptBy(ownedElsewhere.Select(change => change.Key), desired => desired.Key)
             .Select(desired =>
                 observed.Find(desired.Manifest.Key)?.Label(MetadataKeys.Source) is { } sourceLabel
                 && otherSources.Contains(sourceLabel)

@@ -72,7 +72,7 @@ public sealed class DeclaredResources
             source is not null
             && source.At("status", "appliedCommit")?.GetString() == revision.Commit.Sha
             && (source.ObservedGeneration ?? 0) == source.Generation;
-        return Compare(revision, plan, observed, now, key =>
+        return Compare(revision, revision.Resources.Keys, plan, observed, now, key =>
             reported.FirstOrDefault(group => group.MayContain(key)) is { Since: { } since } earlier
                 ? new Absence(since, since, WasDeleted: earlier.Reason == MissingResources.Deleted)
                 : new Absence(now, now, WasDeleted: wasApplied)
@@ -89,7 +89,12 @@ public sealed class DeclaredResources
         var oldestCreated = _absent
             .Where(entry => observed.Find(ResourceKinds.ObjectOf(entry.Key)) is not null)
             .Min(entry => (DateTimeOffset?)entry.Value.Since);
-        return Compare(revision, plan, observed, now, key =>
+        var deleted = observed
+            .ChangesSince(_observed)
+            .Where(change => change.After is null && change.Key.Type.Group == ResourceKinds.Group)
+            .Select(change => ResourceKinds.ResourceOf(change.Key));
+        var edited = SnapshotChanges.Between(Revision.Resources, revision.Resources).Select(change => change.Key);
+        return Compare(revision, _absent.Keys.Union(deleted).Union(edited), plan, observed, now, key =>
         {
             if (!_absent.TryGetValue(key, out var absence))
                 return new Absence(now, now, WasDeleted: Revision.Resources.ContainsKey(key));
@@ -104,8 +109,10 @@ public sealed class DeclaredResources
     public IEnumerable<KubeObject> Existing() =>
         Revision.Resources.Values.Select(desired => _observed.Find(desired.Manifest.Key)).OfType<KubeObject>();
 
+    /// <param name="candidates">The resources that may be absent.</param>
     private static DeclaredResources Compare(
         Revision revision,
+        IEnumerable<ResourceKey> candidates,
         Plan plan,
         ObservedState observed,
         DateTimeOffset now,
@@ -120,9 +127,9 @@ public sealed class DeclaredResources
         }
 
         var absent = new Dictionary<ResourceKey, Absence>();
-        foreach (var (key, desired) in revision.Resources)
+        foreach (var key in candidates)
         {
-            if (observed.Find(desired.Manifest.Key) is null)
+            if (revision.Resources.TryGetValue(key, out var desired) && observed.Find(desired.Manifest.Key) is null)
                 absent[key] = Classify(absenceOf(key), blocks.GetValueOrDefault(key), desired, observed, now);
         }
 

@@ -14,6 +14,9 @@ internal sealed class CommitOrigins
     /// <summary>The commits of the resources that were added, changed or removed after the first revision.</summary>
     private readonly Dictionary<ResourceKey, Commit> _changed = [];
 
+    /// <summary>The keys of <see cref="_changed"/> that the active revision no longer contains.</summary>
+    private readonly HashSet<ResourceKey> _removed = [];
+
     /// <summary>The first revision without its resources. Its history shows what happened before the start.</summary>
     private Revision? _first;
     private Revision? _active;
@@ -27,23 +30,21 @@ internal sealed class CommitOrigins
         if (previous is null || ReferenceEquals(previous, revision))
             return;
 
-        foreach (var key in _changed.Keys.Where(key => !revision.Resources.ContainsKey(key)))
-        {
-            if (observed.Find(ResourceKinds.ObjectOf(key)) is null)
-                _changed.Remove(key);
-        }
+        _removed.RemoveWhere(revision.Resources.ContainsKey);
+        _removed.RemoveWhere(key => observed.Find(ResourceKinds.ObjectOf(key)) is null && _changed.Remove(key));
 
         var newCommits = NewerThan(previous.Commit.Sha, revision).ToList();
-        foreach (var (key, desired) in revision.Resources)
+        foreach (var (key, before, after) in SnapshotChanges.Between(previous.Resources, revision.Resources))
         {
-            if (previous.Resources.GetValueOrDefault(key)?.Hash != desired.Hash)
-                Record(key, FindLastEdit(desired, newCommits), revision);
-        }
-
-        foreach (var (key, removed) in previous.Resources)
-        {
-            if (!revision.Resources.ContainsKey(key))
-                Record(key, FindRemoval(removed, newCommits), revision);
+            if (after is null)
+            {
+                Record(key, FindRemoval(before!, newCommits), revision);
+                _removed.Add(key);
+            }
+            else if (before?.Hash != after.Hash)
+            {
+                Record(key, FindLastEdit(after, newCommits), revision);
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -32,27 +33,18 @@ internal sealed class ViewCache(KindObserver observer)
     {
         var before = _live;
         _live = live;
-        if (ReferenceEquals(before, live) || IsEmpty)
-            return;
-        var keptCount = 0;
-        foreach (var (key, current) in live)
+        foreach (var (_, previous, current) in SnapshotChanges.Between(before, live))
         {
-            var previous = before.GetValueOrDefault(key);
-            keptCount += previous is null ? 0 : 1;
+            if (IsEmpty)
+                return;
             if (IsUnchanged(previous, current))
                 continue;
-            Discard(Dependencies.Of(current));
+            if (current is not null)
+                Discard(Dependencies.Of(current));
             // The previous version may have had another server.
             if (previous is not null)
                 Discard(Dependencies.Of(previous));
-            if (IsEmpty)
-                return;
         }
-
-        if (keptCount == before.Count)
-            return;
-        foreach (var removed in before.Values.Where(previous => !live.ContainsKey(previous.Key)))
-            Discard(Dependencies.Of(removed));
     }
 
     /// <summary>Discards the view of a server, and the result of a query that is in progress.</summary>
@@ -76,7 +68,8 @@ internal sealed class ViewCache(KindObserver observer)
     /// <summary>Stores the result of a query, unless the view was discarded while the query ran.</summary>
     public void EndQuery(ResourceKey server, object view)
     {
-        if (_querying.Remove(server))
+        // An equal view keeps its instance, so that the resources of the server are not planned again.
+        if (_querying.Remove(server) && !ViewEquality.AreEqual(_views.GetValueOrDefault(server), view))
             _views[server] = view;
     }
 
@@ -85,14 +78,12 @@ internal sealed class ViewCache(KindObserver observer)
     /// the progress of a topic's replica moves for hours. That topic is skipped meanwhile, and the view stays valid for
     /// the other topics.
     /// </summary>
-    private bool IsUnchanged(KubeObject? before, KubeObject after) =>
-        ReferenceEquals(before, after)
-        || (
-            before is not null
-            && observer.Type != observer.ServerType
-            && before.Uid == after.Uid
-            && before.Generation == after.Generation
-            && before.IsConditionTrue("Reconciling")
-            && after.IsConditionTrue("Reconciling")
-        );
+    private bool IsUnchanged(KubeObject? before, KubeObject? after) =>
+        before is not null
+        && after is not null
+        && observer.Type != observer.ServerType
+        && before.Uid == after.Uid
+        && before.Generation == after.Generation
+        && before.IsConditionTrue("Reconciling")
+        && after.IsConditionTrue("Reconciling");
 }

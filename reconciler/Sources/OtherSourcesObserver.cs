@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.CompilerServices;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
@@ -22,9 +21,6 @@ internal sealed class OtherSourcesObserver(
     PlanPolicy policy
 )
 {
-    /// <summary>The GitSources in each revision, so that a pass does not search all resources again.</summary>
-    private readonly ConditionalWeakTable<Revision, DesiredResource[]> _sourcesByRevision = [];
-
     private OtherSources _otherSources = OtherSources.None;
 
     /// <returns>The same instance while the content is unchanged, so that the cached plan stays valid.</returns>
@@ -98,10 +94,7 @@ internal sealed class OtherSourcesObserver(
             .. tracker
                 .Sources.All.Select(source => source.Active)
                 .OfType<Revision>()
-                .SelectMany(revision => _sourcesByRevision.GetValue(revision, SourcesIn))
+                .SelectMany(revision => revision.OfKind(GitSource.KindName))
                 .Where(source => source.Key != tracker.Key),
         ];
-
-    private static DesiredResource[] SourcesIn(Revision revision) =>
-        [.. revision.Resources.Values.Where(resource => resource.Key.Kind == GitSource.KindName)];
 }

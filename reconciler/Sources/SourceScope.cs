@@ -16,6 +16,8 @@ internal static class SourceScope
     public static Revision Check(Revision revision, string reconcilerNamespace, params string[] watched)
     {
         var source = revision.Commit.Source;
+        if (watched.Length == 0 && source.Namespace == reconcilerNamespace)
+            return revision;
         var errors = new List<ManifestError>();
         foreach (var desired in revision.Resources.Values)
         {

@@ -19,11 +19,13 @@ internal sealed class SuspensionRecorder(
     TimeProvider time
 )
 {
-    /// <summary>A scan reads every resource, so it is delayed in order not to compete with a pass.</summary>
+    /// <summary>The delay that combines a burst of changes into one scan.</summary>
     private static readonly TimeSpan ScanDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>The start of each suspension that has been published.</summary>
     private readonly Dictionary<ResourceKey, DateTimeOffset> _published = [];
+    private readonly Dictionary<ObjectKey, KubeObject> _suspended = [];
+    private ObservedState _scanned = ObservedState.Unknown;
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -39,10 +41,19 @@ internal sealed class SuspensionRecorder(
 
     private async Task RecordAsync(CancellationToken cancellationToken)
     {
+        var observed = new ObservedState(caches.Observe());
+        foreach (var (key, _, live) in observed.ChangesSince(_scanned))
+        {
+            if (live is not null && key.Type.Group == ResourceKinds.Group && Suspension.IsActive(live))
+                _suspended[key] = live;
+            else
+                _suspended.Remove(key);
+        }
+        _scanned = observed;
+
         var ownRepository = FindOwnRepository();
-        var suspended = ResourceKinds
-            .All.SelectMany(kind => caches.Of(kind.Type).Snapshot.Values)
-            .Concat(ownRepository is null ? [] : [ownRepository])
+        var suspended = _suspended
+            .Values.Concat(ownRepository is null ? [] : [ownRepository])
             .Where(Suspension.IsActive)
             .DistinctBy(live => live.Key)
             .ToDictionary(live => ResourceKinds.ResourceOf(live.Key));

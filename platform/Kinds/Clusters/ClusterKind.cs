@@ -120,6 +120,8 @@ public sealed class ClusterKind
     /// <summary>False, because a cluster that violates the rules may not be renderable.</summary>
     internal override bool CanPlanInvalid => false;
 
+    internal override bool IsPlannedWithinNamespace => true;
+
     public IReadOnlyList<Tenant>? TenantsOf(Resource cluster) => ((KafkaCluster)cluster).Spec.Tenants;
 
     public bool IsReservedUser(Resource cluster, string userName) =>

@@ -1,7 +1,6 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -83,22 +82,15 @@ public sealed record PodView(
     /// <summary>Returns the pods of a StatefulSet, sorted by ordinal.</summary>
     public static IEnumerable<PodView> Of(KubeObject statefulSet, ObservedState observed) =>
         observed
-            .OfType(ResourceType.Pods)
-            .Values.Where(pod =>
-                pod.Key.Namespace == statefulSet.Key.Namespace
-                && pod.IsOwnedBy(statefulSet.Uid)
-                && IsNamedAfter(statefulSet.Key.Name, pod)
-            )
+            .InNamespace(ResourceType.Pods, statefulSet.Key.Namespace)
+            .Where(pod => pod.IsOwnedBy(statefulSet.Uid) && IsNamedAfter(statefulSet.Key.Name, pod))
             .Select(Of)
             .OrderBy(pod => pod.Ordinal);
 
     /// <summary>Returns the pods that are named after the role, regardless of their owner.</summary>
     internal static IEnumerable<PodView> FindByRole(NodeRoleView role, ObservedState observed) =>
-        from pod in observed.OfType(ResourceType.Pods).Values
-        where
-            pod.Key.Namespace == role.Identity.Namespace
-            && pod.Label(MetadataKeys.Cluster) == role.Identity.Name
-            && IsNamedAfter(role.Name, pod)
+        from pod in observed.InNamespace(ResourceType.Pods, role.Identity.Namespace)
+        where pod.Label(MetadataKeys.Cluster) == role.Identity.Name && IsNamedAfter(role.Name, pod)
         select Of(pod);
 
     /// <summary>

@@ -73,11 +73,8 @@ public static class ClusterCertificates
         ObservedState observed
     ) =>
         [
-            .. from pod in observed.OfType(ResourceType.Pods).Values
-            where
-                pod.Key.Namespace == cluster.Metadata.Namespace
-                && pod.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
-                && !pod.IsTerminating
+            .. from pod in observed.InNamespace(ResourceType.Pods, cluster.Metadata.Namespace)
+            where pod.Label(MetadataKeys.Cluster) == cluster.Metadata.Name && !pod.IsTerminating
             let started = StartedAt(pod)
             where started is not null
             select KeyValuePair.Create(pod.Key.Name, started.Value),

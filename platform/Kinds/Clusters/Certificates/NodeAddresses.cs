@@ -73,10 +73,9 @@ internal static class NodeAddresses
     /// </summary>
     private static IEnumerable<string> NodePortAddresses(ListenerView listener, ObservedState observed) =>
         observed
-            .OfType(ResourceType.Pods)
-            .Values.Where(pod =>
-                pod.Key.Namespace == listener.Identity.Namespace
-                && pod.Label(MetadataKeys.Cluster) == listener.Identity.Name
+            .InNamespace(ResourceType.Pods, listener.Identity.Namespace)
+            .Where(pod =>
+                pod.Label(MetadataKeys.Cluster) == listener.Identity.Name
                 && pod.Label(MetadataKeys.Role) == listener.Identity.Brokers.Label
             )
             .SelectMany(pod => HostAddressesOf(listener, pod, pod.At("status", "hostIP")?.GetString()))

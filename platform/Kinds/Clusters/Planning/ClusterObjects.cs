@@ -72,11 +72,8 @@ internal sealed record ClusterObjects(
     ) =>
         from type in ClusterRenderer.Types
         where type != ResourceType.StatefulSets
-        from live in observed.OfType(type).Values
-        where
-            live.Key.Namespace == cluster.Metadata.Namespace
-            && live.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
-            && !live.IsTerminating
+        from live in observed.InNamespace(type, cluster.Metadata.Namespace)
+        where live.Label(MetadataKeys.Cluster) == cluster.Metadata.Name && !live.IsTerminating
         where !desired.Contains(live.Key) && live.IsOwnedBy(uid)
         orderby live.Key.ToString()
         select live;

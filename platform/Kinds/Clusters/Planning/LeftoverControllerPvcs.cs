@@ -24,11 +24,8 @@ internal static class LeftoverControllerPvcs
             observed.Find(role.Identity.Key(ResourceType.StatefulSets, role.Name))?.At("spec", "replicas")?.GetInt32()
             != controllers.Replicas
             ? []
-            : from pvc in observed.OfType(ResourceType.PersistentVolumeClaims).Values
-            where
-                pvc.Key.Namespace == cluster.Metadata.Namespace
-                && pvc.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
-                && !pvc.IsTerminating
+            : from pvc in observed.InNamespace(ResourceType.PersistentVolumeClaims, cluster.Metadata.Namespace)
+            where pvc.Label(MetadataKeys.Cluster) == cluster.Metadata.Name && !pvc.IsTerminating
             from volume in storage.Volumes
             let prefix = $"{NodeRoleView.PvcTemplateName(volume)}-{role.Name}-"
             where

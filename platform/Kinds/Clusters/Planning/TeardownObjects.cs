@@ -68,10 +68,9 @@ internal sealed class TeardownObjects(KubeObject live, ObservedState observed)
         && !ForeignStatefulSets.Any(statefulSet => statefulSet.Label(MetadataKeys.Role) == label);
 
     private IEnumerable<KubeObject> FindByRoleLabel(ResourceType type, Func<string, bool> matchesRole) =>
-        from candidate in observed.OfType(type).Values
+        from candidate in observed.InNamespace(type, live.Key.Namespace)
         where
-            candidate.Key.Namespace == live.Key.Namespace
-            && candidate.Label(MetadataKeys.Cluster) == live.Key.Name
+            candidate.Label(MetadataKeys.Cluster) == live.Key.Name
             && matchesRole(candidate.Label(MetadataKeys.Role) ?? "")
         orderby candidate.Key.Name.Length, candidate.Key.Name
         select candidate;

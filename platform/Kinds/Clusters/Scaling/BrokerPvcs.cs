@@ -24,11 +24,8 @@ public static class BrokerPvcs
         string[] suffixes = [.. brokers.Select(id => $"-{role.Name}-{id - role.IdOffset}")];
         return
         [
-            .. from pvc in observed.OfType(ResourceType.PersistentVolumeClaims).Values
-            where
-                pvc.Key.Namespace == role.Identity.Namespace
-                && pvc.Label(MetadataKeys.Cluster) == role.Identity.Name
-                && !pvc.IsTerminating
+            .. from pvc in observed.InNamespace(ResourceType.PersistentVolumeClaims, role.Identity.Namespace)
+            where pvc.Label(MetadataKeys.Cluster) == role.Identity.Name && !pvc.IsTerminating
             where suffixes.Any(suffix => pvc.Key.Name.EndsWith(suffix, StringComparison.Ordinal))
             orderby pvc.Key.Name
             select pvc,

@@ -1,13 +1,21 @@
 using System.Text.Json.Nodes;
 using CsCheck;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
 public sealed class IncrementalPlannerTests
 {
-    private static readonly DesiredResource[] Parents = [World.Cluster(), World.Registry(), World.Connect()];
+    private static readonly DesiredResource[] Parents =
+    [
+        World.Cluster(),
+        ClusterWithTenant(),
+        World.Registry(),
+        World.Connect(),
+    ];
 
     private static readonly DesiredResource[] Children =
     [
@@ -20,13 +28,15 @@ public sealed class IncrementalPlannerTests
         World.Subject(),
         World.Subject(type: "long"),
         World.Connector(),
+        Moved(World.Topic("b"), "streaming", cluster: "payments"),
+        Moved(World.Topic("a"), "shop", cluster: "orders"),
     ];
 
     private readonly IncrementalPlanner _planner = new();
 
     [Fact]
     public void Incremental_plan_equals_the_full_plan_after_every_step_of_any_history() =>
-        Gen.Select(Gen.Int[0, 17], Gen.Int[0, 999])
+        Gen.Select(Gen.Int[0, 22], Gen.Int[0, 999])
             .Array[60]
             .Sample(
                 steps =>
@@ -37,18 +47,23 @@ public sealed class IncrementalPlannerTests
                         world.Has(resource);
                     var commit = World.Commit;
                     var hiddenViews = false;
+                    var others = OtherSources.None;
+                    world.HasInGit(Parents[0]).Has(Parents[0]).HasNodesOf(Parents[0]);
                     foreach (var (step, choice) in steps)
                     {
                         if (step == 0)
                             commit = commit with { Sha = $"{choice:x40}", Sequence = commit.Sequence + 1 };
                         else if (step == 1)
                             hiddenViews = !hiddenViews;
+                        else if (step == 22)
+                            others = OtherSourceWith(Children[choice % Children.Length]);
                         else
                             Apply(world, step, choice);
                         var revision = world.Revision with { Commit = commit };
                         var observed = world.Observed;
                         if (hiddenViews)
                             observed = new ObservedState(observed.Objects) { Deleted = observed.Deleted };
+                        observed = observed with { Others = others };
                         var policy = PlanPolicy.Default with { RestoreDrift = choice % 5 > 0 };
 
                         AssertSamePlan(planner, revision, observed, policy);
@@ -64,7 +79,7 @@ public sealed class IncrementalPlannerTests
                         }
                     }
                 },
-                iter: Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 200 : 15,
+                iter: Environment.GetEnvironmentVariable("GITOPSKAFKA_SOAK") == "1" ? 400 : 25,
                 threads: 1
             );
 
@@ -94,6 +109,44 @@ public sealed class IncrementalPlannerTests
         Assert.Equal(50, CountPlanned(next, world.Observed));
     }
 
+    [Fact]
+    public void Change_of_a_topic_covers_only_the_family_of_its_cluster()
+    {
+        var other = Moved(World.Topic("other"), "streaming", cluster: "payments");
+        var world = new World().HasInGit(Parents[0], World.Topic("a"), World.Topic("b"), other);
+        var scope = new PlanScope();
+
+        Assert.Equal(["orders", "a", "b", "other"], Covered(world));
+        Assert.Empty(Covered(world));
+        Assert.Equal(["other"], Covered(world.Has(other)));
+        Assert.Equal(["orders", "a", "b"], Covered(world.HasInGit(World.Topic("a", partitions: 9))));
+        Assert.Equal(["orders"], Covered(world.HasStorageClass("fast", allowsExpansion: true)));
+
+        IEnumerable<string> Covered(World state) =>
+            scope.Update(state.Revision, state.Observed).Unsettled!.Select(desired => desired.Key.Name);
+    }
+
+    private static DesiredResource Moved(DesiredResource topic, string @namespace, string cluster)
+    {
+        var json = topic.Manifest.ToNode();
+        json["metadata"]!["namespace"] = @namespace;
+        json["spec"]!["clusterRef"] = new JsonObject { ["name"] = cluster, ["namespace"] = "streaming" };
+        return World.Desired(json.ToJsonString());
+    }
+
+    private static DesiredResource ClusterWithTenant()
+    {
+        var json = World.Cluster().Manifest.ToNode();
+        json["spec"]!["tenants"] = JsonNode.Parse("""[{"namespaces":["shop"],"topicPrefixes":["a"]}]""");
+        return World.Desired(json.ToJsonString());
+    }
+
+    private static OtherSources OtherSourceWith(DesiredResource resource)
+    {
+        var commit = World.Commit with { Source = ResourceKey.Of("GitSource", "gitopskafka", "apps") };
+        return new OtherSources([new World().HasInGit(resource).Revision with { Commit = commit }], []);
+    }
+
     private static void AssertSamePlan(
         IncrementalPlanner planner,
         Revision revision,
@@ -117,7 +170,11 @@ public sealed class IncrementalPlannerTests
             3 => world.RemoveFromGit(child.Key),
             4 => world.Has(child),
             5 => world.HasUnmanaged(child),
-            6 when isLive => world.Lacks(childKey.Type, childKey.Name, choice % 2 == 0 ? $"uid-{choice}" : null),
+            6 when isLive && childKey.Namespace == "streaming" => world.Lacks(
+                childKey.Type,
+                childKey.Name,
+                choice % 2 == 0 ? $"uid-{choice}" : null
+            ),
             7 => world.ReplaceSpec(child),
             8 => world.Edit(key => key == childKey, json => SetCondition(json, choice)),
             9 => world.Has(parent),
@@ -128,6 +185,12 @@ public sealed class IncrementalPlannerTests
             14 => world.HasRegistry(),
             15 => world.HasInGit(parent),
             16 => world.HasPlacement(3 + choice % 2, [0, 1]),
+            17 => world.HasNodesOf(Parents[0]),
+            18 => world.RemoveWhere(key =>
+                key.Type == (choice % 2 == 0 ? ResourceType.Services : ResourceType.ConfigMaps)
+            ),
+            19 => world.RemoveFromGit(parent.Key),
+            20 => world.HasSetting("num.io.threads", new BrokerSetting(null, choice % 2 == 0 ? "4" : null, null)),
             _ => world.HasConnectors(),
         };
     }
