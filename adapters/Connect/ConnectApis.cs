@@ -3,9 +3,9 @@ using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Adapters.Connect;
@@ -38,7 +38,7 @@ public sealed class ConnectApis(
     public IConnectApi For(ResourceKey connect)
     {
         var history = _histories.GetOrAdd(connect, _ => new ReferenceHistory());
-        if (external is not null && connect.IsExternalService())
+        if (external is not null && ServerPolicy.IsExternal(connect))
             return ExternalConnect.Create(external, connect, options.Value.Timeout, history);
 
         var url = options.Value.Bootstrap.TryGetValue(connect.ToString(), out var configuredUrl)

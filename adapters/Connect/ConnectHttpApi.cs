@@ -3,11 +3,9 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Connect;
 

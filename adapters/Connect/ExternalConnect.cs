@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Http;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Connect;
 

@@ -4,10 +4,10 @@ using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Adapters.Http;

@@ -2,9 +2,8 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Http;
 

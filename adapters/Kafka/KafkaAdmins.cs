@@ -3,10 +3,9 @@ using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Adapters.Kafka;
@@ -45,13 +44,13 @@ public sealed class KafkaAdmins(
     public IKafkaAdmin For(ResourceKey cluster)
     {
         var admin = _admins.GetOrAdd(cluster, key => new Lazy<ReconnectingKafkaAdmin>(() => Create(key))).Value;
-        return cluster.IsExternalCluster()
+        return ServerPolicy.IsExternal(cluster)
             ? _guards.GetOrAdd(cluster, key => new ExternalClusterGuard(key, _externalClusters, admin))
             : admin;
     }
 
     public ISchemaRegistry ForRegistry(ResourceKey registry) =>
-        externalServices is not null && registry.IsExternalService()
+        externalServices is not null && ServerPolicy.IsExternal(registry)
             ? ExternalRegistry.Create(externalServices, registry, options.Value.Timeout)
             : _registries.GetOrAdd(registry, key => new RegistryClient(
                 new RegistryCalls(cancellationToken => _registryConnections.ConnectAsync(key, cancellationToken))

@@ -1,9 +1,9 @@
 using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Kafka;
 
@@ -23,7 +23,7 @@ internal sealed class KafkaEndpointResolver(IKubernetesApi kubernetes, KafkaAdmi
     /// <exception cref="KafkaAdminException">The endpoint does not exist yet or cannot be determined.</exception>
     public async Task<KafkaEndpoint> ResolveAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
-        if (cluster.IsExternalCluster())
+        if (ServerPolicy.IsExternal(cluster))
             return await _externalClusters.ResolveAsync(cluster, cancellationToken);
         if (!options.Bootstrap.TryGetValue(cluster.ToString(), out var configured))
             return options.Listener is { } listener

@@ -3,9 +3,9 @@ using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Connectors;
 
@@ -26,7 +26,7 @@ internal sealed class ConnectRejections(UncachedObserver observer, ConnectObject
         CancellationToken cancellationToken
     )
     {
-        if (rejection.Code != (int)HttpStatusCode.BadRequest || connect.IsExternalService())
+        if (rejection.Code != (int)HttpStatusCode.BadRequest || ServerPolicy.IsExternal(connect))
             return null;
         if (await IsRollingOutAsync(connect, cancellationToken))
         {

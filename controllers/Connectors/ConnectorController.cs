@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Connect;
-using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
@@ -7,6 +6,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Connectors;
@@ -22,7 +22,7 @@ internal sealed class ConnectorController(
     StatusWriter status,
     IConnectApiProvider connects,
     ConnectRejections rejections,
-    ExternalConnectorReconciler external
+    PolicyReader policies
 ) : DependentController(resources, cache)
 {
     public override string Kind => KafkaConnector.KindName;
@@ -34,7 +34,8 @@ internal sealed class ConnectorController(
 
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
     {
-        await external.RecordIfKeptAsync(run, cancellationToken);
+        if (!run.IsObjectDeleted && !await policies.MayDeleteAsync(run.Live, cancellationToken))
+            run.RecordOnce(new ExternalServiceEffect.KeepConnector(ConnectorRemover.NameOf(run.Live)));
         return await deleter.DeleteWithFinalizerAsync(
             run,
             connect => connects.For(connect).DescribeConnectorsAsync(cancellationToken),
@@ -52,7 +53,7 @@ internal sealed class ConnectorController(
     {
         var connect = ParentOf(run.Desired);
         var views = await connects.For(connect).DescribeConnectorsAsync(cancellationToken);
-        return (await external.ObserveResourcesAsync(run, cancellationToken)).WithView(connect, views);
+        return (await policies.ObserveAsync(run, connect, cancellationToken)).WithView(connect, views);
     }
 
     protected override async Task<StepResult> ReconcileAsync(
@@ -69,8 +70,16 @@ internal sealed class ConnectorController(
             return new StepResult.Failed(blocked);
         }
 
-        if (await external.CompleteIfObservedAsync(run, observed, cancellationToken) is { } completed)
-            return completed;
+        if (ServerPolicy.Of(connector.ConnectKey, observed).IsReadOnly)
+        {
+            var found = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
+            await status.WriteAsync(
+                run.Resource,
+                live => ObservedConnectors.StatusOf(live, connector, found, status.Now),
+                cancellationToken
+            );
+            return run.Complete(observed);
+        }
 
         try
         {

@@ -3,12 +3,12 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 using Microsoft.Extensions.Logging;
 
@@ -50,15 +50,14 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             throw;
         }
 
-        var external = connect.IsExternalService() ? observed.FindExternalService(connect) : null;
-        var isObserved = external?.CommonSpec().Mode == ManagementMode.Observe;
+        var isObserved = ServerPolicy.Of(connect, observed).IsReadOnly;
         foreach (var (live, connector) in connectors)
         {
             // The reconciler requests a change for a connector that differs from its resource. Only the change that
             // ends a hold may replace the hold in the status.
             var view = views.GetValueOrDefault(connector.ConnectorName);
             if (view is not null && ConnectorConfig.IsApplied(connector, view) && Hold.ReportedBy(live) is null)
-                await ReconcileAsync(live, WithAllowedRestarts(connector, external), view, api, cancellationToken);
+                await ReconcileAsync(live, WithAllowedRestarts(connector, isObserved), view, api, cancellationToken);
             else if (UnconfirmedStatus.End(live, time.GetUtcNow()) is { } confirmed)
                 await _writer.TryWriteIfUnchangedAsync(live, confirmed, cancellationToken);
             else if (isObserved && ObservedConnectors.Refresh(live, connector, view, time.GetUtcNow()) is { } refreshed)
@@ -115,17 +114,14 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         ObservedState observed
     )
     {
-        var external = connect.IsExternalService() ? observed.FindExternalService(connect) : null;
+        var policy = ServerPolicy.Of(connect, observed);
         foreach (var live in observed.OfType(ResourceKinds.Connectors).Values)
         {
             if (
                 !live.IsTerminating
                 && ResourceKinds.ParentOf(live) == connect
                 && ResourceJson.TryRead<KafkaConnector>(live.Json) is { } connector
-                && (
-                    external?.Admits(connector, observed)
-                    ?? (!connect.IsExternalService() && live.Key.Namespace == connect.Namespace)
-                )
+                && policy.Admits(connector, observed)
             )
                 yield return (live, connector);
         }
@@ -190,11 +186,6 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
         time.GetUtcNow() - (live.ConditionSince("Ready") ?? DateTimeOffset.MinValue);
 
     /// <summary>A restart is a write, which the mode Observe excludes.</summary>
-    private static KafkaConnector WithAllowedRestarts(KafkaConnector connector, ExternalService? external) =>
-        external?.CommonSpec().Mode == ManagementMode.Observe
-            ? connector with
-            {
-                Spec = connector.Spec with { AutoRestart = null },
-            }
-            : connector;
+    private static KafkaConnector WithAllowedRestarts(KafkaConnector connector, bool isObserved) =>
+        isObserved ? connector with { Spec = connector.Spec with { AutoRestart = null } } : connector;
 }

@@ -1,11 +1,9 @@
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Connectors;
@@ -20,7 +18,7 @@ internal sealed class ConnectorRemover(
     StatusWriter status,
     TenantGuard tenants,
     IdentityGuard identities,
-    ExternalServiceReader services,
+    PolicyReader policies,
     RecentRejections rejections
 ) : ResourceRemover(kubernetes, observer)
 {
@@ -34,11 +32,8 @@ internal sealed class ConnectorRemover(
     ) =>
         await tenants.FindReasonToKeepAsync(live, cancellationToken) is null
         && !await identities.IsHandedOverAsync(live, cancellationToken)
-        && (
-            cluster.IsExternalService()
-                ? await services.MayDeleteAsync(live, cancellationToken)
-                : await base.MustRemoveAsync(live, cluster, cancellationToken)
-        );
+        && await policies.MayDeleteAsync(live, cancellationToken)
+        && await base.MustRemoveAsync(live, cluster, cancellationToken);
 
     protected override Task RemoveFromClusterAsync(
         KubeObject live,
@@ -47,7 +42,9 @@ internal sealed class ConnectorRemover(
     )
     {
         Task DeleteAsync() => connects.For(cluster).DeleteConnectorAsync(NameOf(live), cancellationToken);
-        return cluster.IsExternalService() ? rejections.RunAsync(live, DeleteAsync) : DeleteAsync();
+        return ServerPolicy.ForKindOf(cluster).BacksOffRejections
+            ? rejections.RunAsync(live, DeleteAsync)
+            : DeleteAsync();
     }
 
     protected override Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken) =>

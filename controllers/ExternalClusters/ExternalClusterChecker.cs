@@ -1,14 +1,18 @@
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
 
 /// <summary>Connects to an external cluster and reports the result in its status. Thread-safe.</summary>
 internal sealed class ExternalClusterChecker(
-    ExternalClusterReader reader,
+    IKubernetesApi kubernetes,
+    IOptions<KafkaAdminOptions> options,
     IKafkaAdminProvider kafka,
     SlaEvaluator sla,
     ConnectionReporter reporter
@@ -37,7 +41,11 @@ internal sealed class ExternalClusterChecker(
         try
         {
             var admin = kafka.For(cluster.Key);
-            var connection = await reader.ResolveAsync(cluster, cancellationToken);
+            var connection = await new ConnectionResolver(kubernetes, options.Value).ResolveAsync(
+                cluster.Metadata.Namespace,
+                cluster.Spec.Connection,
+                cancellationToken
+            );
             var view = await admin.DescribeClusterAsync(cancellationToken);
             var access = checksAccess ? await CheckAccessAsync(admin, cancellationToken) : null;
             return ExternalClusterStatus.Connected(live, connection, view, access, reporter.Now);

@@ -12,12 +12,7 @@ internal static class ExternalClusterModule
         services
             .AddKindController<ExternalClusterController>()
             .AddSingleton<ConnectionReporter>()
-            .AddSingleton<RecentRejections>()
-            .AddSingleton<ExternalClusterReader>()
             .AddSingleton<ExternalClusterChecker>()
-            .AddSingleton<ExternalTopicReconciler>()
-            .AddSingleton<ExternalUserReconciler>()
-            .AddSingleton<ExternalUserRemover>()
             .AddSingleton<BaselineStore>()
             .AddSingleton<RetiredResources>()
             .AddSingleton<ScanFailureReporter>()

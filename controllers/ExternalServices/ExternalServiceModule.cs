@@ -11,9 +11,6 @@ internal static class ExternalServiceModule
         services
             .AddKindController<ExternalRegistryController>()
             .AddKindController<ExternalConnectController>()
-            .AddSingleton<ExternalServiceReader>()
-            .AddSingleton<ExternalSubjectReconciler>()
-            .AddSingleton<ExternalConnectorReconciler>()
             .AddLoop<ExternalRegistryLoop>()
             .AddLoop<ExternalConnectLoop>()
             .AddLoop<RegistryScanLoop>()

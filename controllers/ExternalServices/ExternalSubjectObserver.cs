@@ -1,6 +1,5 @@
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Controllers.Schemas;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
@@ -8,6 +7,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
 
@@ -85,7 +85,7 @@ internal sealed class ExternalSubjectObserver(IKafkaAdminProvider kafka) : KindO
         if (
             change.Desired?.Value is not Schema schema
             || observed.ViewsOf<SubjectListing>().GetValueOrDefault(schema.RegistryKey) is not { } listing
-            || observed.FindExternalService(schema.RegistryKey)?.Admits(schema, observed) != true
+            || !ServerPolicy.Of(schema.RegistryKey, observed).Admits(schema, observed)
         )
             return observed;
         return observed.WithView(
@@ -103,13 +103,13 @@ internal sealed class ExternalSubjectObserver(IKafkaAdminProvider kafka) : KindO
 
     private IEnumerable<Schema> SchemasOf(ResourceKey server, ObservedState live)
     {
-        var registry = live.FindExternalService(server);
+        var policy = ServerPolicy.Of(server, live);
         var related = new LiveRelatedResources(live);
         return live.OfType(Type)
             .Values.Where(schema => !schema.IsTerminating && ResourceKinds.ParentOf(schema) == server)
             .Select(schema => related.Find(ResourceKinds.ResourceOf(schema.Key)))
             .OfType<Schema>()
-            .Where(schema => registry?.Admits(schema, live) == true)
+            .Where(schema => policy.Admits(schema, live))
             .OrderBy(schema => schema.Key);
     }
 

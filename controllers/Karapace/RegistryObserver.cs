@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -10,7 +9,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Karapace;
 
 /// <summary>
-/// Observes schema registries, their subjects and REST proxies directly from the servers. Thread-safe.
+/// Observes schema registries and REST proxies directly from the servers. Thread-safe.
 /// </summary>
 internal sealed class RegistryObserver(IKubernetesApi kubernetes, IKafkaAdminProvider kafka)
 {
@@ -47,20 +46,6 @@ internal sealed class RegistryObserver(IKubernetesApi kubernetes, IKafkaAdminPro
             ),
         };
     }
-
-    /// <summary>
-    /// Adds the subject of a schema from its registry, and the version under which the schema is registered.
-    /// </summary>
-    /// <exception cref="KafkaAdminException">The request to the registry failed.</exception>
-    public async Task<ObservedState> WithSubjectAsync(
-        ObservedState observed,
-        Schema schema,
-        CancellationToken cancellationToken
-    ) =>
-        observed.WithView(
-            schema.RegistryKey,
-            await kafka.ForRegistry(schema.RegistryKey).FindAsync(schema, cancellationToken)
-        );
 
     /// <summary>Adds the state of a registry.</summary>
     /// <exception cref="KafkaAdminException">The request to the registry failed.</exception>

@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Observation;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Schemas;
 
@@ -97,7 +97,7 @@ internal sealed class RegistrationPreview(
     {
         if (schema.Spec.Compatibility is { } own)
             return [own];
-        if (schema.RegistryKey.IsExternalService())
+        if (ServerPolicy.ForKindOf(schema.RegistryKey).KeepsUndeclared)
             return [current];
 
         // In a SchemaRegistry, a worker removes the level of a subject whose manifest has none.
@@ -152,7 +152,7 @@ internal sealed class RegistrationPreview(
     {
         var registered = await queries.ReadVersionAsync(Subject, version, cancellationToken);
         var hasReferences = schema.Spec.References.Count > 0 || registered?.References.Count > 0;
-        return hasReferences && schema.RegistryKey.IsExternalService()
+        return hasReferences && ServerPolicy.IsExternal(schema.RegistryKey)
             ? ChangePreview.NotChecked(Explain("the schema is not valid, or the registry cannot test references", test))
             : ChangePreview.Rejected(Explain("the schema is not valid", test));
     }

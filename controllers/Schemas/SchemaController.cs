@@ -1,14 +1,11 @@
-using GitOpsKafka.Controllers.ExternalServices;
-using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Schemas;
@@ -21,10 +18,11 @@ internal sealed class SchemaController(
     CachedReader cache,
     DependentDeleter deleter,
     StatusWriter status,
-    RegistryObserver registries,
+    IKafkaAdminProvider kafka,
     SubjectWriter subjects,
     SchemaIdTracker ids,
-    ExternalSubjectReconciler external
+    PolicyReader policies,
+    VerifiedWriter verified
 ) : DependentController(resources, cache)
 {
     public override string Kind => Schema.KindName;
@@ -32,7 +30,15 @@ internal sealed class SchemaController(
     public override ResourceKey ParentOf(DesiredResource desired) => ((Schema)desired.Value).RegistryKey;
 
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
-        await external.DeleteOnlyResourceAsync(run, cancellationToken)
+        await policies.DeleteOnlyResourceAsync<Schema>(
+            run,
+            schema =>
+                (
+                    new SchemaEffect.DeleteSubject(schema.SubjectName),
+                    new ExternalServiceEffect.KeepSubject(schema.SubjectName)
+                ),
+            cancellationToken
+        )
         ?? await deleter.DeleteFromParentAsync(
             run,
             (registry, effect) => subjects.WriteAsync(registry, null, effect, cancellationToken),
@@ -48,11 +54,24 @@ internal sealed class SchemaController(
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var schema = (Schema)run.Desired.Value;
-        if (schema.RegistryKey.IsExternalService())
-            return await external.ObserveAsync(run, cancellationToken);
+        var observed = await policies.ObserveAsync(run, schema.RegistryKey, cancellationToken);
+        var policy = ServerPolicy.Of(schema.RegistryKey, observed);
+        // The plan blocks a subject of someone else, so the registry is not queried for it.
+        if (policy.CheckOwnership(schema) is not null)
+            return observed;
+        var registry = kafka.ForRegistry(schema.RegistryKey);
+        if (policy.HasLimitedAccess)
+        {
+            var subject = await registry.DescribeSubjectAsync(schema, previous: null, cancellationToken);
+            var listing = SubjectListing.Empty.With(schema.SubjectName, subject) with
+            {
+                Ids = await ids.CheckAsync(run, observed, subject.Registration, cancellationToken),
+            };
+            return observed.WithView(schema.RegistryKey, listing);
+        }
 
-        var observed = await registries.WithSubjectAsync(run.Resource.ToObservedState(), schema, cancellationToken);
-        var view = observed.Registries[schema.RegistryKey];
+        var view = await registry.FindAsync(schema, cancellationToken);
+        observed = observed.WithView(schema.RegistryKey, view);
         var check = await ids.CheckAsync(run, observed, view.Place!, cancellationToken);
         return observed.WithView(schema.RegistryKey, view with { Ids = check });
     }
@@ -64,26 +83,43 @@ internal sealed class SchemaController(
     )
     {
         var schema = (Schema)run.Desired.Value;
-        if (schema.RegistryKey.IsExternalService())
-            return await external.ReconcileAsync(run, observed, cancellationToken);
+        var state = SubjectState.Of(schema, observed)!;
 
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
         {
-            var loss = observed.Registries[schema.RegistryKey].Ids?.Loss;
             await status.WriteAsync(
                 run.Resource,
-                live => SubjectStatus.Blocked(live, blocked, loss, status.Now),
+                live => SubjectStatus.Blocked(live, blocked, state.Ids?.Loss, status.Now),
                 cancellationToken
             );
             return new StepResult.Failed(blocked);
         }
 
+        if (state is { Policy.IsReadOnly: true, Registration: null })
+        {
+            var message =
+                $"the schema is not a version of subject {schema.SubjectName}, "
+                + $"and the mode of {schema.RegistryKey} is Observe";
+            await ReportAsync(run, new Health.Stalled(ServiceReasons.SchemaNotRegistered, message), cancellationToken);
+            return run.Complete(observed);
+        }
+
+        var effects = change?.Effects.OfType<SchemaEffect>().ToList() ?? [];
+        Task<bool> WriteAsync(Effect effect) =>
+            subjects.WriteAsync(schema.RegistryKey, schema, effect, cancellationToken);
+        if (state.Policy.MayIgnoreWrites && effects.Count > 0)
+        {
+            var pending = $"{schema.RegistryKey} does not report this change yet: {VerifiedWriter.Describe(effects)}";
+            return await verified.WriteOnceAsync(run, effects, WriteAsync)
+                ?? new StepResult.Requeue("RegistryBehind", pending);
+        }
+
         try
         {
-            foreach (var effect in change?.Effects ?? [])
+            foreach (var effect in effects)
             {
-                if (await subjects.WriteAsync(schema.RegistryKey, schema, effect, cancellationToken))
+                if (await WriteAsync(effect))
                     run.CompletedSteps.Add(effect.Describe());
             }
         }
@@ -91,30 +127,37 @@ internal sealed class SchemaController(
         {
             await status.WriteAsync(
                 run.Resource,
-                live => SubjectStatus.Rejected(live, rejection.Message, LatestVersion(observed, schema), status.Now),
+                live => SubjectStatus.Rejected(live, rejection.Message, state.LatestVersionOf(schema), status.Now),
                 cancellationToken
             );
             return new StepResult.Failed($"RefusedBy{rejection.Server}", rejection.Message, IsRetried: false);
         }
 
-        if (observed.Registries[schema.RegistryKey].Place is not { Version: > 0 })
+        if (state.Registration is null)
             observed = await ObserveAsync(run, cancellationToken);
+        return await CompleteAsync(run, observed, cancellationToken);
+    }
+
+    private async Task<StepResult> CompleteAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var schema = (Schema)run.Desired.Value;
         // Each registry pod reads the writes of the others from Kafka.
-        if (observed.Registries[schema.RegistryKey].Place is not { Version: > 0 } registration)
+        if (SubjectState.Of(schema, observed) is not { Registration: { } registration } state)
             return new StepResult.Requeue(
                 "RegistryBehind",
                 $"the registered schema is not visible in {schema.RegistryKey} yet"
             );
-        var check = observed.Registries[schema.RegistryKey].Ids!;
+        var check = state.Ids!;
         if (check.Loss is not null && run.Plan(observed)?.Blocked is not null)
             return new StepResult.Replan();
 
-        var subject = (registration, LatestVersion(observed, schema));
+        var subject = (registration, state.LatestVersionOf(schema));
         var statusOf = await ids.RecordAsync(schema, SchemaIdTracker.StatusOf(run), subject, check, cancellationToken);
         await status.WriteAsync(run.Resource, statusOf, cancellationToken);
         return run.Complete(observed);
     }
-
-    private static int LatestVersion(ObservedState observed, Schema schema) =>
-        observed.Registries[schema.RegistryKey].Subjects.GetValueOrDefault(schema.SubjectName);
 }

@@ -2,7 +2,6 @@ using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
@@ -10,6 +9,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -44,9 +44,9 @@ internal sealed class SchemaMonitor(
         var (key, registry) = (item.Resource, item.Live);
         var snapshot = item.Observed.OfType(ResourceKinds.Schemas);
         var recorded = RecordedIds.Of(key, registry, snapshot.Values);
-        var service = registry.ReadExternalService();
+        var policy = ServerPolicy.Of(key, item.Observed);
         var subjects = recorded
-            .Schemas.Where(schema => service?.Owns(schema) != false)
+            .Schemas.Where(schema => policy.CheckOwnership(schema) is null)
             .Select(schema => new Subject(schema, snapshot[ResourceKinds.ObjectOf(schema.Key)]))
             .Where(subject => IsSettled(subject.Live))
             .OrderBy(subject => subject.Live.Key)

@@ -1,8 +1,8 @@
 using GitOpsKafka.Controllers.Observation;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Schemas;
 
@@ -31,7 +31,7 @@ internal static class SubjectDeletionPreview
             {
                 var problem = $"version {version} of subject {subject} is referenced by {Describe(remaining)}";
                 // A SchemaRegistry runs Karapace, which checks only the references to the latest version.
-                return version == versions[^1] || server.IsExternalService()
+                return version == versions[^1] || ServerPolicy.IsExternal(server)
                     ? ChangePreview.Rejected($"{problem}; delete the referencing versions first")
                     : ChangePreview.Accepted with
                     {

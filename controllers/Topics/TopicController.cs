@@ -1,15 +1,14 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Backups;
-using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Topics;
@@ -24,7 +23,8 @@ internal sealed class TopicController(
     TopicWriter topics,
     TopicReplicator replicator,
     TenantPartitionGuard partitionLimit,
-    ExternalTopicReconciler external,
+    PolicyReader policies,
+    VerifiedWriter verified,
     StatusWriter status
 ) : DependentController(resources, cache)
 {
@@ -32,10 +32,31 @@ internal sealed class TopicController(
 
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaTopic)desired.Value).ClusterKey;
 
-    public override Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken) =>
-        ResourceKinds.ParentOf(run.Live).IsExternalCluster() && !KeptObjects.IsKept(run.Change)
-            ? external.DeleteAsync(run, () => DeleteFromKafkaAsync(run, cancellationToken), cancellationToken)
-            : DeleteFromKafkaAsync(run, cancellationToken);
+    public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        if (
+            !KeptObjects.IsKept(run.Change)
+            && await policies.DeleteOnlyResourceAsync<KafkaTopic>(run, EffectsOf, cancellationToken) is { } kept
+        )
+            return kept;
+        try
+        {
+            return await DeleteFromKafkaAsync(run, cancellationToken);
+        }
+        catch (KafkaAdminException rejection)
+            when (rejection.IsRejection && ServerPolicy.ForKindOf(ResourceKinds.ParentOf(run.Live)).BacksOffRejections)
+        {
+            await ReportAsync(
+                run,
+                new Health.Stalled(ExternalReasons.Of(rejection), rejection.Message),
+                cancellationToken
+            );
+            throw;
+        }
+
+        static (Effect, Effect) EffectsOf(KafkaTopic topic) =>
+            (new TopicEffect.DeleteTopic(topic.TopicName), new ExternalEffect.KeepTopic(topic.TopicName));
+    }
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         WriteStatusAsync(run, view: null, health, cancellationToken);
@@ -49,11 +70,13 @@ internal sealed class TopicController(
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var topic = (KafkaTopic)run.Desired.Value;
-        if (topic.ClusterKey.IsExternalCluster())
-            return await external.ObserveAsync(run, cancellationToken);
+        // Kafka comes first, so that a failure names its own cause instead of the cluster's status.
 
         var views = await kafka.For(topic.ClusterKey).DescribeTopicsAsync([topic.TopicName], cancellationToken);
-        return run.Resource.ToObservedState().WithView(topic.ClusterKey, views);
+        return (await policies.ObserveAsync(run, topic.ClusterKey, cancellationToken)).WithView(
+            topic.ClusterKey,
+            views
+        );
     }
 
     protected override async Task<StepResult> ReconcileAsync(
@@ -63,30 +86,44 @@ internal sealed class TopicController(
     )
     {
         var topic = (KafkaTopic)run.Desired.Value;
-        if (topic.ClusterKey.IsExternalCluster())
-            return await external.ReconcileAsync(run, observed, cancellationToken);
-
+        var policy = ServerPolicy.Of(topic.ClusterKey, observed);
         var change = run.Plan(observed);
-        if (change?.Blocked is { } blocked)
+        ImmutableArray<Effect> effects = [.. change?.Effects.OfType<TopicEffect>() ?? []];
+        if ((change?.Blocked ?? FindIgnoredWrites(run, effects)) is { } blocked)
         {
+            // A partition count in the status marks the topic as adopted.
+            var isOwned = !policy.HasOtherOwners || run.Resource.Live?.At("status", "partitions") is not null;
             var stalled = new Health.Stalled(blocked.Code, blocked.Explanation);
-            await WriteStatusAsync(run, ViewOf(topic, observed), stalled, cancellationToken);
+            await WriteStatusAsync(run, isOwned ? ViewOf(topic, observed) : null, stalled, cancellationToken);
             return new StepResult.Failed(blocked);
         }
 
-        var effects = change?.Effects ?? [];
+        if (policy.IsReadOnly)
+        {
+            var found = ViewOf(topic, observed);
+            await WriteStatusAsync(run, found, TopicStatus.HealthWhileObserved(topic, found), cancellationToken);
+            return run.Complete(observed);
+        }
+        if (policy.MayIgnoreWrites && !effects.IsEmpty)
+            return await WriteOnceAsync(run, effects, cancellationToken);
+
         var resizes = effects.Where(effect => effect is TopicEffect.CreateTopic or TopicEffect.AddPartitions).ToList();
         // A lagging broker described the topic. Kafka would reject a repeated request.
         if (resizes.Exists(resize => run.CompletedSteps.Contains(resize.Describe())))
             return TopicWriter.WaitForReport;
-        if (await AlterInKafkaAsync(run, effects, observed, cancellationToken) is { } unfinished)
+        if (
+            policy.AllowsReplicaMoves
+            && await AlterInKafkaAsync(run, effects, observed, cancellationToken) is { } unfinished
+        )
             return unfinished;
         // The status shows only the size of the topic, and only after a broker has reported it. The reconciler takes a
         // topic that has a size in its status and is missing in Kafka for a deleted one.
         var view = ViewOf(topic, resizes.Count > 0 ? await ObserveAsync(run, cancellationToken) : observed);
         if (view is null || view.Partitions.Length < topic.Spec.Partitions)
             return TopicWriter.WaitForReport;
-        var factor = await replicator.ConfirmFactorAsync(run, observed, view, cancellationToken);
+        var factor = policy.AllowsReplicaMoves
+            ? await replicator.ConfirmFactorAsync(run, observed, view, cancellationToken)
+            : null;
         await status.WriteAsync(
             run.Resource,
             live => TopicStatus.UpToDate(live, view, factor, status.Now),
@@ -174,6 +211,28 @@ internal sealed class TopicController(
                 run.CompletedSteps.Add(effect.Describe());
         }
     }
+
+    private async Task<StepResult> WriteOnceAsync(
+        ChangeRun run,
+        ImmutableArray<Effect> effects,
+        CancellationToken cancellationToken
+    )
+    {
+        // A topic that was failing stays so, because its backoff counts from the first failure.
+        var isFailing = run.Resource.Live?.IsCondition("Ready", "False") == true;
+        return await verified.WriteOnceAsync(run, effects, effect =>
+            topics.WriteAsync(ParentOf(run.Desired), effect, cancellationToken)
+        ) ?? (isFailing ? TopicWriter.WaitForReport with { Progress = "" } : TopicWriter.WaitForReport);
+    }
+
+    private BlockReason? FindIgnoredWrites(ChangeRun run, ImmutableArray<Effect> remaining) =>
+        !remaining.IsEmpty && verified.IsOverdue(run)
+            ? new BlockReason(
+                ExternalReasons.IgnoredByKafka,
+                $"Kafka accepted this change but does not report it: {VerifiedWriter.Describe(remaining)}; "
+                    + "remove it from the manifest, or stop the tool that reverts it"
+            )
+            : null;
 
     private Task WriteStatusAsync(Run run, TopicView? view, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(run.Resource, live => TopicStatus.Of(live, view, health, status.Now), cancellationToken);

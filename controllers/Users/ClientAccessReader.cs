@@ -1,4 +1,5 @@
-using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -7,13 +8,17 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Platform.Status;
+using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>Reads how clients connect to a cluster from the live KafkaCluster and its Secrets. Thread-safe.</summary>
-internal sealed class ClientAccessReader(IKubernetesApi kubernetes, ExternalClusterReader externalClusters)
+internal sealed class ClientAccessReader(IKubernetesApi kubernetes, IOptions<KafkaAdminOptions> options)
 {
     private readonly CoalescedReads<ResourceKey, Awaited<ClientAccess>> _reads = new();
+    private readonly ConnectionResolver _connections = new(kubernetes, options.Value);
 
     /// <summary>
     /// Reads the access, or returns the reason to wait if the cluster or the certificate of a listener does not exist
@@ -25,8 +30,8 @@ internal sealed class ClientAccessReader(IKubernetesApi kubernetes, ExternalClus
 
     private async Task<Awaited<ClientAccess>> ReadLiveAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
-        if (cluster.IsExternalCluster())
-            return await externalClusters.ReadAccessAsync(cluster, cancellationToken);
+        if (ServerPolicy.IsExternal(cluster))
+            return await ReadExternalAsync(cluster, cancellationToken);
         if (
             await kubernetes.GetAsync(ResourceKinds.ObjectOf(cluster), cancellationToken) is not { } live
             || ResourceJson.TryRead<KafkaCluster>(live.Json) is not { } kafkaCluster
@@ -58,6 +63,28 @@ internal sealed class ClientAccessReader(IKubernetesApi kubernetes, ExternalClus
         }
 
         return new(ClientAccess.Of(kafkaCluster, trust, clientsCa, certificates));
+    }
+
+    private async Task<Awaited<ClientAccess>> ReadExternalAsync(ResourceKey key, CancellationToken cancellationToken)
+    {
+        if (
+            await kubernetes.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken) is not { } live
+            || ResourceJson.TryRead<ExternalKafkaCluster>(live.Json) is not { } cluster
+        )
+        {
+            var waiting = MissingParent.Waiting(key);
+            return new StepResult.Requeue(waiting.Reason, waiting.Message);
+        }
+
+        try
+        {
+            var connection = await _connections.ResolveAsync(key.Namespace, cluster.Spec.Connection, cancellationToken);
+            return new(ExternalClientAccess.Of(connection));
+        }
+        catch (KafkaAdminException failure)
+        {
+            return new StepResult.Requeue(ExternalReasons.Of(failure), failure.Message);
+        }
     }
 
     private Task<KubeObject?> FindSecretAsync(

@@ -1,15 +1,15 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users.Rotations;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Users;
@@ -29,7 +29,7 @@ internal sealed class UserController(
     GracefulRotator rotator,
     ReconciledSecrets reconciled,
     UserWriter users,
-    ExternalUserReconciler external
+    UserReader reader
 ) : DependentController(resources, cache)
 {
     public override string Kind => KafkaUser.KindName;
@@ -49,21 +49,8 @@ internal sealed class UserController(
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         UserStatus.WithoutCluster(live, observed, now);
 
-    protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
-    {
-        var user = (KafkaUser)run.Desired.Value;
-        if (user.ClusterKey.IsExternalCluster())
-            return await external.ObserveAsync(run, cancellationToken);
-
-        var admin = kafka.For(user.ClusterKey);
-        var views = await admin.DescribeUsersAsync(user.UserName, cancellationToken);
-        var ownView = views.GetValueOrDefault(user.UserName, UserView.None);
-        views = views.SetItem(user.UserName, RetiredPasswords.AssumeIn(ownView, user.UserName, run));
-        var names = RotationNames.Managed(user, CredentialsStatus.Read(run.Resource.Live));
-        foreach (var name in names.Remove(user.UserName))
-            views = views.SetItems(await admin.DescribeUsersAsync(name, cancellationToken));
-        return run.Resource.ToObservedState().WithView(user.ClusterKey, WithoutLostPasswords(views, run));
-    }
+    protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        reader.ObserveAsync(run, (KafkaUser)run.Desired.Value, cancellationToken);
 
     protected override async Task<StepResult> ReconcileAsync(
         ChangeRun run,
@@ -72,8 +59,7 @@ internal sealed class UserController(
     )
     {
         var user = (KafkaUser)run.Desired.Value;
-        if (user.ClusterKey.IsExternalCluster())
-            return await external.ReconcileAsync(run, observed, cancellationToken);
+        var policy = ServerPolicy.Of(user.ClusterKey, observed);
         if (run.Plan(observed) is not { } change)
             return run.Complete(observed);
         if (change.Blocked is { } blocked)
@@ -82,26 +68,32 @@ internal sealed class UserController(
             return new StepResult.Failed(blocked);
         }
 
+        if (policy.IsReadOnly)
+        {
+            // The status gets no user name, because that name marks the user as adopted.
+            var message = $"user {user.UserName} is only observed; the Blocked condition reports any difference";
+            await ReportAsync(run, new Health.Ready(ExternalReasons.Observed, message), cancellationToken);
+            return run.Complete(observed);
+        }
+
         var (access, missingAccess) = await accessReader.ReadAsync(user.ClusterKey, cancellationToken);
         if (missingAccess is not null)
             return missingAccess;
         var live = run.Resource.Live!;
-        var rotatesGracefully = RotationNames.AreUsedBy(user, CredentialsStatus.Read(live));
+        var rotatesGracefully =
+            policy.HasManagedSecurity && RotationNames.AreUsedBy(user, CredentialsStatus.Read(live));
         var (credential, missingInput) = rotatesGracefully
             ? await rotator.ReconcileAsync(run, access, cancellationToken)
-            : await credentials.ProvisionAsync(live, access, cancellationToken);
+            : await ProvisionAsync(run, change, observed, access, cancellationToken);
         if (missingInput is not null)
             return missingInput;
-        if (!rotatesGracefully && !change.Effects.OfType<UserEffect.GiveCredential>().Any())
+        if (!rotatesGracefully && !change.Effects.Any(IsProvisioned))
             PasswordRewrites.Record(run, user);
         // The rotator has already written to Kafka, because it must order those writes around the Secret.
         foreach (var effect in rotatesGracefully ? [] : change.Effects)
         {
-            if (
-                effect is UserEffect.GiveCredential
-                || await users.WriteAsync(user.ClusterKey, effect, cancellationToken)
-            )
-                run.CompletedSteps.Add(effect.Describe());
+            if (IsProvisioned(effect) || await users.WriteAsync(user.ClusterKey, effect, cancellationToken))
+                run.RecordOnce(effect);
         }
 
         await status.WriteAsync(
@@ -114,23 +106,47 @@ internal sealed class UserController(
         return run.Complete(observed);
     }
 
-    /// <summary>
-    /// Returns the users without the passwords that the reconciler has found missing. It checks every broker, because a
-    /// restart can make one lose them. The broker that responded here is usually another one, and setting the same
-    /// password again is harmless.
-    /// </summary>
-    private static ImmutableSortedDictionary<string, UserView> WithoutLostPasswords(
-        ImmutableSortedDictionary<string, UserView> views,
-        ChangeRun run
+    private async Task<Awaited<CredentialInfo?>> ProvisionAsync(
+        ChangeRun run,
+        Change change,
+        ObservedState observed,
+        ClientAccess access,
+        CancellationToken cancellationToken
     )
     {
-        if (!run.Request.Deltas.Any(delta => delta is { Path: UserView.IterationsPath, Before: null }))
-            return views;
-        return views.SetItems(
-            from user in views
-            let repair = new UserEffect.GiveCredential(user.Key, ListenerAuthenticationType.ScramSha512)
-            where run.Request.Effects.Any(requested => requested.Describes(repair))
-            select KeyValuePair.Create(user.Key, user.Value with { Iterations = null })
+        var user = (KafkaUser)run.Desired.Value;
+        if (!ServerPolicy.Of(user.ClusterKey, observed).HasOtherOwners)
+            return await credentials.ProvisionAsync(run.Resource.Live!, access, cancellationToken);
+        if (user.Spec.Authentication is null)
+            return new(Value: null);
+        var isAdopted = change.Effects.OfType<ExternalEffect.AdoptPassword>().Any();
+        if (!isAdopted && run.Resource.Live!.At("status", "secret") is null)
+            await ClaimPasswordAsync(run, user, cancellationToken);
+
+        // An iteration count that the manifest omits is left alone, like every other undeclared setting.
+        var iterations = observed.ViewsOf<UserListing>()[user.ClusterKey].ViewOf(user.UserName).Iterations;
+        return await credentials.ProvisionAsync(run.Resource.Live!, access, cancellationToken, isAdopted, iterations);
+    }
+
+    /// <summary>
+    /// Records that the password belongs to this resource before it is set. After a crash or a rejected ACL, the next
+    /// attempt would otherwise take it for someone else's.
+    /// </summary>
+    private Task ClaimPasswordAsync(ChangeRun run, KafkaUser user, CancellationToken cancellationToken)
+    {
+        var health = new Health.Progressing("Progressing", $"setting the password of user {user.UserName}");
+        return status.WriteAsync(
+            run.Resource,
+            live =>
+                UserStatus.Of(live, health, status.Now) with
+                {
+                    UserName = user.UserName,
+                    Secret = UserSecrets.KeyOf(user).Name,
+                },
+            cancellationToken
         );
     }
+
+    private static bool IsProvisioned(Effect effect) =>
+        effect is UserEffect.GiveCredential or ExternalEffect.AdoptPassword;
 }

@@ -18,6 +18,7 @@ internal static class UserModule
             .AddSingleton<GracefulRotator>()
             .AddSingleton<RotationAccessWriter>()
             .AddSingleton<BrokerPropagation>()
+            .AddSingleton<UserReader>()
             .AddSingleton<UserWriter>()
             .AddSingleton<UserRemover>()
             .AddLoop<UserRemovalLoop>()

@@ -1,12 +1,11 @@
-using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 using Microsoft.Extensions.Logging;
 
@@ -19,7 +18,8 @@ internal sealed class UserRemover(
     IKubernetesApi kubernetes,
     UncachedObserver observer,
     UserWriter users,
-    ExternalUserRemover external,
+    PolicyReader policies,
+    RecentRejections rejections,
     StatusWriter status,
     TenantGuard tenants,
     IdentityGuard identities,
@@ -32,15 +32,17 @@ internal sealed class UserRemover(
         CancellationToken cancellationToken
     )
     {
-        if (cluster.IsExternalCluster())
+        if (!await policies.MayDeleteAsync(live, cancellationToken))
+            return;
+        var user = ResourceJson.TryRead<KafkaUser>(live.Json);
+        if (ServerPolicy.ForKindOf(cluster).KeepsUndeclared)
         {
-            await external.RemoveAsync(live, cluster, cancellationToken);
+            await rejections.RunAsync(live, () => users.RemoveDeclaredAsync(user!, cancellationToken));
             return;
         }
 
         var userName = UserNameOf(live);
         var names = RotationNames.Recorded(userName, CredentialsStatus.Read(live));
-        var user = ResourceJson.TryRead<KafkaUser>(live.Json);
         var keepsPassword = PrincipalOf(live) is not null;
         foreach (var name in names.Union([userName], StringComparer.Ordinal))
             await users.RemoveAsync(cluster, name, user, keepsPassword, cancellationToken);

@@ -68,6 +68,23 @@ internal sealed class UserWriter(IKafkaAdminProvider kafka)
             );
     }
 
+    /// <summary>Removes the ACLs, the declared quotas, and the password if the resource has one.</summary>
+    public async Task RemoveDeclaredAsync(KafkaUser user, CancellationToken cancellationToken)
+    {
+        var admin = kafka.For(user.ClusterKey);
+        var name = user.Status!.UserName!;
+        var listing = await admin.ListUsersAsync(name, cancellationToken);
+        if (listing.FailureOfRemoval(declaresQuotas: user.Spec.Quotas is not null) is { } failure)
+            throw failure;
+
+        var view = listing.ViewOf(name);
+        if (user.Status.Secret is not null)
+            await admin.RemovePasswordAsync(name, cancellationToken);
+        await RemoveAclsAsync(admin, name, view, user, cancellationToken);
+        if (user.Spec.Quotas is { } declared && Without(view.Quotas, declared) is var kept && kept != view.Quotas)
+            await admin.SetQuotaAsync(EntityOf(name), kept, cancellationToken);
+    }
+
     /// <summary>Removes the ACLs that a broker reports for a user, and those that its resource declares.</summary>
     public static async Task RemoveAclsAsync(
         IKafkaAdmin admin,
@@ -97,4 +114,13 @@ internal sealed class UserWriter(IKafkaAdminProvider kafka)
     }
 
     private static QuotaEntity EntityOf(string user) => new() { User = new QuotaName(user) };
+
+    private static QuotaLimits Without(QuotaLimits limits, UserQuotas declared) =>
+        limits with
+        {
+            ProducerByteRate = declared.ProducerByteRate is null ? limits.ProducerByteRate : null,
+            ConsumerByteRate = declared.ConsumerByteRate is null ? limits.ConsumerByteRate : null,
+            RequestPercentage = declared.RequestPercentage is null ? limits.RequestPercentage : null,
+            ControllerMutationRate = declared.ControllerMutationRate is null ? limits.ControllerMutationRate : null,
+        };
 }

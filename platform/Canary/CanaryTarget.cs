@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Canary;
 
@@ -40,6 +41,6 @@ public sealed record CanaryTarget(int Brokers, int MinInSyncReplicas)
     /// </summary>
     public string? ExternalClusterId { get; init; }
 
-    /// <summary>Whether the canary must leave replicas and leaders alone, and must not delete its topic.</summary>
-    public bool IsExternal => ExternalClusterId is not null;
+    /// <summary>Whether the canary may place replicas and leaders, and may delete its topic.</summary>
+    public ServerPolicy Policy => ExternalClusterId is null ? ServerPolicy.Own : ExternalPolicy.Unknown;
 }

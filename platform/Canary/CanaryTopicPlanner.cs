@@ -26,7 +26,7 @@ public static class CanaryTopicPlanner
     {
         if (target.IsSuspended || brokers.IsEmpty)
             return new CanaryTopicStep.None();
-        if (target.IsExternal)
+        if (!target.Policy.AllowsReplicaMoves)
             return PlanExternal(brokers.Length, topic);
         if (topic is null)
             return PlanCreation(target, brokers.Length, isOverdue);

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Identity;
@@ -95,7 +96,9 @@ public static class Declarations
     {
         if (resource.TryParentKey() is not { } parent || ServerOf(parent, related) is not { IsComparable: true } own)
             return [];
+        // Two servers that GitOpsKafka runs are never the same.
         return from kind in ResourceKinds.Of(resource).Parent!.Kinds
+            where kind != parent.Kind || ServerPolicy.ForKind(kind).HasOtherOwners
             from other in related.InAllNamespaces(kind)
             where other is IServerResource server && matches(own, server.Identity) && other.Key != parent
             select other.Key;

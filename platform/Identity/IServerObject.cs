@@ -8,6 +8,12 @@ internal interface IServerObject
     ResourceStatus? Status { get; }
 
     /// <summary>
+    /// The name of the object, if the status shows that the server has ever matched the resource. Until then, an object
+    /// with that name can belong to someone else.
+    /// </summary>
+    string? AdoptedName => null;
+
+    /// <summary>
     /// Returns why clients would be harmed if the successor took over, with the remedy, or null if it can. By default,
     /// it can.
     /// </summary>

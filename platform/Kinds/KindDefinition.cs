@@ -78,12 +78,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     internal virtual string? AdoptionRisk => null;
 
     /// <summary>
-    /// The reasons of Ready that the dependents of this kind report only while <see cref="IsReadOnly"/> is true.
+    /// The reasons of Ready that the dependents of this kind report only in the mode Observe.
     /// </summary>
     internal virtual ImmutableArray<string> ReadOnlyReasons => [];
-
-    /// <summary>Returns whether the resource is a server to which nothing may be written. Default false.</summary>
-    internal virtual bool IsReadOnly(Resource resource) => false;
 
     /// <summary>
     /// Returns how long the spec and the annotations allow a change to wait without progress. Default zero.

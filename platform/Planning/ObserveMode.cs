@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -56,6 +57,5 @@ public sealed class ObserveMode(Revision revision, ObservedState observed)
             ? parent
             : null;
 
-    private static bool IsReadOnly(Resource? server) =>
-        server is not null && ResourceKinds.Get(server.Key.Kind).IsReadOnly(server);
+    private static bool IsReadOnly(Resource? server) => ServerPolicy.Of(server).IsReadOnly;
 }

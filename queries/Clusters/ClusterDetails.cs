@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Sla;
 

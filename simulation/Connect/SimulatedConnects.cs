@@ -1,8 +1,8 @@
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 
@@ -33,7 +33,7 @@ public sealed class SimulatedConnects(SimulatedKubernetes api) : IConnectApiProv
     }
 
     private bool IsUp(ResourceKey connect) =>
-        connect.IsExternalService()
+        ServerPolicy.IsExternal(connect)
         || api.Store.List(ResourceType.Pods, connect.Namespace)
             .Items.Any(pod =>
                 pod.Label(MetadataKeys.Cluster) == ConnectRenderer.LabelOf(connect.Name) && Pods.IsReady(pod)

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
@@ -286,7 +286,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
         {
             try
             {
-                return IsUnreachable || (_readyPods.Count == 0 && !key.IsExternalService())
+                return IsUnreachable || (_readyPods.Count == 0 && !ServerPolicy.IsExternal(key))
                     ? throw CreateFailure(isRejection: false, $"no pod of {key} is reachable")
                     : Task.FromResult(call());
             }

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Kafka.External;
 

@@ -1,6 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Kafka.External;
 

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Cli.Import.Live;
 

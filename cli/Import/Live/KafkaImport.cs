@@ -2,9 +2,9 @@ using System.CommandLine;
 using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Cli.Import.Live;
 

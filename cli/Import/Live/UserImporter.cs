@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Cli.Import.Live;
 

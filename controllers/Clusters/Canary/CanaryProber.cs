@@ -112,9 +112,9 @@ internal sealed class CanaryProber(
             {
                 nextFailureAt = now + settings.Interval;
                 var reason = $"no broker has responded: {metadata.LastFailure}";
-                var brokers = target.IsExternal
-                    ? Enumerable.Repeat(UnknownBroker, target.Brokers)
-                    : Enumerable.Range(0, target.Brokers);
+                var brokers = target.Policy.AllowsReplicaMoves
+                    ? Enumerable.Range(0, target.Brokers)
+                    : Enumerable.Repeat(UnknownBroker, target.Brokers);
                 foreach (var broker in brokers)
                     reporter.Report(new ProbeResult(now, broker, ProbeOutcome.ProduceFailed, null, null), reason);
             }

@@ -64,7 +64,7 @@ internal sealed class CanaryTopicReconciler(
     )
     {
         var isRemoved =
-            target is { HasReadyBroker: true, IsSuspended: false, IsExternal: false }
+            target is { HasReadyBroker: true, IsSuspended: false, Policy.AllowsDeletion: true }
             && await TryRemoveAsync(cluster, confirm, cancellationToken);
         return isRemoved ? RemovalInterval : RemovalRetryDelay;
     }
@@ -87,7 +87,7 @@ internal sealed class CanaryTopicReconciler(
             if (time.GetElapsedTime(state.UnusedBrokersReadAt) >= UnusedBrokersLifetime)
                 state.UnusedBrokers = [];
             var step = Plan(findTarget(), brokers, topic, state, isOverdue);
-            if (!target.IsExternal && step is (CanaryTopicStep.AddPartitions or CanaryTopicStep.Reassign))
+            if (target.Policy.AllowsReplicaMoves && step is (CanaryTopicStep.AddPartitions or CanaryTopicStep.Reassign))
             {
                 state.UnusedBrokers = CanaryTopicPlanner.FindUnusedBrokers(
                     await admin.DescribePlacementAsync(cancellationToken)

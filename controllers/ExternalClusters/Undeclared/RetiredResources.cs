@@ -1,9 +1,8 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalClusters.Undeclared;
@@ -53,7 +52,7 @@ internal sealed class RetiredResources
         live.Key.Type.Kind == KafkaRestore.KindName ? live.ResourceVersion : $"{live.Generation}";
 
     private static bool IsOnExternalServer(KubeObject live) =>
-        ResourceKinds.ParentOf(live) is { } parent && (parent.IsExternalCluster() || parent.IsExternalService());
+        ServerPolicy.ForKindOf(ResourceKinds.ParentOf(live)).HasOtherOwners;
 
     private void OnChanged(ObjectKey key)
     {

@@ -19,7 +19,9 @@ public static class ConnectorConfig
             .Spec.Config.ToImmutableSortedDictionary(
                 setting => setting.Key,
                 setting =>
-                    connector.IsExternal ? setting.Value.Text : ConnectSettings.ExpandSecretPaths(setting.Value.Text),
+                    connector.Policy.MountsSecrets
+                        ? ConnectSettings.ExpandSecretPaths(setting.Value.Text)
+                        : setting.Value.Text,
                 StringComparer.Ordinal
             )
             .SetItem("name", connector.ConnectorName)

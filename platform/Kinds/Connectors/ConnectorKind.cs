@@ -1,14 +1,13 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors.Rules;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
@@ -82,10 +81,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     public object? SelectView(Resource resource, ObservedState observed)
     {
-        var connector = (KafkaConnector)resource;
-        return connector.IsExternal
-            ? ExternalConnectorPlanning.StateOf(connector, observed)
-            : observed.Connectors.GetValueOrDefault(connector.ConnectKey);
+        var connect = ((KafkaConnector)resource).ConnectKey;
+        return (ServerPolicy.Of(connect, observed), observed.Connectors.GetValueOrDefault(connect));
     }
 
     public Hold? FindHold(Resource resource, Holds holds) => ConnectorHolds.Find((KafkaConnector)resource, holds);
@@ -127,14 +124,11 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
         ResourceDifference difference,
         KafkaConnector resource,
         ObservedState observed
-    ) =>
-        resource.IsExternal
-            ? ExternalConnectorPlanning.Plan(difference, resource, observed)
-            : ConnectorPlanning.Plan(difference, resource, observed);
+    ) => ConnectorPlanning.Plan(difference, resource, observed);
 
     /// <summary>Returns what a worker deletes during the teardown, or that the connector stays.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaConnector resource, ObservedState observed) =>
-        resource.IsKeptOnService(observed)
+        ServerPolicy.KeepsObjectOf(resource, observed)
             ? [new ExternalServiceEffect.KeepConnector(resource.ConnectorName)]
             : [new ConnectorEffect.DeleteConnector(resource.ConnectorName, [.. resource.Spec.PreservedConfig ?? []])];
 

@@ -1,9 +1,11 @@
-using System.Text.Json;
+using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
@@ -16,23 +18,81 @@ internal static class ConnectorPlanning
 {
     private const string RestartPath = $"metadata.annotations[{NodeAnnotations.RestartReason}]";
 
+    private const int MaxListedKeys = 10;
     private const string Redacted = "<redacted>";
 
     public static Change? Plan(ResourceDifference difference, KafkaConnector connector, ObservedState observed)
     {
-        if (!observed.Connectors.TryGetValue(connector.ConnectKey, out var connectors))
-            return difference.MustApply ? difference.ToChange([], ExternalDifferences.None, null) : null;
+        var policy = ServerPolicy.Of(connector.ConnectKey, observed);
+        var foreign = policy.CheckOwnership(connector);
+        if (
+            !policy.IsKnown
+            || foreign is not null
+            || !observed.Connectors.TryGetValue(connector.ConnectKey, out var connectors)
+        )
+            return policy.Plan(difference, Comparison.Unknown with { Exclusion = foreign });
         var view = connectors.GetValueOrDefault(connector.ConnectorName);
+        if (policy.IsReadOnly)
+            return policy.Plan(difference, Observe(difference, connector, view));
+
         var restartRequest = PendingRestartRequest(difference, connector);
-        var effects = PlanEffects(difference, connector, view, restartRequest).ToList();
-        if (!difference.MustApply && effects.Count == 0 && !ApplyRejection.IsReportedInReady(difference.Live))
+        ImmutableArray<Effect> effects = [.. PlanEffects(difference, connector, view, restartRequest)];
+        var drift = IsSettled(difference) ? effects.SelectMany(effect => DeltasOf(effect, connector, view)) : [];
+        var comparison = new Comparison(effects, [.. drift])
+        {
+            Block = PreservedConfig.CheckAvailable(connector, view)
+                ?? (policy.HasOtherOwners ? CheckAdoption(difference, connector, view) : null),
+            AccurateStall = ConnectorStatus.ConnectorFailed,
+            IsStatusOutdated = ApplyRejection.IsReportedInReady(difference.Live),
+            Rotation = restartRequest,
+        };
+        return policy.Plan(difference, comparison) is { } change
+            ? AttributeRestart(change, difference, connector, restartRequest)
+            : null;
+    }
+
+    private static Comparison Observe(ResourceDifference difference, KafkaConnector connector, ConnectorView? view)
+    {
+        if (view is null)
+        {
+            var missing = Comparison.Delta("connect.connector", null, connector.ConnectorName);
+            return new Comparison([], [missing]) { AccurateStall = ServiceReasons.ConnectorNotFound };
+        }
+
+        var deltas = PlanEffects(difference, connector, view, restartRequest: null)
+            .SelectMany(effect => DeltasOf(effect, connector, view));
+        var failed = ObservedConnectors.ReportsFailure(difference.Live)
+            ? ExternalReasons.ObservedFailure
+            : ConnectorStatus.ConnectorFailed;
+        return new Comparison([], [.. deltas]) { AccurateStall = failed };
+    }
+
+    /// <summary>
+    /// Connect replaces the whole configuration, so the first write would drop the keys that the manifest omits. The
+    /// status has a state only after Connect has matched the manifest.
+    /// </summary>
+    private static BlockReason? CheckAdoption(
+        ResourceDifference difference,
+        KafkaConnector connector,
+        ConnectorView? view
+    )
+    {
+        if (view is null || difference.Live?.At("status", "state") is not null)
             return null;
-        var change = difference.ToChange(
-            effects,
-            FindExternalDifferences(difference, connector, view, effects, restartRequest),
-            PreservedConfig.CheckAvailable(connector, view)
+
+        var declared = ConnectorConfig.Of(connector);
+        var omitted = ConnectorConfig.ChangedKeys(connector, view).RemoveAll(declared.ContainsKey);
+        if (omitted.IsEmpty)
+            return null;
+
+        var keys = string.Join(", ", omitted.Take(MaxListedKeys).Select(key => Print.Value(key)));
+        var more = omitted.Length > MaxListedKeys ? $" and {omitted.Length - MaxListedKeys} more" : "";
+        return new BlockReason(
+            ServiceReasons.UndeclaredConfig,
+            $"connector {connector.ConnectorName} already exists with configuration that the manifest omits: "
+                + $"{keys}{more}; "
+                + "add the keys to spec.config or spec.preservedConfig, or remove them in Kafka Connect"
         );
-        return AttributeRestart(change, difference, connector, restartRequest);
     }
 
     /// <summary>Names kubectl as the cause of a change that a restart annotation outside Git requests.</summary>
@@ -92,29 +152,11 @@ internal static class ConnectorPlanning
             ? restartRequest
             : null;
 
-    /// <summary>
-    /// Returns the drift, which is everything that differs although the manifest was applied. Each restart request and
-    /// each period without Connect workers counts as a separate occurrence.
-    /// </summary>
-    public static ExternalDifferences FindExternalDifferences(
-        ResourceDifference difference,
-        KafkaConnector connector,
-        ConnectorView? view,
-        IEnumerable<Effect> effects,
-        string? restartRequest
-    )
-    {
-        var isSettled =
-            difference
-                is { IsManifestApplied: true, HasUnfinishedWork: false, ClusterMissingSince: null, Live: { } live }
-            && live.At("status", "state") is not null
-            && !IsRejected(live);
-        var deltas = isSettled ? effects.SelectMany(effect => DeltasOf(effect, connector, view)) : [];
-        return ExternalDifferences.None.With(deltas) with
-        {
-            Versions = [.. new[] { difference.ClusterMissingSince, restartRequest }.OfType<string>()],
-        };
-    }
+    /// <summary>Returns whether the manifest was applied, so that every difference is drift.</summary>
+    public static bool IsSettled(ResourceDifference difference) =>
+        difference is { IsManifestApplied: true, HasUnfinishedWork: false, ClusterMissingSince: null, Live: { } live }
+        && live.At("status", "state") is not null
+        && !IsRejected(live);
 
     /// <summary>Returns whether Kafka Connect rejected the last configuration and kept the previous one.</summary>
     private static bool IsRejected(KubeObject live) =>
@@ -127,23 +169,25 @@ internal static class ConnectorPlanning
         {
             ConnectorEffect.CreateConnector create =>
             [
-                new FieldDelta(
+                Comparison.Delta(
                     "connect.connector",
                     null,
-                    ToJson($"{create.Connector} is recreated because it was deleted in Kafka Connect")
+                    $"{create.Connector} is recreated because it was deleted in Kafka Connect"
                 ),
             ],
-            ConnectorEffect.ConfigureConnector configure => configure.Changed.Select(name => new FieldDelta(
-                $"connect.config[{name}]",
-                ToJson(Redact(connector, name, view!.Config.GetValueOrDefault(name))),
-                ToJson(configure.Config.GetValueOrDefault(name))
-            )),
+            ConnectorEffect.ConfigureConnector configure => configure.Changed.Select(name =>
+                Comparison.Delta(
+                    $"connect.config[{name}]",
+                    Redact(connector, name, view!.Config.GetValueOrDefault(name)),
+                    configure.Config.GetValueOrDefault(name)
+                )
+            ),
             ConnectorEffect.SetConnectorState =>
             [
-                new FieldDelta(
+                Comparison.Delta(
                     "connect.state",
-                    ToJson(view!.State),
-                    ToJson(GitOpsKafka.Platform.Rules.Print.EnumValue(connector.Spec.State))
+                    view!.State,
+                    GitOpsKafka.Platform.Rules.Print.EnumValue(connector.Spec.State)
                 ),
             ],
             _ => [],
@@ -157,10 +201,7 @@ internal static class ConnectorPlanning
     private static string? Redact(KafkaConnector connector, string name, string? value)
     {
         var declared = ConnectorConfig.Of(connector).GetValueOrDefault(name);
-        var isUnknown = connector.IsExternal && declared?.Contains("${", StringComparison.Ordinal) != false;
+        var isUnknown = connector.Policy.HasOtherOwners && declared?.Contains("${", StringComparison.Ordinal) != false;
         return value is not null && (isUnknown || LiteralSecrets.IsLikely(name, value)) ? Redacted : value;
     }
-
-    private static JsonElement? ToJson(string? value) =>
-        value is null ? null : JsonSerializer.SerializeToElement(value);
 }

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
@@ -26,6 +27,8 @@ public sealed record KafkaConnector : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
+    string? IServerObject.AdoptedName => Status?.State is null ? null : ConnectorName;
+
     /// <summary>The name in Kafka Connect: <c>spec.connectorName</c>, or <c>metadata.name</c> by default.</summary>
     public string ConnectorName => Spec.ConnectorName ?? Metadata.Name;
 
@@ -37,8 +40,8 @@ public sealed record KafkaConnector : Resource, IServerObject
             Spec.ConnectRef.Name
         );
 
-    /// <summary>Whether the connector runs on an ExternalKafkaConnect.</summary>
-    internal bool IsExternal => Spec.ConnectRef.Kind == ExternalKafkaConnect.KindName;
+    /// <summary>As much of the policy of the Connect cluster as follows from its kind.</summary>
+    internal ServerPolicy Policy => ServerPolicy.ForKind(Spec.ConnectRef.Kind);
 }
 
 public sealed record KafkaConnectorSpec

@@ -1,5 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -20,24 +18,15 @@ public static class ExternalClusterExtensions
         public static ResourceType ExternalClusters => ExternalClusterKind.Instance.Type;
     }
 
-    /// <summary>Returns whether the key belongs to an ExternalKafkaCluster.</summary>
-    public static bool IsExternalCluster(this ResourceKey? key) => key?.Kind == ExternalKafkaCluster.KindName;
-
     /// <summary>Returns the live cluster, or null if it does not exist, is unreadable or was not observed.</summary>
     public static ExternalKafkaCluster? FindExternalCluster(this ObservedState observed, ResourceKey key) =>
-        observed.Objects.ContainsKey(ResourceKinds.ExternalClusters)
+        key.Kind == ExternalKafkaCluster.KindName && observed.Objects.ContainsKey(ResourceKinds.ExternalClusters)
             ? new LiveRelatedResources(observed).Find(key) as ExternalKafkaCluster
             : null;
 
     /// <summary>Returns the ID that the cluster must report, or null before the first connection.</summary>
     public static string? PinnedId(this ExternalKafkaCluster cluster) =>
         cluster.Spec.ClusterId ?? cluster.Status?.ClusterId;
-
-    public static bool OwnsTopic(this ExternalKafkaCluster cluster, string topic) =>
-        cluster.Spec.Ownership?.HasTopic(topic) ?? true;
-
-    public static bool OwnsUser(this ExternalKafkaCluster cluster, string user) =>
-        cluster.Spec.Ownership?.HasUser(user) ?? true;
 
     /// <summary>Returns whether a new ACL must not hide a resource from GitOpsKafka.</summary>
     public static bool ChecksLockout(this ExternalKafkaCluster cluster) =>
@@ -57,24 +46,4 @@ public static class ExternalClusterExtensions
     /// </summary>
     public static bool IsOwnUser(this ExternalKafkaCluster cluster, string user) =>
         user == AclBinding.Wildcard || cluster.OwnUsers().Contains(user, StringComparer.OrdinalIgnoreCase);
-
-    /// <summary>
-    /// Returns whether the deletion of a KafkaTopic may delete the topic. A resource that has always been blocked has no
-    /// partition count in its status, and the topic then belongs to someone else.
-    /// </summary>
-    public static bool MayDeleteTopic(this ExternalKafkaCluster cluster, KafkaTopic topic) =>
-        cluster.AllowsDeletion() && topic.Status?.Partitions is not null && cluster.OwnsTopic(topic.TopicName);
-
-    /// <summary>
-    /// Returns whether the deletion of a KafkaUser may revoke its access. A resource that was never applied to Kafka
-    /// has no name in its status, and the user then belongs to someone else.
-    /// </summary>
-    public static bool MayDeleteUser(this ExternalKafkaCluster cluster, KafkaUser user) =>
-        cluster.AllowsDeletion()
-        && user.Status?.UserName is { } name
-        && cluster.OwnsUser(name)
-        && !cluster.IsOwnUser(name);
-
-    internal static bool AllowsDeletion(this ExternalKafkaCluster cluster) =>
-        cluster.Spec is { AllowDeletion: true, Mode: ManagementMode.Manage };
 }

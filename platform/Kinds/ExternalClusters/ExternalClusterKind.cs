@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
@@ -54,9 +54,6 @@ public sealed class ExternalClusterKind : KindDefinition<ExternalKafkaCluster>, 
     internal override ImmutableArray<string> ReadOnlyReasons { get; } =
     [ExternalReasons.Observed, ExternalReasons.TopicNotFound];
 
-    internal override bool IsReadOnly(Resource resource) =>
-        resource is ExternalKafkaCluster { Spec.Mode: ManagementMode.Observe };
-
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     public IReadOnlyList<Tenant>? TenantsOf(Resource cluster) => ((ExternalKafkaCluster)cluster).Spec.Tenants;
@@ -78,7 +75,7 @@ public sealed class ExternalClusterKind : KindDefinition<ExternalKafkaCluster>, 
         IReadOnlyList<Change> deletions,
         ObservedState observed
     ) =>
-        observed.FindExternalCluster(change.Key)?.AllowsDeletion() == true
+        ServerPolicy.Of(change.Key, observed).AllowsDeletion
             ? DependentDeletions.BlockIfPending(change, deletions, observed)
             : change;
 

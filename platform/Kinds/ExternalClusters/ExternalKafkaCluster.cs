@@ -4,11 +4,15 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
+using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Sla;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
@@ -18,7 +22,7 @@ namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
     "A Kafka cluster that GitOpsKafka does not run, such as a managed service. "
         + "Deleting the resource never changes the cluster."
 )]
-public sealed record ExternalKafkaCluster : Resource, IMonitoredCluster, IServerResource
+public sealed record ExternalKafkaCluster : Resource, IMonitoredCluster, IServerResource, IExternalServer
 {
     public const string KindName = "ExternalKafkaCluster";
 
@@ -46,6 +50,34 @@ public sealed record ExternalKafkaCluster : Resource, IMonitoredCluster, IServer
 
     /// <summary>Whether the cluster with the pinned ID has responded at least once.</summary>
     private bool WasReached => Status?.ClusterId is { } reported && reported == this.PinnedId();
+
+    /// <summary>A plan needs the pinned ID and the principals, which only a current status has.</summary>
+    ExternalPolicy IExternalServer.CreatePolicy()
+    {
+        var isReady =
+            Status is { ClusterId: not null }
+            && Status.ObservedGeneration == Metadata.Generation
+            && Status.Conditions.Any(condition => condition is { Type: "Ready", Status: "True" });
+        return new ExternalPolicy(Spec.Mode, Spec.AllowDeletion)
+        {
+            Precondition = isReady ? null : "be Ready",
+            Provider = Spec.Provider,
+            CheckedGeneration = Status?.ObservedGeneration,
+            ExplainForeignName = (type, name) =>
+                type == DestructibleType.Topic ? ExplainTopic(name) : ExplainUser(name),
+            IsIndispensable = (type, name) => type == DestructibleType.Credential && this.IsOwnUser(name),
+        };
+
+        string? ExplainTopic(string name) =>
+            Spec.Ownership?.HasTopic(name) == false
+                ? $"topic {Print.Value(name)} matches no prefix in spec.ownership.topicPrefixes"
+                : null;
+
+        string? ExplainUser(string name) =>
+            Spec.Ownership?.HasUser(name) == false
+                ? $"user {Print.Value(name)} matches no prefix in spec.ownership.userPrefixes"
+                : null;
+    }
 
     /// <summary>Returns true also during an outage, so that the metrics show the failed polls.</summary>
     bool IMonitoredCluster.HasReadyBroker(ObservedState observed) => WasReached;

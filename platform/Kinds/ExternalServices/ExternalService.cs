@@ -2,12 +2,16 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
 
 /// <summary>A schema registry or Connect cluster that GitOpsKafka does not run. Immutable.</summary>
-public abstract record ExternalService : Resource, IServerResource
+public abstract record ExternalService : Resource, IServerResource, IExternalServer
 {
     ServerIdentity IServerResource.Identity =>
         ServerIdentity.OfUrl(Common.Connection.Url) with
@@ -31,6 +35,17 @@ public abstract record ExternalService : Resource, IServerResource
     /// The entries of <c>spec.tenants</c>. Before schema validation, the list and its items may be null.
     /// </summary>
     internal abstract IReadOnlyList<ServiceTenant>? Tenants { get; }
+
+    ExternalPolicy IExternalServer.CreatePolicy() =>
+        new(Common.Mode, Common.AllowDeletion)
+        {
+            Noun = this is ExternalSchemaRegistry ? "the registry" : "Kafka Connect",
+            CheckedGeneration = CommonStatus?.ObservedGeneration,
+            ExplainForeignName = (_, name) =>
+                Common.Ownership is not { } ownership || TenantGrant.Covers(ownership.Prefixes, name)
+                    ? null
+                    : $"the name {Print.Value(name)} matches no prefix in spec.ownership.prefixes",
+        };
 }
 
 /// <summary>The spec fields that external registries and Connect clusters share. Immutable.</summary>

@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
@@ -49,9 +48,6 @@ public abstract class ExternalServiceKind<TService>(string plural) : KindDefinit
         ServiceReasons.ConnectorNotFound,
     ];
 
-    internal override bool IsReadOnly(Resource resource) =>
-        resource is ExternalService service && service.Common.Mode == ManagementMode.Observe;
-
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     /// <summary>Returns the namespaces of the tenants. <see cref="ServiceTenants"/> checks their prefixes.</summary>
@@ -74,7 +70,7 @@ public abstract class ExternalServiceKind<TService>(string plural) : KindDefinit
         IReadOnlyList<Change> deletions,
         ObservedState observed
     ) =>
-        observed.FindExternalService(change.Key)?.AllowsDeletion() == true
+        ServerPolicy.Of(change.Key, observed).AllowsDeletion
             ? DependentDeletions.BlockIfPending(change, deletions, observed)
             : change;
 

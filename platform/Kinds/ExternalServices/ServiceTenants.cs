@@ -13,7 +13,7 @@ internal static partial class ServiceTenants
     /// <param name="nameField">The field of the spec that overrides <c>metadata.name</c>.</param>
     public static IEnumerable<Finding> CheckName(Resource resource, string nameField, TenantGrant grant)
     {
-        var name = ExternalServiceExtensions.NameOf(resource);
+        var name = ResourceKinds.Of(resource).GuardedNameOf(resource)!;
         var prefixes = FindTenant(resource, grant)?.Prefixes;
         if (!TenantGrant.Covers(prefixes, name))
         {

@@ -30,10 +30,10 @@ internal static class MirrorPlanning
             var view = views.ByName.GetValueOrDefault(connector.ConnectorName);
             var planned = ConnectorPlanning.PlanEffects(difference, connector, view, restartRequest).ToList();
             effects.AddRange(planned);
-            if (view is not null && HasOtherRevision(connector, view))
+            if (!ConnectorPlanning.IsSettled(difference) || (view is not null && HasOtherRevision(connector, view)))
                 continue;
-            var drift = ConnectorPlanning.FindExternalDifferences(difference, connector, view, planned, restartRequest);
-            external = external.With(drift.Deltas.Select(delta => Qualify(delta, connector)));
+            var drift = planned.SelectMany(effect => ConnectorPlanning.DeltasOf(effect, connector, view));
+            external = external.With(drift.Select(delta => Qualify(delta, connector)));
         }
 
         if (!difference.MustApply && effects.Count == 0 && !ApplyRejection.IsReportedInReady(difference.Live))

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules;
 using GitOpsKafka.Platform.Manifests;
@@ -9,6 +7,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Schemas;
@@ -74,13 +73,7 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
-    public object? SelectView(Resource resource, ObservedState observed)
-    {
-        var schema = (Schema)resource;
-        return schema.RegistryKey.IsExternalService()
-            ? ExternalSubjectPlanning.StateOf(schema, observed)
-            : observed.Registries.GetValueOrDefault(schema.RegistryKey);
-    }
+    public object? SelectView(Resource resource, ObservedState observed) => SubjectState.Of((Schema)resource, observed);
 
     /// <summary>Holds a registration, which could take an ID that the restored schemas use.</summary>
     public Hold? FindHold(Resource resource, Holds holds) =>
@@ -97,18 +90,12 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
         related.WithSameKey((Schema)resource, SubjectRules.BySubjectName);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
-        ParentOf(live) is { } parent
-        && (
-            parent.IsExternalService()
-                ? LiveRelatedResources.Read(live) is Schema schema
-                    && ExternalSubjectPlanning.FindView(schema, observed) is not null
-                : observed.Registries.ContainsKey(parent)
-        );
+        LiveRelatedResources.Read(live) is Schema schema && SubjectState.Of(schema, observed) is { IsObserved: true };
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         reason.Code == SchemaIdPlanning.SchemaIdsLost
             ? !IsServerObserved(live, observed)
-            : ParentOf(live).IsExternalService()
+            : ServerPolicy.ForKindOf(ParentOf(live)).BacksOffRejections
                 && ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
     internal override ManifestNode.Map? InlineFiles(
@@ -129,7 +116,7 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
     protected override IEnumerable<Effect> PlanDeletion(Schema resource, ObservedState observed)
     {
         var registry = observed.Registries.GetValueOrDefault(resource.RegistryKey);
-        if (resource.IsKeptOnService(observed))
+        if (ServerPolicy.KeepsObjectOf(resource, observed))
             yield return new ExternalServiceEffect.KeepSubject(resource.SubjectName);
         else if (registry is null || registry.Subjects.ContainsKey(resource.SubjectName))
             yield return new SchemaEffect.DeleteSubject(resource.SubjectName);

@@ -20,6 +20,8 @@ public sealed record KafkaTopic : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
+    string? IServerObject.AdoptedName => Status?.Partitions is null ? null : TopicName;
+
     /// <summary>The name in Kafka: <c>spec.topicName</c>, or <c>metadata.name</c> by default.</summary>
     public string TopicName => Spec.TopicName ?? Metadata.Name;
 

@@ -3,7 +3,6 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -11,6 +10,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
@@ -24,9 +24,6 @@ public sealed class TopicKind
         IHeldKind,
         ITenantKind
 {
-    /// <summary>The view of a topic that Kafka does not list.</summary>
-    private static readonly object MissingTopic = new();
-
     private TopicKind()
         : base("kafkatopics") { }
 
@@ -117,16 +114,8 @@ public sealed class TopicKind
     public object? SelectView(Resource resource, ObservedState observed)
     {
         var topic = (KafkaTopic)resource;
-        var cluster = topic.ClusterKey;
-        if (cluster.IsExternalCluster())
-            return ExternalTopicPlanning.StateOf(topic, observed);
-
         // A preview plans the replica moves, which depend on the whole cluster.
-        if (observed.Placements.ContainsKey(cluster))
-            return observed;
-        if (!observed.Topics.TryGetValue(cluster, out var topics))
-            return null;
-        return topics.TryGetValue(topic.TopicName, out var view) ? view : MissingTopic;
+        return observed.Placements.ContainsKey(topic.ClusterKey) ? observed : TopicPlanning.StateOf(topic, observed);
     }
 
     public Hold? FindHold(Resource resource, Holds holds)
@@ -154,10 +143,7 @@ public sealed class TopicKind
     }
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
-        ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic
-        && (
-            observed.Topics.ContainsKey(topic.ClusterKey) || ExternalTopicPlanning.StateOf(topic, observed) is not null
-        );
+        ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic && TopicPlanning.StateOf(topic, observed) is not null;
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         reason.Code == TopicPlanning.PartitionsCannotDecrease
@@ -179,17 +165,14 @@ public sealed class TopicKind
         ResourceDifference difference,
         KafkaTopic resource,
         ObservedState observed
-    ) =>
-        resource.ClusterKey.IsExternalCluster()
-            ? ExternalTopicPlanning.Plan(difference, resource, observed)
-            : TopicPlanning.Plan(difference, resource, observed);
+    ) => TopicPlanning.Plan(difference, resource, observed);
 
     /// <summary>Deletes the topic after a final checkpoint, unless Kafka reports that it does not exist.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaTopic resource, ObservedState observed)
     {
         if (resource.Spec.DeletionPolicy == TopicDeletionPolicy.Retain)
             return [new Effect.LeaveInKafka("spec.deletionPolicy is Retain")];
-        if (resource.ClusterKey.IsExternalCluster() && ExternalTopicPlanning.IsKept(resource, observed))
+        if (ServerPolicy.KeepsObjectOf(resource, observed))
             return [new ExternalEffect.KeepTopic(resource.TopicName)];
         if (observed.Topics.TryGetValue(resource.ClusterKey, out var topics) && !topics.ContainsKey(resource.TopicName))
             return [];

@@ -1,12 +1,11 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
@@ -16,60 +15,87 @@ internal static class TopicPlanning
     /// <summary>The reason of the blocked change while the topic has more partitions than desired.</summary>
     internal const string PartitionsCannotDecrease = nameof(PartitionsCannotDecrease);
 
-    public static Change? Plan(ResourceDifference difference, KafkaTopic topic, ObservedState observed)
+    /// <summary>Returns everything that the plan reads besides the resource, or null if it was not observed.</summary>
+    public static TopicState? StateOf(KafkaTopic topic, ObservedState observed)
     {
-        if (!observed.Topics.TryGetValue(topic.ClusterKey, out var topics))
-            return
-                CheckReportedPartitionCount(difference, topic) is var reportedBlock
-                && (difference.MustApply || reportedBlock is not null)
-                ? difference.ToChange([], ExternalDifferences.None, reportedBlock)
-                : null;
-        if (!topics.TryGetValue(topic.TopicName, out var view))
-            return difference.ToChange(
-                [PlanCreation(topic)],
-                ToExternalDifferences(difference, WasDeleted(difference) ? [DeletionDelta(topic)] : []),
-                null
-            );
-        var effects = PlanEffects(topic, view, observed).ToList();
-        var blocked = CheckPartitionCount(topic, view.Partitions.Length);
-        // A change is also needed if only the status is unsettled, reports a rejection or still reports a missing
-        // cluster. Only a worker that applies a change of the topic can settle the status.
-        return
-            difference.MustApply
-            || difference.IsUnsettled
-            || difference.WasRejected
-            || difference.ClusterMissingSince is not null
-            || effects.Count > 0
-            || blocked is not null
-            ? difference.ToChange(
-                effects,
-                ToExternalDifferences(difference, effects.SelectMany(effect => DeltasOf(effect, view))),
-                blocked
-            )
+        var (cluster, name) = (topic.ClusterKey, topic.TopicName);
+        var policy = ServerPolicy.Of(cluster, observed);
+        var listing = observed.ViewsOf<TopicListing>().GetValueOrDefault(cluster);
+        return policy.IsKnown && (listing?.Topics ?? observed.Topics.GetValueOrDefault(cluster)) is { } topics
+            ? new TopicState(policy, topics.GetValueOrDefault(name), listing?.FailureOf(name))
             : null;
     }
 
-    /// <summary>Wraps the deltas. Each period without the cluster counts as a separate occurrence.</summary>
-    private static ExternalDifferences ToExternalDifferences(
-        ResourceDifference difference,
-        IEnumerable<FieldDelta> deltas
-    ) =>
-        ExternalDifferences.None.With(deltas) with
+    public static Change? Plan(ResourceDifference difference, KafkaTopic topic, ObservedState observed)
+    {
+        if (StateOf(topic, observed) is not var (policy, view, failure))
         {
-            Versions = difference.ClusterMissingSince is { } since ? [since] : [],
+            var unknown = Comparison.Unknown with { Block = CheckReportedPartitionCount(difference, topic) };
+            return ServerPolicy.ForKindOf(topic.ClusterKey).Plan(difference, unknown);
+        }
+
+        var comparison = view is null
+            ? CompareMissing(difference, topic, policy)
+            : Compare(topic, view, policy, observed);
+        return policy.Plan(
+            difference,
+            comparison with
+            {
+                Exclusion = policy.CheckOwnership(topic),
+                Unreadable = Comparison.ReasonOf(failure),
+                IsStatusOutdated = difference.HasOutdatedStatus,
+            }
+        );
+    }
+
+    private static Comparison CompareMissing(ResourceDifference difference, KafkaTopic topic, ServerPolicy policy)
+    {
+        var creation = PlanCreation(topic);
+        ImmutableArray<FieldDelta> deltas = [];
+        if (policy.IsReadOnly)
+            deltas = [Comparison.Delta("kafka.topic", null, topic.TopicName)];
+        else if (WasDeleted(difference))
+            deltas = [DeletionDelta(topic)];
+        return new Comparison([creation], deltas)
+        {
+            AccurateStall = policy.IsReadOnly ? ExternalReasons.TopicNotFound : null,
+            Block = ProviderLimits.CheckCreation(policy.Provider, creation),
         };
+    }
+
+    private static Comparison Compare(KafkaTopic topic, TopicView view, ServerPolicy policy, ObservedState observed)
+    {
+        var changes = TopicConfigs.FindChanges(topic, view, policy);
+        ImmutableArray<Effect> effects = [.. PlanResizing(topic, view, policy, observed)];
+        if (!changes.IsEmpty)
+            effects = effects.Insert(0, new TopicEffect.AlterTopicConfig(topic.TopicName, changes));
+        var deltas = effects.SelectMany(effect => DeltasOf(effect, view)).ToList();
+
+        var surplus = CheckPartitionCount(topic, view.Partitions.Length);
+        if (surplus is not null && policy.HasOtherOwners)
+            deltas.Add(Comparison.Delta("kafka.partitions", view.Partitions.Length, topic.Spec.Partitions));
+        var fixedFactor = policy.AllowsReplicaMoves ? null : CheckReplicationFactor(topic, view);
+        if (fixedFactor is not null)
+            deltas.Add(
+                Comparison.Delta("kafka.replicationFactor", view.ReplicationFactor, topic.Spec.ReplicationFactor)
+            );
+        return new Comparison(effects, [.. deltas])
+        {
+            Block = surplus ?? fixedFactor ?? ProviderLimits.CheckConfigChange(policy.Provider, view, changes),
+        };
+    }
 
     /// <summary>
     /// Returns whether the topic was deleted directly in Kafka: the status shows that it existed, and its cluster has
     /// existed ever since. Kafka does not record who deleted it.
     /// </summary>
-    internal static bool WasDeleted(ResourceDifference difference) =>
+    private static bool WasDeleted(ResourceDifference difference) =>
         difference.Live?.At("status", "partitions") is not null
         && !difference.HasUnfinishedWork
         && difference.ClusterMissingSince is null;
 
-    internal static FieldDelta DeletionDelta(KafkaTopic topic) =>
-        new("kafka.topic", null, ToJson($"{topic.TopicName} is recreated because it was deleted in Kafka"));
+    private static FieldDelta DeletionDelta(KafkaTopic topic) =>
+        Comparison.Delta("kafka.topic", null, $"{topic.TopicName} is recreated because it was deleted in Kafka");
 
     internal static TopicEffect.CreateTopic PlanCreation(KafkaTopic topic) =>
         new(topic.TopicName, topic.Spec.Partitions, topic.Spec.ReplicationFactor, DesiredConfig(topic));
@@ -85,12 +111,16 @@ internal static class TopicPlanning
     /// Returns the effects. Partitions are added last, because Kafka gives them as many replicas as the first partition
     /// has, including replicas that are being reassigned.
     /// </summary>
-    private static IEnumerable<Effect> PlanEffects(KafkaTopic topic, TopicView view, ObservedState observed)
+    private static IEnumerable<Effect> PlanResizing(
+        KafkaTopic topic,
+        TopicView view,
+        ServerPolicy policy,
+        ObservedState observed
+    )
     {
-        if (!HasDesiredConfig(topic, view))
-            yield return new TopicEffect.AlterTopicConfig(topic.TopicName, ConfigChanges(topic, view));
         if (
-            topic.Spec.ReplicationFactor is { } factor
+            policy.AllowsReplicaMoves
+            && topic.Spec.ReplicationFactor is { } factor
             && !TopicReplicas.AreMoving(view)
             && TopicReplicas.FindMismatchedCount(topic, view) is { } from
         )
@@ -111,69 +141,6 @@ internal static class TopicPlanning
             ? TopicReplicas.Plan(topic, cluster, view)
             : null;
 
-    private static bool HasDesiredConfig(KafkaTopic topic, TopicView view)
-    {
-        foreach (var setting in topic.Spec.Config)
-        {
-            if (
-                !IsSameValue(setting.Key, setting.Value.Text, view.Config.GetValueOrDefault(setting.Key))
-                && !IsManagedSetting(setting.Key, topic, view)
-            )
-                return false;
-        }
-
-        foreach (var key in view.Config.Keys)
-        {
-            if (!topic.Spec.Config.ContainsKey(key) && !IsManagedSetting(key, topic, view))
-                return false;
-        }
-
-        return true;
-    }
-
-    internal static bool IsSameValue(string name, string? desired, string? actual) =>
-        desired == actual || AreEquivalent(name, desired, actual);
-
-    /// <summary>
-    /// Compares two values by their type, because Kafka reports parsed values: 1 as 1.0, TRUE as true, and a list
-    /// without spaces. All releases agree on the type of a topic setting. This is a separate method because the caller
-    /// would otherwise allocate a closure for every setting of every topic.
-    /// </summary>
-    private static bool AreEquivalent(string name, string? desired, string? actual) =>
-        KafkaVersions
-            .All.Select(version => SettingTable.Find(SettingScope.Topic, version, name))
-            .OfType<SettingDefinition>()
-            .FirstOrDefault()
-            is { } definition
-        && DynamicSettings.AreEquivalent(definition, desired, actual);
-
-    /// <summary>
-    /// Returns whether GitOpsKafka manages the setting during a reassignment. The replication throttle is set and
-    /// removed with the moves. <c>min.insync.replicas</c> can be too, and it has no effect on a topic with one replica.
-    /// </summary>
-    private static bool IsManagedSetting(string key, KafkaTopic topic, TopicView view) =>
-        ManagedSettings.IsManagedTopicSetting(key)
-        || (
-            key == MoveThrottle.MinInSyncReplicas
-            && ((topic.Spec.ReplicationFactor ?? view.ReplicationFactor) == 1 || TopicReplicas.AreMoving(view))
-        );
-
-    /// <summary>
-    /// Returns the configuration changes. Git is the source of truth, so a setting that the manifest omits returns to
-    /// the broker's default.
-    /// </summary>
-    private static ImmutableSortedDictionary<string, string?> ConfigChanges(KafkaTopic topic, TopicView view)
-    {
-        var desired = DesiredConfig(topic);
-        return desired
-            .Keys.Union(view.Config.Keys, StringComparer.Ordinal)
-            .Where(key =>
-                !IsSameValue(key, desired.GetValueOrDefault(key), view.Config.GetValueOrDefault(key))
-                && !IsManagedSetting(key, topic, view)
-            )
-            .ToImmutableSortedDictionary(key => key, key => desired.GetValueOrDefault(key), StringComparer.Ordinal);
-    }
-
     /// <summary>
     /// Checks the partition count from the status while Kafka is not observed. Otherwise any Kafka outage would let a
     /// blocked change through.
@@ -184,7 +151,7 @@ internal static class TopicPlanning
             ? CheckPartitionCount(topic, partitions)
             : null;
 
-    internal static BlockReason? CheckPartitionCount(KafkaTopic topic, int partitions) =>
+    private static BlockReason? CheckPartitionCount(KafkaTopic topic, int partitions) =>
         topic.Spec.Partitions < partitions
             ? new BlockReason(
                 PartitionsCannotDecrease,
@@ -193,21 +160,36 @@ internal static class TopicPlanning
             )
             : null;
 
+    /// <summary>
+    /// Blocks another replication factor, because the placement of replicas belongs to those who run the cluster. A
+    /// partition has extra replicas while they reassign it, so one matching partition is enough.
+    /// </summary>
+    private static BlockReason? CheckReplicationFactor(KafkaTopic topic, TopicView view) =>
+        topic.Spec.ReplicationFactor is { } factor
+        && !view.Partitions.Any(partition => partition.Replicas.Length == factor)
+            ? new BlockReason(
+                ExternalReasons.ReplicationFactorFixed,
+                $"the topic has replication factor {view.ReplicationFactor}, but the manifest specifies {factor}; "
+                    + "GitOpsKafka moves no replicas on an external cluster: reassign them with the cluster's own "
+                    + "tools, or change or remove spec.replicationFactor"
+            )
+            : null;
+
     private static IEnumerable<FieldDelta> DeltasOf(Effect effect, TopicView view) =>
         effect switch
         {
-            TopicEffect.AddPartitions add => [new FieldDelta("kafka.partitions", ToJson(add.From), ToJson(add.To))],
+            TopicEffect.AddPartitions add => [Comparison.Delta("kafka.partitions", add.From, add.To)],
             TopicEffect.ChangeReplication change =>
             [
-                new FieldDelta("kafka.replicationFactor", ToJson(change.From), ToJson(change.To)),
+                Comparison.Delta("kafka.replicationFactor", change.From, change.To),
             ],
-            TopicEffect.AlterTopicConfig alter => alter.Changes.Select(change => new FieldDelta(
-                $"kafka.config[{change.Key}]",
-                ToJson(view.Config.GetValueOrDefault(change.Key)),
-                ToJson(change.Value)
-            )),
+            TopicEffect.AlterTopicConfig alter => alter.Changes.Select(change =>
+                Comparison.Delta($"kafka.config[{change.Key}]", view.Config.GetValueOrDefault(change.Key), change.Value)
+            ),
             _ => [],
         };
 
-    private static JsonElement? ToJson<T>(T value) => value is null ? null : JsonSerializer.SerializeToElement(value);
+    /// <param name="View">Null if the topic does not exist or is unreadable.</param>
+    /// <param name="Failure">Why the topic is unreadable, or null.</param>
+    internal sealed record TopicState(ServerPolicy Policy, TopicView? View, IRequestFailure? Failure);
 }

@@ -1,10 +1,9 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
@@ -53,8 +52,7 @@ internal static class TopicRisks
             StringComparer.Ordinal
         );
 
-        // An external cluster keeps a setting that the manifest no longer has.
-        if (!topic.ClusterKey.IsExternalCluster())
+        if (!ServerPolicy.ForKindOf(topic.ClusterKey).KeepsUndeclared)
         {
             foreach (var key in before.Keys)
                 changes.TryAdd(key, null);
@@ -68,9 +66,7 @@ internal static class TopicRisks
     private static Hazard SingleReplica(int factor) => new(RiskClass.DataLoss, $"replicationFactor {factor} → 1");
 
     private static TopicView? FindView(KafkaTopic topic, ObservedState observed) =>
-        topic.ClusterKey.IsExternalCluster()
-            ? ExternalTopicPlanning.StateOf(topic, observed)?.View
-            : observed.Topics.GetValueOrDefault(topic.ClusterKey)?.GetValueOrDefault(topic.TopicName);
+        TopicPlanning.StateOf(topic, observed)?.View;
 
     /// <summary>
     /// Rates the topic with the defaults that the commit gives its cluster, and also with the current ones. Changes

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
@@ -24,7 +25,7 @@ public static class TopicStatus
         };
     }
 
-    /// <summary>Returns the status of a topic in a managed cluster that matches its manifest.</summary>
+    /// <summary>Returns the status of a topic that matches its manifest.</summary>
     /// <param name="factor">The replication factor, if a more reliable source than the view confirms it.</param>
     public static KafkaTopicStatus UpToDate(KubeObject live, TopicView view, int? factor, DateTimeOffset now)
     {
@@ -41,6 +42,18 @@ public static class TopicStatus
         MissingParent.HealthOf(live, observed) is { } health && ResourceJson.TryRead<KafkaTopic>(live.Json) is not null
             ? Of(live, null, health, now)
             : null;
+
+    /// <summary>Returns the health of a topic whose cluster has the mode Observe.</summary>
+    public static Health HealthWhileObserved(KafkaTopic topic, TopicView? view) =>
+        view is null
+            ? new Health.Stalled(
+                ExternalReasons.TopicNotFound,
+                $"topic {topic.TopicName} does not exist, and the mode of {topic.ClusterKey} is Observe"
+            )
+            : new Health.Ready(
+                ExternalReasons.Observed,
+                $"topic {topic.TopicName} is only observed; the Blocked condition reports any difference"
+            );
 
     /// <returns>The number of replicas of a partition that is not moving; null if all of them may be.</returns>
     private static int? SettledFactorOf(TopicView? view) =>

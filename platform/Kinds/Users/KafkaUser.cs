@@ -21,6 +21,8 @@ public sealed record KafkaUser : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
+    string? IServerObject.AdoptedName => Status?.UserName;
+
     string? IServerObject.FindHandoverObstacle(Resource successor) =>
         UserHandover.FindObstacle(this, (KafkaUser)successor);
 

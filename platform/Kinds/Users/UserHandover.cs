@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
@@ -42,7 +42,7 @@ public static class UserHandover
         }
 
         var needsPassword =
-            successor.ClusterKey.IsExternalCluster()
+            ServerPolicy.ForKindOf(successor.ClusterKey).HasOtherOwners
             && successor.Spec.Authentication is { Password: null }
             && !successor.Metadata.Annotations.ContainsKey(MetadataKeys.Rotate);
         return needsPassword && old.Status.Secret is { } secret

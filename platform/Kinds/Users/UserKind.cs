@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Objects;
@@ -9,6 +8,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
@@ -72,10 +72,11 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     public object? SelectView(Resource resource, ObservedState observed)
     {
         var user = (KafkaUser)resource;
-        if (user.ClusterKey.IsExternalCluster())
-            return ExternalUserPlanning.StateOf(user, observed);
-        if (observed.Users.GetValueOrDefault(user.ClusterKey) is not { } users)
+        if (UserPlanning.FindListing(user, observed) is not { Users: var users } listing)
             return null;
+        // The check for a lockout reads the other users too.
+        if (ServerPolicy.Of(user.ClusterKey, observed) is { HasLimitedAccess: true } policy)
+            return (policy, listing);
         var status = CredentialsStatus.Read(observed.Find(ResourceKinds.ObjectOf(user.Key)));
         return RotationNames.AreUsedBy(user, status)
             ? RotationPlan.SelectViews(user, status, users)
@@ -92,8 +93,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         TenantUserRules.FindWithSameName((KafkaUser)resource, related);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
-        ResourceJson.TryRead<KafkaUser>(live.Json) is { } user
-        && (observed.Users.ContainsKey(user.ClusterKey) || ExternalUserPlanning.StateOf(user, observed) is not null);
+        ResourceJson.TryRead<KafkaUser>(live.Json) is { } user && UserPlanning.FindListing(user, observed) is not null;
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
@@ -116,24 +116,11 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         ResourceDifference difference,
         KafkaUser resource,
         ObservedState observed
-    ) =>
-        resource.ClusterKey.IsExternalCluster()
-            ? ExternalUserPlanning.Plan(difference, resource, observed)
-            : UserPlanning.Plan(difference, resource, observed);
+    ) => UserPlanning.Plan(difference, resource, observed);
 
     /// <summary>Returns what a worker revokes during the teardown, or that the user stays in Kafka.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaUser resource, ObservedState observed) =>
-        resource.ClusterKey.IsExternalCluster()
-            ? ExternalUserPlanning.PlanDeletion(resource, observed)
-            :
-            [
-                UserPlanning.PlanRevocation(
-                    resource,
-                    observed
-                        .Users.GetValueOrDefault(resource.ClusterKey)
-                        ?.GetValueOrDefault(resource.UserName, UserView.None)
-                ),
-            ];
+        [UserPlanning.PlanDeletion(resource, observed)];
 
     protected override string? GuardedNameOf(KafkaUser resource) => resource.UserName;
 }

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
@@ -18,36 +19,46 @@ internal static class UserPlanning
 
     private const string RotationPath = $"metadata.annotations[{MetadataKeys.Rotate}]";
 
+    /// <summary>Returns the users of the user's cluster, or null if they were not observed.</summary>
+    public static UserListing? FindListing(KafkaUser user, ObservedState observed)
+    {
+        if (!ServerPolicy.Of(user.ClusterKey, observed).IsKnown)
+            return null;
+        return observed.Users.TryGetValue(user.ClusterKey, out var users)
+            ? new UserListing(users)
+            : observed.ViewsOf<UserListing>().GetValueOrDefault(user.ClusterKey);
+    }
+
     public static Change? Plan(ResourceDifference difference, KafkaUser user, ObservedState observed)
     {
-        var blocked = CheckRename(difference, user);
-        if (!observed.Users.TryGetValue(user.ClusterKey, out var users))
-            return difference.MustApply || blocked is not null
-                ? difference.ToChange([], ExternalDifferences.None, blocked)
-                : null;
-        var view = users.GetValueOrDefault(user.UserName, UserView.None);
-        var rotation = RotationPlan.Of(difference, user, users);
-        var effects = rotation?.Effects ?? [.. PlanEffects(difference, user, view)];
-        // As with topics, only a worker that applies a change can settle the status.
-        if (
-            !difference.MustApply
-            && !difference.IsUnsettled
-            && !difference.WasRejected
-            && difference.ClusterMissingSince is null
-            && effects.IsEmpty
-            && blocked is null
-        )
-            return null;
-        var rotationRequest = rotation is null ? PendingRotationRequest(difference, user) : rotation.Request;
-        var change = difference.ToChange(
-            effects,
-            rotation?.Differences ?? FindExternalDifferences(difference, user, view, effects, rotationRequest),
-            blocked
-        );
-        return
-            rotationRequest is not null
+        var policy = ServerPolicy.Of(user.ClusterKey, observed);
+        var rename = CheckRename(difference, user);
+        if (FindListing(user, observed) is not { } listing)
+            return policy.Plan(difference, Comparison.Unknown with { Block = rename });
+
+        var view = listing.ViewOf(user.UserName);
+        var comparison = (policy.HasManagedSecurity ? RotationPlan.Compare(difference, user, listing.Users) : null)
+            ?? Compare(difference, user, view, policy);
+        var lockout = observed.FindExternalCluster(user.ClusterKey) is { } cluster
+            ? LockoutGuard.Check(cluster, listing, user, comparison.Effects)
+            : null;
+        // A user without a password needs no SCRAM API.
+        var hasPassword = user.Spec.Authentication is not null || IsPasswordManaged(difference);
+        comparison = comparison with
+        {
+            Exclusion = rename ?? policy.CheckOwnership(user) ?? UserGuards.CheckProvider(policy.Provider, user),
+            Unreadable = Comparison.ReasonOf(listing.FindFailure(hasPassword, user.Spec.Quotas is not null)),
+            Block = lockout ?? comparison.Block,
+            IsStatusOutdated = difference.HasOutdatedStatus,
+        };
+
+        var change = policy.Plan(difference, comparison);
+        var isRotatedWithKubectl =
+            comparison.Rotation is not null
+            && !policy.IsReadOnly
             && !difference.MustApply
-            && !user.Metadata.Annotations.ContainsKey(MetadataKeys.Rotate)
+            && !user.Metadata.Annotations.ContainsKey(MetadataKeys.Rotate);
+        return change is not null && isRotatedWithKubectl
             ? change with
             {
                 Cause = difference.KubectlCause(RotationPath),
@@ -55,42 +66,79 @@ internal static class UserPlanning
             : change;
     }
 
-    /// <summary>Returns what the deletion of a user removes from Kafka.</summary>
-    /// <param name="view">Null if Kafka was not observed. The manifest is then the best evidence.</param>
-    public static UserEffect.RevokeAccess PlanRevocation(KafkaUser user, UserView? view) =>
-        new(
-            user.UserName,
-            HasPassword: view is null
-                ? user.Spec.Authentication?.Type == ListenerAuthenticationType.ScramSha512
-                : view.Iterations is not null && user.Spec.Principal is null,
-            Sorted(view?.Acls ?? AclBinding.Of(user)),
-            view?.Quotas ?? ToLimits(user.Spec.Quotas)
-        );
-
-    private static IEnumerable<Effect> PlanEffects(ResourceDifference difference, KafkaUser user, UserView view)
+    /// <summary>
+    /// Returns what the deletion of a user removes from Kafka, or that the user stays there. If Kafka was not observed,
+    /// the manifest is the best evidence.
+    /// </summary>
+    public static Effect PlanDeletion(KafkaUser user, ObservedState observed)
     {
-        if (
-            user.Spec.Authentication is { } authentication
-            && (
-                PendingRotationRequest(difference, user) is not null || !HasCredential(difference, authentication, view)
-            )
-        )
-            yield return new UserEffect.GiveCredential(user.UserName, authentication.Type);
+        var policy = ServerPolicy.Of(user.ClusterKey, observed);
+        if (!policy.MayDelete(user))
+            return new ExternalEffect.KeepUser(user.UserName);
+        var view = FindListing(user, observed) is { AclsFailure: null } listing ? listing.ViewOf(user.UserName) : null;
+        var acls = Sorted(view?.Acls ?? AclBinding.Of(user));
+        var quotas = ToLimits(user.Spec.Quotas);
+        if (policy.KeepsUndeclared)
+            return new UserEffect.RevokeAccess(user.UserName, user.Status?.Secret is not null, acls, quotas);
+        var hasPassword = view is null
+            ? user.Spec.Authentication?.Type == ListenerAuthenticationType.ScramSha512
+            : view.Iterations is not null && user.Spec.Principal is null;
+        return new UserEffect.RevokeAccess(user.UserName, hasPassword, acls, view?.Quotas ?? quotas);
+    }
+
+    private static Comparison Compare(ResourceDifference difference, KafkaUser user, UserView view, ServerPolicy policy)
+    {
+        var rotation = user.Spec.Authentication is null ? null : PendingRotationRequest(difference, user);
+        var isRotating = rotation is not null;
+        if (policy.KeepsUndeclared)
+            user = WithIterationsOf(view, user);
+        ImmutableArray<Effect> effects =
+        [
+            .. PlanCredential(difference, user, view, policy, isRotating),
+            .. PlanPermissions(user, view, policy.KeepsUndeclared),
+        ];
+        return new Comparison(effects, [.. new UserDrift(difference, user, policy, isRotating).Of(effects, view)])
+        {
+            Rotation = rotation,
+            Block = policy.HasOtherOwners
+                ? UserGuards.CheckExistingPassword(difference, user, view, isRotating)
+                    ?? UserGuards.CheckUndeclaredAcls(difference, policy, effects)
+                : null,
+        };
+    }
+
+    private static KafkaUser WithIterationsOf(UserView view, KafkaUser user) =>
+        user.Spec.Authentication is { Iterations: null } authentication
+            ? user with
+            {
+                Spec = user.Spec with { Authentication = authentication with { Iterations = view.Iterations } },
+            }
+            : user;
+
+    private static IEnumerable<Effect> PlanCredential(
+        ResourceDifference difference,
+        KafkaUser user,
+        UserView view,
+        ServerPolicy policy,
+        bool isRotating
+    )
+    {
+        var authentication = user.Spec.Authentication;
+        if (authentication is not null && (isRotating || !HasCredential(difference, authentication, view)))
+        {
+            yield return policy.HasOtherOwners && !isRotating && HasIterations(authentication, view)
+                ? new ExternalEffect.AdoptPassword(user.UserName)
+                : new UserEffect.GiveCredential(user.UserName, authentication.Type);
+        }
+
         // If GitOpsKafka has not issued a credential for the user, a password that was set elsewhere is kept.
-        if (
-            view.Iterations is not null
-            && (
-                user.Spec.Authentication?.Type is ListenerAuthenticationType.Mtls
-                || (user.Spec.Authentication is null && StatusField(difference, "secret") is not null)
-            )
-        )
+        var isReplaced = authentication?.Type is ListenerAuthenticationType.Mtls && policy.HasManagedSecurity;
+        if (view.Iterations is not null && (isReplaced || (authentication is null && IsPasswordManaged(difference))))
             yield return new UserEffect.TakePassword(user.UserName);
-        foreach (var effect in PlanPermissions(user, view))
-            yield return effect;
     }
 
     /// <summary>Returns the effects that give a user its ACLs and quotas.</summary>
-    internal static IEnumerable<Effect> PlanPermissions(KafkaUser user, UserView view)
+    internal static IEnumerable<Effect> PlanPermissions(KafkaUser user, UserView view, bool keepsOtherQuotas = false)
     {
         var desired = AclBinding.Of(user).ToImmutableHashSet();
         if (!desired.SetEquals(view.Acls))
@@ -99,7 +147,15 @@ internal static class UserPlanning
                 Sorted(desired.Except(view.Acls)),
                 Sorted(view.Acls.Except(desired))
             );
-        if (ToLimits(user.Spec.Quotas) is var limits && limits != view.Quotas)
+        var (declared, kept) = (ToLimits(user.Spec.Quotas), keepsOtherQuotas ? view.Quotas : QuotaLimits.None);
+        var limits = kept with
+        {
+            ProducerByteRate = declared.ProducerByteRate ?? kept.ProducerByteRate,
+            ConsumerByteRate = declared.ConsumerByteRate ?? kept.ConsumerByteRate,
+            RequestPercentage = declared.RequestPercentage ?? kept.RequestPercentage,
+            ControllerMutationRate = declared.ControllerMutationRate ?? kept.ControllerMutationRate,
+        };
+        if (limits != view.Quotas)
             yield return new UserEffect.SetQuotas(user.UserName, limits);
     }
 
@@ -108,12 +164,18 @@ internal static class UserPlanning
         UserAuthentication authentication,
         UserView view
     ) =>
-        StatusField(difference, "secret") is not null
+        IsPasswordManaged(difference)
         && (
             authentication.Type == ListenerAuthenticationType.Mtls
                 ? StatusField(difference, "certificateExpiry") is not null
-                : view.Iterations == (authentication.Iterations ?? UserAuthentication.DefaultIterations)
+                : HasIterations(authentication, view)
         );
+
+    internal static bool IsPasswordManaged(ResourceDifference difference) =>
+        StatusField(difference, "secret") is not null;
+
+    private static bool HasIterations(UserAuthentication authentication, UserView view) =>
+        view.Iterations == (authentication.Iterations ?? UserAuthentication.DefaultIterations);
 
     /// <summary>
     /// Returns the value of the rotation annotation, from Git or set with kubectl. Returns null if there is none or a
@@ -145,68 +207,6 @@ internal static class UserPlanning
     internal static ImmutableArray<AclBinding> Sorted(IEnumerable<AclBinding> acls) =>
         [.. acls.OrderBy(acl => acl.ToString(), StringComparer.Ordinal)];
 
-    /// <summary>
-    /// Returns the drift, which is everything that differs although the manifest was applied. Each rotation request and
-    /// each period without the cluster counts as a separate occurrence.
-    /// </summary>
-    internal static ExternalDifferences FindExternalDifferences(
-        ResourceDifference difference,
-        KafkaUser user,
-        UserView view,
-        IEnumerable<Effect> effects,
-        string? rotationRequest
-    )
-    {
-        var isSettled =
-            difference.IsManifestApplied
-            && difference.Live is not null
-            && !difference.HasUnfinishedWork
-            && difference.ClusterMissingSince is null
-            && StatusField(difference, "userName") is not null;
-        var deltas = isSettled
-            ? effects.Select(effect => DeltaOf(difference, user, view, effect, rotationRequest)).OfType<FieldDelta>()
-            : [];
-        return ExternalDifferences.None.With(deltas) with
-        {
-            Versions = [.. new[] { difference.ClusterMissingSince, rotationRequest }.OfType<string>()],
-        };
-    }
-
-    private static FieldDelta? DeltaOf(
-        ResourceDifference difference,
-        KafkaUser user,
-        UserView view,
-        Effect effect,
-        string? rotationRequest
-    ) =>
-        effect switch
-        {
-            UserEffect.GiveCredential when rotationRequest is not null => null,
-            UserEffect.GiveCredential when StatusField(difference, "secret") is null => new FieldDelta(
-                $"{UserSecrets.KeyOf(user)}",
-                null,
-                ToJson("recreated because it was deleted")
-            ),
-            UserEffect.GiveCredential or UserEffect.TakePassword => new FieldDelta(
-                UserView.IterationsPath,
-                ToJson(view.Iterations),
-                effect is UserEffect.TakePassword
-                    ? null
-                    : ToJson(user.Spec.Authentication?.Iterations ?? UserAuthentication.DefaultIterations)
-            ),
-            UserEffect.AlterAcls alter => new FieldDelta(
-                "kafka.acls",
-                ToJson(alter.Removed.Select(acl => acl.ToString())),
-                ToJson(alter.Added.Select(acl => acl.ToString()))
-            ),
-            UserEffect.SetQuotas set => new FieldDelta(
-                "kafka.quotas",
-                ToJson(view.Quotas.ToString()),
-                ToJson(set.Limits.ToString())
-            ),
-            _ => null,
-        };
-
     /// <summary>Blocks a rename, because the ACLs and the password would remain under the old name.</summary>
     internal static BlockReason? CheckRename(ResourceDifference difference, KafkaUser user) =>
         StatusField(difference, "userName") is { } name && name != user.UserName
@@ -220,6 +220,4 @@ internal static class UserPlanning
     /// <summary>Returns a string field from the status of the live user.</summary>
     internal static string? StatusField(ResourceDifference difference, string field) =>
         difference.Live?.At("status", field) is { ValueKind: JsonValueKind.String } text ? text.GetString() : null;
-
-    private static JsonElement? ToJson<T>(T value) => value is null ? null : JsonSerializer.SerializeToElement(value);
 }

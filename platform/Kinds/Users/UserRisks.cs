@@ -1,11 +1,11 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
@@ -31,7 +31,7 @@ internal static class UserRisks
     /// <summary>A user without a credential of its own is a principal whose clients may be running already.</summary>
     public static IEnumerable<Hazard> OfNew(KafkaUser user, RiskContext context)
     {
-        if (context.FindLive(user.ClusterKey) is null && !user.ClusterKey.IsExternalCluster())
+        if (context.FindLive(user.ClusterKey) is null && !ServerPolicy.ForKindOf(user.ClusterKey).HasOtherOwners)
             return [];
         if (user.Spec.Authentication is not { } authentication)
             return Between(user with { Spec = user.Spec with { Acls = [], Quotas = null } }, user, context);
@@ -56,9 +56,7 @@ internal static class UserRisks
     /// <returns>Null if Kafka was not observed, or has nothing for the user.</returns>
     private static UserView? FindView(KafkaUser user, ObservedState observed)
     {
-        var view = user.ClusterKey.IsExternalCluster()
-            ? ExternalUserPlanning.StateOf(user, observed)?.Listing.Users.GetValueOrDefault(user.UserName)
-            : observed.Users.GetValueOrDefault(user.ClusterKey)?.GetValueOrDefault(user.UserName);
+        var view = UserPlanning.FindListing(user, observed)?.ViewOf(user.UserName);
         return view == UserView.None ? null : view;
     }
 

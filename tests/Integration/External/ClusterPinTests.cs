@@ -2,9 +2,9 @@ using GitOpsKafka.Adapters.Canary;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.External;

@@ -2,9 +2,9 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
 
@@ -176,7 +176,7 @@ internal static class RestoreRules
     private static IEnumerable<Finding> CheckAuthorization(KafkaRestore restore, RuleInput input)
     {
         var name = restore.Spec.ClusterRef.Name;
-        if (restore.TryParentKey().IsExternalCluster())
+        if (!ServerPolicy.ForKindOf(restore.TryParentKey()).HasManagedSecurity)
         {
             yield return Finding.FieldRemark(
                 FieldPath.Spec.Field("clusterRef").Field("name"),

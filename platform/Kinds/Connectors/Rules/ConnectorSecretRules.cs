@@ -21,7 +21,7 @@ internal static class ConnectorSecretRules
             "The configuration contains no literal secrets",
             "Anyone who can read the manifest or the audit log, or reach the Connect REST API, would see the secret.",
             (connector, _) =>
-                CheckConfigHasNoSecrets(connector.Spec.Config, connector.IsExternal ? ExternalRemedy : Remedy)
+                CheckConfigHasNoSecrets(connector.Spec.Config, connector.Policy.MountsSecrets ? Remedy : ExternalRemedy)
         ),
         Rule.State<KafkaConnect>(
             "CN-12",

@@ -19,9 +19,9 @@ internal static partial class SecretReferenceRules
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<KafkaConnector>("CT-12", Severity.Warn, Title, Why, (connector, input) =>
-            connector.IsExternal
-                ? CheckExternalReferences(connector.Spec.Config)
-                : CheckReferences(connector.Spec.Config, input.Related.ConnectOf(connector))
+            connector.Policy.MountsSecrets
+                ? CheckReferences(connector.Spec.Config, input.Related.ConnectOf(connector))
+                : CheckExternalReferences(connector.Spec.Config)
         ),
         Rule.State<KafkaConnect>("CN-15", Severity.Warn, Title, Why, (connect, _) =>
             CheckReferences(connect.Spec.Config, connect)

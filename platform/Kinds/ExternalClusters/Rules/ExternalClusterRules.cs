@@ -1,8 +1,8 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 
@@ -30,20 +30,14 @@ internal static class ExternalClusterRules
             Severity.Warn,
             "The topic is within the ownership of its external cluster",
             "The planner blocks every change of another topic.",
-            (topic, input) =>
-                input.Related.FindParent<ExternalKafkaCluster>(topic) is { } cluster
-                    ? ToFindings(ExternalTopicPlanning.CheckOwnership(cluster, topic)?.Explanation)
-                    : []
+            CheckOwnership
         ),
         Rule.State<KafkaUser>(
             "KU-32",
             Severity.Warn,
             "The user is within the ownership of its external cluster",
             "The planner blocks every change of another user.",
-            (user, input) =>
-                input.Related.FindParent<ExternalKafkaCluster>(user) is { } cluster
-                    ? ToFindings(ExternalUserPlanning.CheckOwnership(cluster, user)?.Explanation)
-                    : []
+            CheckOwnership
         ),
         Rule.State<KafkaUser>(
             "KU-33",
@@ -87,7 +81,7 @@ internal static class ExternalClusterRules
     private static IEnumerable<Finding> CheckAuthenticationType(KafkaUser user, RuleInput input)
     {
         if (
-            user.TryParentKey().IsExternalCluster()
+            !ServerPolicy.ForKindOf(user.TryParentKey()).HasManagedSecurity
             && user.Spec.Authentication is { Type: not ListenerAuthenticationType.ScramSha512 and var type }
         )
         {
@@ -99,6 +93,8 @@ internal static class ExternalClusterRules
         }
     }
 
-    private static IEnumerable<Finding> ToFindings(string? problem) =>
-        problem is null ? [] : [Finding.Remark(FieldPath.Spec.Field("clusterRef"), problem)];
+    internal static IEnumerable<Finding> CheckOwnership(Resource resource, RuleInput input) =>
+        ServerPolicy.Of(input.Related.FindParent<ExternalKafkaCluster>(resource)).CheckOwnership(resource) is { } block
+            ? [Finding.Remark(FieldPath.Spec.Field("clusterRef"), block.Explanation)]
+            : [];
 }

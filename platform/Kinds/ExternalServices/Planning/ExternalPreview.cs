@@ -1,12 +1,11 @@
 using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 
@@ -40,8 +39,9 @@ public static class ExternalPreview
             let server = ResourceKinds.ParentOf(change.Desired!.Manifest)
             where server is not null && related.Find(server) is not null
             where
-                ModeOf(revision.Resources.GetValueOrDefault(server!)?.Value ?? related.Find(server!))
-                == ManagementMode.Observe
+                ServerPolicy
+                    .Of(revision.Resources.GetValueOrDefault(server!)?.Value ?? related.Find(server!))
+                    .IsReadOnly
             select (Change: change, Server: server!)
         ).ToList();
         if (deferred.Count == 0)
@@ -57,14 +57,6 @@ public static class ExternalPreview
             select $"{entry.Change.Key}: risk of {hazard} as soon as the mode of {entry.Server} is Manage";
     }
 
-    private static ManagementMode? ModeOf(Resource? server) =>
-        server switch
-        {
-            ExternalKafkaCluster cluster => cluster.Spec.Mode,
-            ExternalService service => service.Common.Mode,
-            _ => null,
-        };
-
     private static ObservedState WithModeManage(ObservedState observed, ResourceKey server)
     {
         var key = ResourceKinds.ObjectOf(server);
@@ -79,9 +71,10 @@ public static class ExternalPreview
     {
         if (
             change.Effects is not [Effect.ApplyObject apply, ..]
-            || ModeOf(change.Desired?.Value) != ManagementMode.Manage
+            || change.Desired is null
+            || ServerPolicy.Of(change.Desired.Value).IsReadOnly
             || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } server
-            || ModeOf(LiveRelatedResources.Read(server)) != ManagementMode.Observe
+            || !ServerPolicy.Of(LiveRelatedResources.Read(server)).IsReadOnly
         )
             return change;
 
@@ -145,8 +138,8 @@ public static class ExternalPreview
         if (
             change.Effects is not [ExternalEffect.KeepTopic, ..]
             || new LiveRelatedResources(observed).Find(change.Key) is not KafkaTopic topic
-            || ExternalTopicPlanning.StateOf(topic, observed) is not { View: null, Failure: null } state
-            || !state.Cluster.OwnsTopic(topic.TopicName)
+            || TopicPlanning.StateOf(topic, observed) is not { View: null, Failure: null } state
+            || state.Policy.CheckOwnership(topic) is not null
         )
             return change;
         var effect = new Effect.LeaveInKafka($"it lists no topic {topic.TopicName}");

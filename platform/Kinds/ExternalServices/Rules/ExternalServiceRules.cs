@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
@@ -31,7 +32,8 @@ internal static class ExternalServiceRules
                 "The name is within the ownership of the external registry or Connect cluster",
                 "The planner blocks every change of another subject or connector.",
                 (resource, input) =>
-                    input.Related.FindParent<ExternalService>(resource)?.CheckOwnership(resource) is { } block
+                    ServerPolicy.Of(input.Related.FindParent<ExternalService>(resource)).CheckOwnership(resource)
+                        is { } block
                         ? [Finding.Remark(ReferencePathOf(resource), block.Explanation)]
                         : []
             ),
@@ -51,7 +53,7 @@ internal static class ExternalServiceRules
         if (
             TenantAccess.IsTenantResource(resource)
             && resource.TryParentKey() is { } parent
-            && !parent.IsExternalService()
+            && ResourceKinds.Find(parent.Kind) is not IMultiTenantKind
         )
         {
             yield return Finding.Forbidden(

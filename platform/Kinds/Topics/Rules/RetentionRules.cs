@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
 
@@ -56,7 +56,7 @@ internal static class RetentionRules
 
     private static IEnumerable<Finding> CheckRetentionNotReduced(KafkaTopic old, KafkaTopic topic, RuleInput input)
     {
-        if (topic.TryClusterKey().IsExternalCluster())
+        if (ServerPolicy.ForKindOf(topic.TryClusterKey()).KeepsUndeclared)
             return CheckExternalRetention(old, topic);
         var cluster = input.Related.ClusterOf(topic);
         if (!CleanupPolicy.IncludesDelete(topic, cluster))

@@ -2,19 +2,15 @@ using System.Collections.Immutable;
 using System.Globalization;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
 
-/// <summary>
-/// The planned effects for a user with graceful rotation. They are planned from the status, which can be behind the
-/// Secret. They therefore only request and describe a change, and the worker derives its writes from the Secret
-/// (<see cref="RotationStep"/>). Immutable.
-/// </summary>
-/// <param name="Request">The rotation request that is handled now; null if there is none or it must wait.</param>
-internal sealed record RotationPlan(ImmutableArray<Effect> Effects, ExternalDifferences Differences, string? Request)
+/// <summary>Plans a user with graceful rotation, which can have two names in Kafka. Pure.</summary>
+internal static class RotationPlan
 {
     /// <returns>Null if the user does not have graceful rotation.</returns>
-    public static RotationPlan? Of(
+    public static Comparison? Compare(
         ResourceDifference difference,
         KafkaUser user,
         ImmutableSortedDictionary<string, UserView> users
@@ -40,7 +36,8 @@ internal sealed record RotationPlan(ImmutableArray<Effect> Effects, ExternalDiff
             effects.Add(new UserEffect.GiveCredential(user.UserName, authentication!.Type));
         var isTransition = effects.Count > 0;
 
-        var differences = ExternalDifferences.None with { Versions = OccurrencesOf(difference, request, expired) };
+        var drift = new UserDrift(difference, user, ServerPolicy.Own, isRotating: false);
+        var deltas = new List<FieldDelta>();
         var granted = RotationNames.Granted(user, active, inGrace?.UserName);
         var access = new RotationAccess(user, granted, [active, inGrace?.UserName]);
         foreach (var name in RotationNames.Managed(user, status).Union(granted))
@@ -57,11 +54,14 @@ internal sealed record RotationPlan(ImmutableArray<Effect> Effects, ExternalDiff
             )
                 repairs.Insert(0, new UserEffect.GiveCredential(name, authentication.Type));
             effects.AddRange(repairs);
-            var drift = UserPlanning.FindExternalDifferences(difference, user, view, repairs, rotationRequest: null);
-            differences = differences.With(drift.Deltas);
+            deltas.AddRange(drift.Of(repairs, view));
         }
 
-        return new RotationPlan([.. effects], differences, request);
+        return new Comparison([.. effects], [.. deltas])
+        {
+            Rotation = request,
+            Occurrences = OccurrencesOf(difference, request, expired),
+        };
     }
 
     /// <summary>Returns the views that the plan reads, as a value that is compared by content.</summary>

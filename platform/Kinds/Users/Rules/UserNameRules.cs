@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
@@ -115,7 +116,7 @@ internal static class UserNameRules
 
     private static IEnumerable<Finding> CheckNotReserved(KafkaUser user, RuleInput input)
     {
-        if (Principals.IsReserved(user.UserName) && !user.TryParentKey().IsExternalCluster())
+        if (Principals.IsReserved(user.UserName) && ServerPolicy.ForKindOf(user.TryParentKey()).HasManagedSecurity)
             yield return Finding.Forbidden(NamePath(user), $"{Print.Value(user.UserName)} {NameIsReserved}");
     }
 

@@ -1,8 +1,8 @@
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Tests.Simulation.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
@@ -14,7 +14,7 @@ internal sealed class SimulatedCanaries(SimulationEnvironment environment, Simul
     private readonly ICanaryClientFactory _clients = environment.Kafka;
 
     public ICanaryClient Create(ResourceKey cluster) =>
-        cluster.IsExternalCluster() ? new ExternalClient(() => Reach(cluster)) : _clients.Create(cluster);
+        ServerPolicy.IsExternal(cluster) ? new ExternalClient(() => Reach(cluster)) : _clients.Create(cluster);
 
     private ICanaryClient Reach(ResourceKey cluster)
     {

@@ -3,10 +3,10 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Histories;
 
@@ -30,7 +30,7 @@ internal sealed class SimulatedClients(
     public IKafkaAdmin For(ResourceKey cluster)
     {
         if (!_admins.TryGetValue(cluster, out var admin))
-            _admins[cluster] = admin = cluster.IsExternalCluster()
+            _admins[cluster] = admin = ServerPolicy.IsExternal(cluster)
                 ? ConnectToExternal(cluster)
                 : ConnectToManaged(cluster);
         return admin;
@@ -39,7 +39,7 @@ internal sealed class SimulatedClients(
     public ISchemaRegistry ForRegistry(ResourceKey registry) =>
         new JournaledRegistry(
             async isWrite =>
-                registry.IsExternalService()
+                ServerPolicy.IsExternal(registry)
                     ? (await ReachAsync(registry, ExternalHosts.Registry, isWrite), servers.ExternalRegistry)
                     : (SimulatedServers.NameOf(registry), environment.Kafka.RegistryOf(registry)),
             journal
@@ -48,7 +48,7 @@ internal sealed class SimulatedClients(
     IConnectApi IConnectApiProvider.For(ResourceKey connect) =>
         new JournaledConnect(
             async isWrite =>
-                connect.IsExternalService()
+                ServerPolicy.IsExternal(connect)
                     ? (await ReachAsync(connect, ExternalHosts.Connect, isWrite), servers.ExternalConnect)
                     : (SimulatedServers.NameOf(connect), environment.Connects.Group(connect)),
             journal

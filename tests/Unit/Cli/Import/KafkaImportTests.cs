@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Cli.Import.Live;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
 using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;

@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>
 /// An effect that leaves an external cluster unchanged where a cluster of GitOpsKafka would be written to. The name of

@@ -1,13 +1,12 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>
 /// Marks the resources that an external server rejected as RetryPending when their

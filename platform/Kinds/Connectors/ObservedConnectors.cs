@@ -1,11 +1,10 @@
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>Computes the status of a connector whose Connect cluster has the mode Observe. Pure.</summary>
 public static class ObservedConnectors

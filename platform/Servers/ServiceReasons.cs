@@ -1,8 +1,8 @@
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>
 /// The reasons that only external registries and Connect clusters, and their Schemas and connectors, report. They share
-/// the others with <see cref="ExternalClusters.ExternalReasons"/>.
+/// the others with <see cref="ExternalReasons"/>.
 /// </summary>
 public static class ServiceReasons
 {

@@ -2,7 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>Explains that an external cluster keeps a value that is removed from a manifest. Pure.</summary>
 internal static class KeptSettings
@@ -12,7 +12,7 @@ internal static class KeptSettings
     {
         if (
             change is not { Operation: ChangeOperation.Update, Desired.Manifest: var manifest }
-            || !ResourceKinds.ParentOf(manifest).IsExternalCluster()
+            || !ServerPolicy.ForKindOf(ResourceKinds.ParentOf(manifest)).KeepsUndeclared
             || ManifestRisks.FindPreviousVersion(change, observed)?.At("spec", field)
                 is not { ValueKind: JsonValueKind.Object } previous
         )

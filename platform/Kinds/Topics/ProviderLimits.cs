@@ -1,13 +1,12 @@
 using System.Globalization;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Servers;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+namespace GitOpsKafka.Platform.Kinds.Topics;
 
 /// <summary>
-/// Blocks the writes that a managed service does not support through the Kafka protocol. A topic setting is checked only
+/// Blocks the topic writes that a managed service does not support through the Kafka protocol. A topic setting is checked only
 /// if it would be written, so a manifest can declare any value that the topic already has. Pure. Sources:
 /// https://docs.aws.amazon.com/msk/latest/developerguide/serverless-config.html and
 /// https://docs.confluent.io/cloud/current/topics/manage.html.
@@ -46,28 +45,6 @@ internal static class ProviderLimits
                     : CheckSetting(provider, change.Key, change.Value!)
             )
         );
-
-    public static BlockReason? CheckUser(KafkaProvider provider, KafkaUser user)
-    {
-        if (provider == KafkaProvider.AmazonMSKServerless)
-            return Block(provider, "controls access only with IAM; remove this resource and use an IAM policy");
-
-        var credentialStore = provider switch
-        {
-            KafkaProvider.AmazonMSK => "AWS Secrets Manager",
-            KafkaProvider.ConfluentCloud or KafkaProvider.Aiven => "its own API",
-            _ => null,
-        };
-        if (user.Spec.Authentication is not null && credentialStore is not null)
-            return Block(
-                provider,
-                $"manages credentials with {credentialStore}; create the user there, and remove spec.authentication"
-            );
-
-        return provider == KafkaProvider.ConfluentCloud && user.Spec.Quotas is not null
-            ? Block(provider, "manages quotas with its own API; remove spec.quotas")
-            : null;
-    }
 
     private static string? CheckSetting(KafkaProvider provider, string key, string value) =>
         provider switch

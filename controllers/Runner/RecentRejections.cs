@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Controllers.ExternalClusters;
+namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>Keeps a removal that an external server rejected from being sent again right away. Thread-safe.</summary>
 internal sealed class RecentRejections(TimeProvider time)

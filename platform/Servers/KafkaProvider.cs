@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>The service that runs an external cluster.</summary>
 public enum KafkaProvider

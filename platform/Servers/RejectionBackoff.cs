@@ -1,8 +1,9 @@
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>
 /// Decides when a change that an external cluster rejected is attempted again. The cluster's administrators can grant a

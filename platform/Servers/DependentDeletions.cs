@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>
 /// Keeps the resource of an external server that allows deletion until its dependents are gone. A worker needs its

@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>The reasons that an external cluster, its topics and its users report.</summary>
 public static class ExternalReasons

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Servers;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>
 /// Blocks the changes of a user that could end the access of GitOpsKafka to an external cluster. A revert in Git could

@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>
 /// An effect that leaves an external service unchanged. The name of each case is stored in events, so it must not

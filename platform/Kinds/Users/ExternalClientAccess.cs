@@ -1,8 +1,7 @@
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>Describes how the users of an external cluster connect. Pure.</summary>
 public static class ExternalClientAccess

@@ -1,38 +1,23 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Planning;
+namespace GitOpsKafka.Platform.Servers;
 
 /// <summary>
 /// Turns the <see cref="Comparison"/> of a resource into a change, according to the mode of its external server
 /// and to what Kafka has rejected. Only a worker can create the resource and settle its status, so the reconciler
 /// requests that part even if nothing may be written to Kafka. See decision 0058.
 /// </summary>
-internal sealed class ExternalPlanning(ResourceDifference difference, ExternalServer server)
+internal sealed class ExternalPlanning(ResourceDifference difference, ExternalPolicy server)
 {
     private const int MaxListedFields = 10;
-
-    public ExternalPlanning(ResourceDifference difference, ExternalKafkaCluster cluster)
-        : this(
-            difference,
-            new ExternalServer(cluster.Key, "Kafka", cluster.Spec.Mode, cluster.Status?.ObservedGeneration)
-        ) { }
 
     /// <summary>Only a worker continues a change.</summary>
     private bool IsForWorker => difference.ChangeId is not null;
 
     private bool IsStatusUnsettled => difference.IsUnsettled || difference.ClusterMissingSince is not null;
-
-    /// <summary>Plans a resource whose cluster was not observed. The result does not depend on the cluster.</summary>
-    public static Change? PlanUnobserved(ResourceDifference difference)
-    {
-        if (difference.MustApply)
-            return difference.ToChange([], ExternalDifferences.None, null);
-        return RejectionOf(difference) is { } rejection ? Blocked(difference, Comparison.Empty, rejection) : null;
-    }
 
     /// <summary>Returns whether a block that depends on the state of Kafka may still apply.</summary>
     public static bool MayStillBeBlocked(BlockReason reason, KubeObject live, bool isObserved) =>
@@ -48,26 +33,33 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalSe
                     or ExternalReasons.SelfLockout
         );
 
-    /// <summary>Plans a resource that must not be reconciled in either mode.</summary>
-    public Change Exclude(BlockReason block) => Block(Comparison.Empty, block);
-
     public Change? Plan(Comparison comparison)
     {
+        if (comparison.Exclusion is { } exclusion)
+            return Block(Comparison.Empty, exclusion);
+        if (!comparison.IsObserved)
+            return PlanUnobserved();
         if (comparison.Unreadable is { } failure)
-            return PlanUnreadable(new BlockReason(ExternalReasons.Of(failure), failure.Message));
-        return server.Mode == ManagementMode.Observe
-            ? PlanObservation(comparison)
-            : AttributeToModeSwitch(PlanWrites(comparison));
+            return PlanUnreadable(failure);
+        return server.IsReadOnly ? PlanObservation(comparison) : AttributeToModeSwitch(PlanWrites(comparison));
     }
 
     /// <summary>The resource is applied despite the failure, so that its status can name the missing permission.</summary>
-    public Change PlanUnreadable(BlockReason failure)
+    private Change PlanUnreadable(BlockReason failure)
     {
         if (IsForWorker)
             return Blocked(difference, Comparison.Empty, failure);
         return difference.MustApply || IsStatusUnsettled
             ? Request(Comparison.Empty)
             : Blocked(difference, Comparison.Empty, RejectionOf(difference) ?? failure);
+    }
+
+    /// <summary>Plans a resource whose cluster was not observed. The result does not depend on the cluster.</summary>
+    private Change? PlanUnobserved()
+    {
+        if (difference.MustApply)
+            return difference.ToChange([], ExternalDifferences.None, null);
+        return RejectionOf(difference) is { } rejection ? Blocked(difference, Comparison.Empty, rejection) : null;
     }
 
     private Change? PlanObservation(Comparison comparison)
@@ -78,6 +70,7 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalSe
             return null;
 
         var fields = string.Join(", ", comparison.Deltas.Take(MaxListedFields).Select(delta => delta.Path));
+        var key = Dependencies.Of(difference.Desired.Manifest);
         var omitted = comparison.Deltas.Length - MaxListedFields;
         var more = omitted > 0 ? $" and {omitted} more" : "";
         return Blocked(
@@ -85,7 +78,7 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalSe
             comparison,
             new BlockReason(
                 PolicyGate.DriftReportOnly,
-                $"{server.Noun} differs from the manifest in {fields}{more}, and the mode of {server.Key} is Observe; "
+                $"{server.Noun} differs from the manifest in {fields}{more}, and the mode of {key} is Observe; "
                     + $"update the manifest or {server.Noun}, or set spec.mode to Manage"
             )
         );

@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
+
+namespace GitOpsKafka.Controllers.Users;
+
+/// <summary>Reads what the plan of one user needs from Kafka. Thread-safe.</summary>
+internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policies)
+{
+    public Task<ObservedState> ObserveAsync(ChangeRun run, KafkaUser user, CancellationToken cancellationToken) =>
+        ServerPolicy.ForKindOf(user.ClusterKey).HasLimitedAccess
+            ? ObservePermittedPartsAsync(run, user, cancellationToken)
+            : ObserveAllNamesAsync(run, user, cancellationToken);
+
+    private async Task<ObservedState> ObserveAllNamesAsync(
+        ChangeRun run,
+        KafkaUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        var admin = kafka.For(user.ClusterKey);
+        var views = await admin.DescribeUsersAsync(user.UserName, cancellationToken);
+        var ownView = views.GetValueOrDefault(user.UserName, UserView.None);
+        views = views.SetItem(user.UserName, RetiredPasswords.AssumeIn(ownView, user.UserName, run));
+        var names = RotationNames.Managed(user, CredentialsStatus.Read(run.Resource.Live));
+        foreach (var name in names.Remove(user.UserName))
+            views = views.SetItems(await admin.DescribeUsersAsync(name, cancellationToken));
+        return run.Resource.ToObservedState().WithView(user.ClusterKey, WithoutLostPasswords(views, run));
+    }
+
+    /// <summary>Queries Kafka first, so that a failure names its own cause instead of the cluster's status.</summary>
+    private async Task<ObservedState> ObservePermittedPartsAsync(
+        ChangeRun run,
+        KafkaUser user,
+        CancellationToken cancellationToken
+    )
+    {
+        var admin = kafka.For(user.ClusterKey);
+        var listing = await admin.ListUsersAsync(user.UserName, cancellationToken);
+        var observed = await policies.ObserveAsync(run, user.ClusterKey, cancellationToken);
+        var cluster = observed.FindExternalCluster(user.ClusterKey)!;
+        if (cluster.ChecksLockout())
+        {
+            foreach (var name in cluster.OwnUsers().Append(AclBinding.Wildcard))
+            {
+                var own = await admin.ListUsersAsync(name, cancellationToken);
+                listing = listing with { Users = listing.Users.SetItems(own.Users) };
+            }
+        }
+
+        return observed.WithView(user.ClusterKey, listing);
+    }
+
+    /// <summary>
+    /// Returns the users without the passwords that the reconciler has found missing. It checks every broker, because a
+    /// restart can make one lose them. The broker that responded here is usually another one, and setting the same
+    /// password again is harmless.
+    /// </summary>
+    private static ImmutableSortedDictionary<string, UserView> WithoutLostPasswords(
+        ImmutableSortedDictionary<string, UserView> views,
+        ChangeRun run
+    )
+    {
+        if (!run.Request.Deltas.Any(delta => delta is { Path: UserView.IterationsPath, Before: null }))
+            return views;
+        return views.SetItems(
+            from user in views
+            let repair = new UserEffect.GiveCredential(user.Key, ListenerAuthenticationType.ScramSha512)
+            where run.Request.Effects.Any(requested => requested.Describes(repair))
+            select KeyValuePair.Create(user.Key, user.Value with { Iterations = null })
+        );
+    }
+}

@@ -1,0 +1,48 @@
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Servers;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>Finds the drift of a user, which is everything that differs although the manifest was applied. Pure.</summary>
+internal sealed class UserDrift(ResourceDifference difference, KafkaUser user, ServerPolicy policy, bool isRotating)
+{
+    /// <summary>Returns the drift that the effects correct. A user of others can drift before it is adopted.</summary>
+    public IEnumerable<FieldDelta> Of(IEnumerable<Effect> effects, UserView view)
+    {
+        var exists =
+            difference.ClusterMissingSince is null && UserPlanning.StatusField(difference, "userName") is not null;
+        return difference is { IsManifestApplied: true, HasUnfinishedWork: false } && (exists || policy.HasOtherOwners)
+            ? effects.Select(effect => Of(effect, view)).OfType<FieldDelta>()
+            : [];
+    }
+
+    private FieldDelta? Of(Effect effect, UserView view) =>
+        effect switch
+        {
+            UserEffect.GiveCredential => OfCredential(view),
+            UserEffect.TakePassword => Comparison.Delta(UserView.IterationsPath, view.Iterations, null),
+            UserEffect.AlterAcls alter => Comparison.Delta(
+                "kafka.acls",
+                alter.Removed.Select(acl => acl.ToString()).ToList(),
+                alter.Added.Select(acl => acl.ToString()).ToList()
+            ),
+            UserEffect.SetQuotas set => Comparison.Delta("kafka.quotas", view.Quotas.ToString(), set.Limits.ToString()),
+            _ => null,
+        };
+
+    private FieldDelta? OfCredential(UserView view)
+    {
+        var iterations = user.Spec.Authentication?.Iterations ?? UserAuthentication.DefaultIterations;
+        var inKafka = Comparison.Delta(UserView.IterationsPath, view.Iterations, iterations);
+        // Before the adoption, the user has never had a Secret.
+        if (policy.HasOtherOwners)
+            return iterations == view.Iterations ? null : inKafka;
+        if (isRotating)
+            return null;
+        return UserPlanning.IsPasswordManaged(difference)
+            ? inKafka
+            : Comparison.Delta($"{UserSecrets.KeyOf(user)}", null, "recreated because it was deleted");
+    }
+}
