@@ -11,17 +11,18 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Controllers.Sources;
 using GitOpsKafka.Controllers.Topics;
+using GitOpsKafka.Controllers.Undeclared;
 using GitOpsKafka.Controllers.Users;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers;
 
-/// <summary>The list of the modules that a worker runs.</summary>
-internal static class ControllerModules
+/// <summary>The list of the modules: what a worker runs, and what observes their servers.</summary>
+public static class ControllerModules
 {
     /// <summary>Adds the runner, and the controllers and loops of every module.</summary>
-    public static IServiceCollection AddControllerModules(
+    internal static IServiceCollection AddControllerModules(
         this IServiceCollection services,
         IConfiguration configuration
     ) =>
@@ -38,8 +39,26 @@ internal static class ControllerModules
             .AddConnectModule()
             .AddConnectorModule()
             .AddMirrorModule()
-            .AddBackupModule(configuration);
+            .AddBackupModule(configuration)
+            .AddUndeclaredModule();
 
     /// <summary>Adds the loops that only export metrics, on which no change depends.</summary>
-    public static IServiceCollection AddExporters(this IServiceCollection services) => services.AddConsumerLag();
+    internal static IServiceCollection AddExporters(this IServiceCollection services) => services.AddConsumerLag();
+
+    /// <summary>
+    /// Registers the observers of the built-in kinds. The observers of one server run in this order and stop at the
+    /// first failure. The broker configuration therefore comes last, because it needs a response from every broker.
+    /// </summary>
+    public static IServiceCollection AddKindObservers(this IServiceCollection services) =>
+        services
+            .AddKindObserver<TopicObserver>()
+            .AddKindObserver<UserObserver>()
+            .AddKindObserver<BrokerConfigObserver>()
+            .AddKindObserver<ExternalTopicObserver>()
+            .AddKindObserver<ExternalUserObserver>()
+            .AddKindObserver<SchemaObserver>()
+            .AddKindObserver<ExternalSubjectObserver>()
+            .AddKindObserver<ConnectorObserver>()
+            .AddKindObserver<ExternalConnectorObserver>()
+            .AddKindObserver<MirrorObserver>();
 }

@@ -1,12 +1,4 @@
-using GitOpsKafka.Controllers.Clusters;
-using GitOpsKafka.Controllers.Connectors;
-using GitOpsKafka.Controllers.ExternalClusters;
-using GitOpsKafka.Controllers.ExternalServices;
-using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Observation;
-using GitOpsKafka.Controllers.Schemas;
-using GitOpsKafka.Controllers.Topics;
-using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -16,23 +8,6 @@ namespace GitOpsKafka.Controllers;
 /// <summary>Registers the observer of each kind. The reconciler and <c>gitopskafka plan</c> both use it.</summary>
 public static class ObserverServices
 {
-    /// <summary>
-    /// Registers the observers of the built-in kinds. The observers of one server run in this order and stop at the
-    /// first failure. The broker configuration therefore comes last, because it needs a response from every broker.
-    /// </summary>
-    public static IServiceCollection AddKindObservers(this IServiceCollection services) =>
-        services
-            .AddKindObserver<TopicObserver>()
-            .AddKindObserver<UserObserver>()
-            .AddKindObserver<BrokerConfigObserver>()
-            .AddKindObserver<ExternalTopicObserver>()
-            .AddKindObserver<ExternalUserObserver>()
-            .AddKindObserver<SchemaObserver>()
-            .AddKindObserver<ExternalSubjectObserver>()
-            .AddKindObserver<ConnectorObserver>()
-            .AddKindObserver<ExternalConnectorObserver>()
-            .AddKindObserver<MirrorObserver>();
-
     /// <summary>Registers the observer of one kind, unless it is already registered.</summary>
     public static IServiceCollection AddKindObserver<TObserver>(this IServiceCollection services)
         where TObserver : KindObserver

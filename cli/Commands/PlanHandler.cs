@@ -4,12 +4,12 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Observation;
-using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Commands;

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Backups;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Configuration;
@@ -27,6 +28,7 @@ internal static class BackupModule
             .AddSingleton<BackupTokens>()
             .AddSingleton<BackupPodClient>()
             .AddSingleton<FinalCheckpoints>()
+            .AddSingleton<ITopicDeletionGuard>(provider => provider.GetRequiredService<FinalCheckpoints>())
             .AddSingleton<BackupPodObserver>()
             .AddSingleton<RestoreFinalizer>()
             .AddSingleton<BackupMonitor>()

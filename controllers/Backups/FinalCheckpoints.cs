@@ -1,6 +1,7 @@
 using System.Globalization;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Topics;
@@ -24,7 +25,7 @@ internal sealed class FinalCheckpoints(
     KubernetesEventRecorder events,
     IOptions<WorkerOptions> options,
     TimeProvider time
-)
+) : ITopicDeletionGuard
 {
     /// <summary>Takes the next step before the deletion of a KafkaTopic.</summary>
     /// <returns>The reason to wait; null if the deletion may proceed.</returns>

@@ -47,7 +47,6 @@ internal static class ClusterModule
             .AddSingleton<FinalizeUpgradeStep>()
             .AddSingleton<FinalizeProtocolStep>()
             .AddSingleton<CatchUpReporter>()
-            .AddSingleton<PasswordRepairGate>()
             .AddSingleton<SettingWriter>()
             .AddSingleton<SettingReverter>()
             .AddSingleton<PendingSettingsWriter>()

@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Controllers.Clusters;
 
@@ -92,7 +91,7 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
 
     public CatchUpProgress CatchUp { get; } = new();
 
-    /// <summary>Whether the <see cref="PasswordRepairGate"/> has allowed the next restart.</summary>
+    /// <summary>Whether the <see cref="IRestartGate"/> has allowed the next restart.</summary>
     public bool ArePasswordsChecked { get; set; }
 
     /// <summary>The timestamp at which the wait for lost passwords began; null if the run does not wait.</summary>

@@ -48,7 +48,7 @@ internal sealed class ConnectController(ConnectObjectReader observer, ObjectWrit
         return run.Complete();
     }
 
-    /// <summary>Records the wait for <see cref="ConnectLoop"/>, which writes the status.</summary>
+    /// <summary>Records the wait for the loop that writes the status.</summary>
     public Task ReportAsync(Run run, Health health, CancellationToken cancellationToken)
     {
         if (health is Health.Progressing)

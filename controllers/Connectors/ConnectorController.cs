@@ -1,4 +1,3 @@
-using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
@@ -23,7 +22,7 @@ internal sealed class ConnectorController(
     IConnectApiProvider connects,
     ConnectRejections rejections,
     PolicyReader policies
-) : DependentController(resources, cache)
+) : DependentController(resources, cache), IRetriedController
 {
     public override string Kind => KafkaConnector.KindName;
 
@@ -45,6 +44,8 @@ internal sealed class ConnectorController(
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(run.Resource, live => ConnectorStatus.Of(live, health, status.Now), cancellationToken);
+
+    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) => ConnectorStatus.Of(live, health, now);
 
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         ConnectorStatus.WithoutConnect(live, observed, now);

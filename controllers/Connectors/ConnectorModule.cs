@@ -13,5 +13,7 @@ internal static class ConnectorModule
             .AddSingleton<ConnectorMonitor>()
             .AddSingleton<ConnectRejections>()
             .AddSingleton<ConnectorRemover>()
+            .AddLoop<ConnectLoop>()
+            .AddLoop<ExternalConnectLoop>()
             .AddLoop<ConnectorRemovalLoop>();
 }

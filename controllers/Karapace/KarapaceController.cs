@@ -1,9 +1,8 @@
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Schemas;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -22,7 +21,7 @@ internal sealed class KarapaceController<T>(
     CachedReader cache,
     ObjectWriter writer,
     RegistryObserver registries,
-    SubjectWriter subjects,
+    IKafkaAdminProvider kafka,
     PendingCompatibilityWriter pendingLevels,
     WorkTracker workTracker
 ) : DependentController(resources, cache)
@@ -100,7 +99,9 @@ internal sealed class KarapaceController<T>(
             // Kubernetes performs the restart.
             if (effect is ClusterEffect.RestartNodes)
                 continue;
-            if (!await subjects.WriteAsync(resource.Key, null, effect, cancellationToken))
+            if (effect is SchemaEffect.SetCompatibility set)
+                await kafka.ForRegistry(resource.Key).SetCompatibilityAsync(set.Subject, set.Level, cancellationToken);
+            else
                 await writer.WriteAsync(effect, cancellationToken);
             run.RecordOnce(effect);
         }

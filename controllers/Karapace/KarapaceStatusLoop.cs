@@ -1,11 +1,11 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Karapace;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -21,10 +21,12 @@ internal sealed class KarapaceStatusLoop(
     PodProblemLoop podProblems
 ) : StatusLoop(workTracker, assignment, status, podProblems)
 {
+    private static readonly ImmutableArray<ResourceType> Subjects = ResourceKinds.AppliedIn(SchemaRegistry.KindName);
+
     /// <summary>Also watches users, as which the pods authenticate, and schemas, which the status counts.</summary>
     public override LoopSettings Settings { get; } =
         SettingsFor([ResourceKinds.Registries, ResourceKinds.Proxies], type =>
-            WatchCaches.IsWorkloadType(type) || type == ResourceKinds.Users || type == ResourceKinds.Schemas
+            WatchCaches.IsWorkloadType(type) || type == ResourceKinds.Users || Subjects.Contains(type)
         );
 
     protected override object? StatusOf(KubeObject live, ObservedState observed, DateTimeOffset now)

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -12,19 +11,21 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Marks the resources that an external server rejected as RetryPending when their
 /// <see cref="RejectionBackoff"/> ends. The reconciler then requests their changes again.
 /// </summary>
-/// <param name="serverType">The kind of the external servers.</param>
-/// <param name="types">The kinds that are applied on those servers.</param>
-internal abstract class RejectionRetryLoop(
-    StatusWriter status,
-    ResourceType serverType,
-    params ImmutableArray<ResourceType> types
-) : ControlLoop
+internal sealed class RejectionRetryLoop(StatusWriter status, IEnumerable<IKindController> controllers) : ControlLoop
 {
-    public override LoopSettings Settings { get; } =
-        new("update the status of", types) { Interval = TimeSpan.FromSeconds(5), IsSequential = true };
+    private readonly Dictionary<string, IRetriedController> _controllers = controllers
+        .OfType<IRetriedController>()
+        .ToDictionary(controller => controller.Kind);
+
+    public override LoopSettings Settings =>
+        field ??= new("update the status of", [.. _controllers.Keys.Select(kind => ResourceKinds.Get(kind).Type)])
+        {
+            Interval = TimeSpan.FromSeconds(5),
+            IsSequential = true,
+        };
 
     public override bool Selects(KubeObject live, ObservedState observed) =>
-        live.IsConditionTrue("Stalled") && ResourceKinds.ParentOf(live)?.Kind == serverType.Kind;
+        live.IsConditionTrue("Stalled") && ServerPolicy.ForKindOf(ResourceKinds.ParentOf(live)).BacksOffRejections;
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
@@ -33,10 +34,18 @@ internal abstract class RejectionRetryLoop(
             item.Observed.Find(ResourceKinds.ObjectOf(ResourceKinds.ParentOf(live)!)) is { } server
             && RejectionBackoff.DueRetry(live, server, status.Now) is { } health
         )
-            await status.WriteIfUnchangedAsync(live, StatusOf(live, health, status.Now), cancellationToken);
+            await status.WriteIfUnchangedAsync(
+                live,
+                _controllers[live.Key.Type.Kind].StatusOf(live, health, status.Now),
+                cancellationToken
+            );
         return LoopResult.Done;
     }
+}
 
+/// <summary>The controller of a kind whose server can back off rejections.</summary>
+internal interface IRetriedController : IKindController
+{
     /// <summary>Returns the status of a live resource with another health.</summary>
-    protected abstract object StatusOf(KubeObject live, Health health, DateTimeOffset now);
+    object StatusOf(KubeObject live, Health health, DateTimeOffset now);
 }

@@ -37,6 +37,7 @@ internal static class RunnerServices
             .AddSingleton<PolicyReader>()
             .AddSingleton<VerifiedWriter>()
             .AddSingleton<RecentRejections>()
+            .AddLoop<RejectionRetryLoop>()
             .AddSingleton<CachedReader>()
             .AddSingleton<ObjectWriter>()
             .AddSingleton<StatusWriter>()

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Observation;
-using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;

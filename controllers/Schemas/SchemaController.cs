@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -23,7 +24,7 @@ internal sealed class SchemaController(
     SchemaIdTracker ids,
     PolicyReader policies,
     VerifiedWriter verified
-) : DependentController(resources, cache)
+) : DependentController(resources, cache), IRetriedController
 {
     public override string Kind => Schema.KindName;
 
@@ -47,6 +48,8 @@ internal sealed class SchemaController(
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(run.Resource, live => SubjectStatus.Of(live, health, status.Now), cancellationToken);
+
+    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) => SubjectStatus.Of(live, health, now);
 
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         SubjectStatus.WithoutRegistry(live, observed, now);

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -5,7 +6,7 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Schemas;
 
-/// <summary>Changes the subjects and the global compatibility level of schema registries. Thread-safe.</summary>
+/// <summary>Changes the subjects of schema registries. Thread-safe.</summary>
 internal sealed class SubjectWriter(IKafkaAdminProvider kafka)
 {
     /// <param name="schema">The schema to register, if the effect is a registration.</param>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Backups;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Topics;
@@ -18,7 +17,7 @@ internal sealed class TopicController(
     ResourceApplier resources,
     CachedReader cache,
     DependentDeleter deleter,
-    FinalCheckpoints checkpoints,
+    ITopicDeletionGuard checkpoints,
     IKafkaAdminProvider kafka,
     TopicWriter topics,
     TopicReplicator replicator,
@@ -26,7 +25,7 @@ internal sealed class TopicController(
     PolicyReader policies,
     VerifiedWriter verified,
     StatusWriter status
-) : DependentController(resources, cache)
+) : DependentController(resources, cache), IRetriedController
 {
     public override string Kind => KafkaTopic.KindName;
 
@@ -60,6 +59,9 @@ internal sealed class TopicController(
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         WriteStatusAsync(run, view: null, health, cancellationToken);
+
+    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) =>
+        TopicStatus.Of(live, view: null, health, now);
 
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         TopicStatus.WithoutCluster(live, observed, now);

@@ -30,7 +30,7 @@ internal sealed class UserController(
     ReconciledSecrets reconciled,
     UserWriter users,
     UserReader reader
-) : DependentController(resources, cache)
+) : DependentController(resources, cache), IRetriedController
 {
     public override string Kind => KafkaUser.KindName;
 
@@ -45,6 +45,8 @@ internal sealed class UserController(
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(run.Resource, live => UserStatus.Of(live, health, status.Now), cancellationToken);
+
+    public object StatusOf(KubeObject live, Health health, DateTimeOffset now) => UserStatus.Of(live, health, now);
 
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         UserStatus.WithoutCluster(live, observed, now);

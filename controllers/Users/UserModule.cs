@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Users.Rotations;
@@ -21,6 +22,7 @@ internal static class UserModule
             .AddSingleton<UserReader>()
             .AddSingleton<UserWriter>()
             .AddSingleton<UserRemover>()
+            .AddSingleton<IRestartGate, PasswordRepairGate>()
             .AddLoop<UserRemovalLoop>()
             .AddLoop<UserSecretLoop>();
 }

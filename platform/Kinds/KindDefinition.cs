@@ -68,6 +68,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// </summary>
     internal virtual bool IsPlannedWithinNamespace => false;
 
+    /// <summary>The worst result of applying a manifest over an unknown object in the server. Default safe.</summary>
+    internal virtual RiskClass OverwriteRisk => RiskClass.Safe;
+
     /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
     internal virtual bool CanPlanInvalid => true;
 
@@ -191,4 +194,10 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
         SchemaFileResolver resolve,
         ManifestErrorList errors
     ) => manifest;
+
+    /// <summary>Makes a change more precise for a reviewer. By default, it is unchanged.</summary>
+    internal virtual Change RefinePreview(Change change, ObservedState observed) => change;
+
+    /// <summary>Returns what this kind must do before the object of another resource is deleted. Default none.</summary>
+    internal virtual IEnumerable<Effect> PlanBeforeDeletionOf(Resource other, ObservedState observed) => [];
 }

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Observation;
@@ -16,23 +16,6 @@ public sealed record AclBinding(AclResource Resource, AclOperation Operation, Ac
 
     /// <summary>The fixed name that Kafka gives the cluster resource.</summary>
     public const string ClusterName = "kafka-cluster";
-
-    /// <summary>
-    /// Returns the bindings that the manifest of a user declares. There are no duplicates if the user passes rule
-    /// KU-12.
-    /// </summary>
-    public static IEnumerable<AclBinding> Of(KafkaUser user) =>
-        from acl in user.Spec.Acls
-        from operation in acl.Operations
-        select new AclBinding(
-            acl.Resource with
-            {
-                Name = acl.Resource.Name ?? ClusterName,
-            },
-            operation,
-            acl.Permission,
-            acl.Host
-        );
 
     /// <summary>
     /// Describes the resource of an ACL, such as <c>topic "orders"</c>, <c>topic "orders."*</c> or <c>every topic</c>.

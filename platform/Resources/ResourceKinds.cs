@@ -69,4 +69,12 @@ public static class ResourceKinds
     }
 
     private sealed record ObjectTypes(ImmutableArray<ResourceType> Generated, ImmutableArray<ResourceType> Watched);
+
+    /// <summary>Returns the types of the resources that are applied in a server of the kind.</summary>
+    public static ImmutableArray<ResourceType> AppliedIn(string serverKind) =>
+        [
+            .. from kind in All
+            where kind.Category == KindCategory.ServerObject && kind.Parent?.Kinds.Contains(serverKind) == true
+            select kind.Type,
+        ];
 }

@@ -29,6 +29,9 @@ public static class ExternalReasons
     public const string SelfLockout = nameof(SelfLockout);
     public const string DependentDeletionPending = OrderingBlocks.DependentDeletionPending;
 
+    /// <summary>The condition that reports whether GitOpsKafka can read ACLs, passwords and quotas.</summary>
+    public const string UsersReadable = nameof(UsersReadable);
+
     /// <summary>Returns whether the reason reports what Kafka did, so that only another attempt can end it.</summary>
     public static bool IsRejection(string? reason) =>
         reason is PermissionDenied or RefusedByKafka or RefusedByRegistry or IgnoredByKafka;

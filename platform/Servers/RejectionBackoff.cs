@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Status;
@@ -35,7 +34,7 @@ public static class RejectionBackoff
         var delay = TimeSpan.FromTicks(Math.Clamp(failingFor.Ticks, MinDelay.Ticks, maxDelay.Ticks));
         var hasRecovered =
             cluster.ConditionSince("Ready") > rejectedAt
-            || cluster.ConditionSince(ExternalClusterStatus.UsersReadable) > rejectedAt;
+            || cluster.ConditionSince(ExternalReasons.UsersReadable) > rejectedAt;
         return hasRecovered || now - rejectedAt >= delay
             ? new Health.Retrying(rejection.Code, rejection.Explanation) { IsRetryPending = true }
             : null;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Queries.Topics;
 

@@ -5,8 +5,8 @@ using GitOpsKafka.TestCluster;
 namespace GitOpsKafka.Tests.Architecture;
 
 /// <summary>
-/// Enforces that only a module names a kind. A module is a folder in <c>platform/Kinds</c> and the folder of the same
-/// name in <c>controllers</c>. The test reads the source, because an assembly does not show the use of a constant.
+/// Enforces that only a <see cref="Module"/> names a kind, and that the modules have no cycle. The test reads the
+/// source, because an assembly does not show the use of a constant.
 /// </summary>
 public sealed partial class ModuleTests
 {
@@ -27,60 +27,20 @@ public sealed partial class ModuleTests
         "simulation",
     ];
 
-    /// <summary>The paths outside the modules that may use a module, and the modules that they use.</summary>
+    /// <summary>The paths that combine several modules, and the modules that they use.</summary>
     private static readonly (string Path, string[] Modules)[] Exceptions =
     [
         // The registration of the kinds, their controllers and their observers.
         ("platform/Kinds/BuiltInKinds.cs", [AnyModule]),
         ("controllers/ControllerModules.cs", [AnyModule]),
-        ("controllers/ObserverServices.cs", [AnyModule]),
-        // The clients of the servers that one kind runs. They find a server's address and credentials in its resource.
-        ("adapters/Kafka/KafkaEndpointResolver.cs", ["Clusters", "ExternalClusters"]),
-        ("adapters/Kafka/OperatorCredentials.cs", ["Clusters"]),
-        ("adapters/Kafka/KafkaAdmins.cs", ["ExternalClusters", "ExternalServices"]),
-        ("adapters/Http/", ["ExternalClusters", "ExternalServices"]),
-        ("adapters/Kafka/External/", ["ExternalClusters"]),
-        ("adapters/Backups/", ["Backups"]),
-        ("adapters/Connect/", ["Connect", "Connectors", "ExternalServices"]),
-        ("adapters/Registries/", ["ExternalClusters", "ExternalServices", "Karapace", "Registries", "Schemas"]),
-        ("platform/Ports/ISchemaRegistry.cs", ["Schemas"]),
-        ("controllers/Deletions/GatedRegistry.cs", ["Schemas"]),
-        // The ACL fields of a KafkaUser are also the model of the ACLs that Kafka reports.
-        ("platform/Observation/AclBinding.cs", ["Users"]),
-        ("adapters/Kafka/Protocol/AclFields.cs", ["Users"]),
-        // The reconciler is the controller of GitSources.
-        ("reconciler/Feedback/", ["Sources"]),
-        ("reconciler/Git/", ["Sources"]),
-        ("reconciler/Rendering/", ["Sources"]),
-        ("reconciler/Sources/", ["Sources"]),
-        // The worker creates the GitSource of a Helm release.
-        ("worker/Setup/", ["Sources"]),
         // The resources that GitOpsKafka creates for its own event topic.
-        ("platform/EventClusters/", ["Clusters", "Topics", "Users"]),
-        // The read model of sources, which includes the repository that has no GitSource.
-        ("queries/Sources/", ["Sources"]),
-        // The command and the flag that are about Kafka clusters.
-        ("cli/Rebalance/", ["Clusters"]),
-        ("cli/ServerAddressOption.cs", ["Clusters"]),
+        ("platform/EventClusters/", ["Clusters", "ExternalClusters", "Topics", "Users"]),
         // The command that writes manifests of each kind.
         ("cli/Import/", [AnyModule]),
-        // The coverage of deleted topics and the preview of restores in a plan.
-        ("cli/Backups/", ["Backups"]),
-        // The risks that the mode of an external server and the retention of a mirror add to a plan.
-        ("cli/Commands/PlanHandler.cs", ["ExternalServices", "Mirrors"]),
-        // The commands that create and check the GitSource of an installation.
-        ("cli/Install/", ["Sources"]),
-        ("cli/Check/", ["Sources"]),
-        // The queries behind the console's page for each kind.
-        ("queries/Backups/", ["Backups"]),
-        ("queries/Clusters/", ["Clusters", "ExternalClusters"]),
-        ("queries/Connectors/", ["Connectors"]),
-        ("queries/Groups/", ["Clusters", "Topics"]),
-        ("queries/KafkaState/", ["Clusters"]),
-        ("queries/Schemas/", ["Schemas"]),
-        ("queries/Sla/", ["Clusters"]),
-        ("queries/Topics/", ["Backups", "Clusters", "Topics", "Users"]),
-        ("queries/Users/", ["Clusters", "Users"]),
+        // The risk that the retention of a mirror adds to a plan.
+        ("cli/Commands/PlanHandler.cs", ["Mirrors"]),
+        // The page of a topic shows its backups.
+        ("queries/Topics/", ["Backups"]),
         // The overview of the console shows clusters with their topics, and sources.
         ("queries/Overview/", ["Clusters", "ExternalClusters", "Sources", "Topics"]),
         // The console has a page for each kind.
@@ -99,21 +59,22 @@ public sealed partial class ModuleTests
 
     private static readonly Dictionary<string, string> ModulesByKind = BuiltInKinds.All.ToDictionary(
         kind => kind.Name,
-        kind => kind.ClrType.Namespace!.Split('.')[^1]
+        kind => kind.ClrType.Namespace!.Split('.')[3]
     );
 
     private static readonly (string File, string Module)[] Uses =
     [
-        .. from file in GenericFiles()
+        .. from file in SourceFiles()
         from module in ModulesUsedIn(File.ReadLines(Path.Combine(Checkout.Root, file)))
         select (file, module),
     ];
 
     [Fact]
-    public void Generic_code_names_no_kind()
+    public void Generic_code_names_no_kind_and_a_module_uses_only_those_it_declares()
     {
         var violations = Uses.Where(use =>
-                !Exceptions.Any(exception => exception.Modules.Any(module => Matches(use, exception.Path, module)))
+                !IsDeclared(use)
+                && !Exceptions.Any(exception => exception.Modules.Any(module => Matches(use, exception.Path, module)))
             )
             .Select(use => $"{use.File} uses the module {use.Module}")
             .ToList();
@@ -122,6 +83,37 @@ public sealed partial class ModuleTests
             violations.Count == 0,
             $"Query the KindDefinition instead, or move the code to the module:\n{string.Join('\n', violations)}"
         );
+    }
+
+    [Fact]
+    public void Modules_have_no_cycle()
+    {
+        var earlier = new List<string>();
+        foreach (var module in Module.All)
+        {
+            Assert.Empty(module.Uses.Except(earlier));
+            earlier.Add(module.Name);
+        }
+        Assert.Equal(Modules.Order(), earlier.Order());
+    }
+
+    [Fact]
+    public void Every_declared_use_and_part_is_needed() => Assert.All(Module.All, module =>
+        {
+            var uses = Uses.Where(use => Module.Of(use.File) == module).ToList();
+            Assert.Empty(module.Uses.Except(uses.Select(use => use.Module)));
+            Assert.All(module.Parts, part => Assert.Contains(uses, use => Matches(use, part, module.Name)));
+        });
+
+    /// <summary>Everything else asks the <c>ServerPolicy</c> what the server allows.</summary>
+    [Fact]
+    public void Few_files_ask_whether_a_server_is_external()
+    {
+        var files = SourceFiles()
+            .Where(file => ExternalTest().IsMatch(File.ReadAllText(Path.Combine(Checkout.Root, file))))
+            .ToList();
+
+        Assert.True(files.Count is > 0 and <= 15, string.Join('\n', files));
     }
 
     [Fact]
@@ -148,30 +140,25 @@ public sealed partial class ModuleTests
     [InlineData("using GitOpsKafka.Platform.Kinds.Topics.Rules;", "Topics")]
     [InlineData("using GitOpsKafka.Controllers.Users;", "Users")]
     [InlineData("var name = Kinds.Clusters.KafkaCluster.KindName;", "Clusters")]
-    [InlineData("if (key.Kind == \"RestProxy\")", "RestProxies")]
+    [InlineData("if (key.Kind == \"RestProxy\")", "Karapace")]
     [InlineData("using GitOpsKafka.Controllers.Runner;", null)]
     [InlineData("/// For example, \"KafkaTopic\".", null)]
     public void Use_of_a_module_is_recognized(string line, string? module) =>
         Assert.Equal(module, ModulesUsedIn([line]).SingleOrDefault());
 
+    private static bool IsDeclared((string File, string Module) use) =>
+        Module.Of(use.File) is { } owner && (owner.Name == use.Module || owner.Uses.Contains(use.Module));
+
     private static bool Matches((string File, string Module) use, string path, string module) =>
         use.File.StartsWith(path, StringComparison.Ordinal) && (module == AnyModule || module == use.Module);
 
-    /// <summary>Returns the paths of the source files outside the modules, with forward slashes.</summary>
-    private static IEnumerable<string> GenericFiles() =>
+    /// <summary>Returns the paths of the source files, with forward slashes.</summary>
+    private static IEnumerable<string> SourceFiles() =>
         from project in Projects
         from file in Directory.GetFiles(Path.Combine(Checkout.Root, project), "*.cs", SearchOption.AllDirectories)
         let parts = Path.GetRelativePath(Checkout.Root, file).Split(Path.DirectorySeparatorChar)
-        where parts[1] is not ("bin" or "obj") && !IsInModule(parts)
+        where parts[1] is not ("bin" or "obj")
         select string.Join('/', parts);
-
-    private static bool IsInModule(string[] path) =>
-        path switch
-        {
-            ["platform", "Kinds", _, _, ..] => true,
-            ["controllers", var folder, _, ..] => Modules.Contains(folder),
-            _ => false,
-        };
 
     /// <summary>Returns the modules whose namespace appears in the code, or whose kind appears as a string.</summary>
     private static IEnumerable<string> ModulesUsedIn(IEnumerable<string> lines) =>
@@ -186,4 +173,7 @@ public sealed partial class ModuleTests
 
     [GeneratedRegex(@"\b(Kinds|Controllers)\.(?<module>\w+)|""(?<string>\w+)""", RegexOptions.ExplicitCapture)]
     private static partial Regex NamespaceOrString();
+
+    [GeneratedRegex(@"(ServerPolicy|Identity|other)\.IsExternal\b|\|\| IsExternal\b|IsExternal \|\|")]
+    private static partial Regex ExternalTest();
 }

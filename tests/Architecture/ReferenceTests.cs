@@ -108,7 +108,7 @@ public sealed class ReferenceTests
         [
             "Kinds",
             "Certificates",
-            "Kinds",
+            "Servers",
             "Planning",
             "Rendering",
             "Rules",
@@ -131,11 +131,7 @@ public sealed class ReferenceTests
     public void Generic_platform_code_does_not_depend_on_a_module()
     {
         // These types are specific to a module, but are not in its folder. Do not add to this list.
-        string[] exceptions =
-        [
-            "GitOpsKafka.Platform.Observation.AclBinding",
-            "GitOpsKafka.Platform.Ports.ISchemaRegistry",
-        ];
+        string[] exceptions = ["GitOpsKafka.Platform.Ports.ISchemaRegistry"];
 
         var dependents = LoadedArchitecture
             .Types.Where(type => type.FullName.StartsWith("GitOpsKafka.Platform.", StringComparison.Ordinal))

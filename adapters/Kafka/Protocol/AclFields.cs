@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Kafka.Protocol;
 

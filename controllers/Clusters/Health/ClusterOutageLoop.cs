@@ -3,8 +3,6 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -22,7 +20,7 @@ internal sealed class ClusterOutageLoop(StatusWriter status) : ControlLoop
     private static readonly TimeSpan MinOutage = TimeSpan.FromMinutes(2);
 
     public override LoopSettings Settings { get; } =
-        new("update the status of", ResourceKinds.Topics, ResourceKinds.Users)
+        new("update the status of", ResourceKinds.AppliedIn(KafkaCluster.KindName))
         {
             ParentTrigger = ParentTrigger.AnyChange,
             Debounce = StatusLoop.DebounceDelay,

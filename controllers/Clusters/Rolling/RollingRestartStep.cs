@@ -22,7 +22,7 @@ internal sealed class RollingRestartStep(
     OutcomeReporter reporter,
     CatchUpReporter catchUpReporter,
     PauseGate pauses,
-    PasswordRepairGate passwords,
+    IRestartGate passwords,
     TimeProvider time
 ) : IClusterStep
 {

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Backups.Status;
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -63,4 +64,7 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
         resource is { Spec.Suspend: false, Status.LastRecoverablePoint: not null }
             ? [new TakeFinalCheckpoint(resource.Key)]
             : [];
+
+    internal override IEnumerable<Effect> PlanBeforeDeletionOf(Resource other, ObservedState observed) =>
+        other is KafkaTopic topic ? BackupCoverage.PlanFinalCheckpoints(topic, observed) : [];
 }

@@ -90,7 +90,6 @@ public sealed class ClusterKind
                 cluster => cluster.Spec.Config.Keys
             ),
             .. QuorumRules.All,
-            .. ScaleRules.All,
             .. ReplicationRules.All,
             .. VersionRules.All,
             .. ImageRules.All,

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors.Rules;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
@@ -69,6 +70,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
             .. ConnectorPluginRules.All,
             .. TransformRules.All,
             .. ConnectorLoopRules.All,
+            .. ExternalServiceRules.ForDependents<KafkaConnector>(),
         ];
 
     internal override string AdoptionRisk => "its configuration is replaced";
@@ -76,6 +78,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
     internal override bool NeedsValidation(Change change) =>
         change.Effects.Any(effect => effect is ConnectorEffect.CreateConnector or ConnectorEffect.ConfigureConnector)
         || UncheckedChanges.SetsSpec(change, "class", "config", "preservedConfig", "tasksMax");
+
+    internal override RiskClass OverwriteRisk => RiskClass.SkippedRecords;
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 
@@ -91,7 +95,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
         ServiceTenants.CheckName(resource, "connectorName", grant);
 
     IEnumerable<Finding> ITenantKind.CheckLimits(Resource resource, TenantGrant grant, IRelatedResources related) =>
-        ServiceTenants.CheckReferences((KafkaConnector)resource, grant);
+        TenantConnectorRules.CheckReferences((KafkaConnector)resource, grant);
 
     IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related) =>
         related.WithSameKey((KafkaConnector)resource, ConnectorFieldRules.ByConnectorName);

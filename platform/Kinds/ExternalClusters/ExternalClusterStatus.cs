@@ -14,9 +14,6 @@ namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
 /// <summary>Computes the status of an ExternalKafkaCluster. Pure.</summary>
 public static class ExternalClusterStatus
 {
-    /// <summary>The condition that reports whether GitOpsKafka can read ACLs, passwords and quotas.</summary>
-    public const string UsersReadable = nameof(UsersReadable);
-
     /// <summary>The property with which Kafka's authorizer allows everything on a resource that has no ACL.</summary>
     public const string AllowEveryoneSetting = "allow.everyone.if.no.acl.found";
 
@@ -49,7 +46,7 @@ public static class ExternalClusterStatus
             live,
             ResourceJson.Read<ExternalKafkaCluster>(live.Json),
             new Health.Stalled(ExternalReasons.Of(failure), failure.Message),
-            live.ConditionSince(UsersReadable) is null ? null : UsersUnknown(failure),
+            live.ConditionSince(ExternalReasons.UsersReadable) is null ? null : UsersUnknown(failure),
             now
         );
 
@@ -89,7 +86,7 @@ public static class ExternalClusterStatus
             Conditions =
             [
                 .. Conditions.Next(previous.Conditions, health, live.Generation, now),
-                .. Conditions.Next(previous.Conditions, checks, [UsersReadable], live.Generation, now),
+                .. Conditions.Next(previous.Conditions, checks, [ExternalReasons.UsersReadable], live.Generation, now),
             ],
             Commit = live.Annotation(MetadataKeys.Commit),
         };
@@ -97,18 +94,22 @@ public static class ExternalClusterStatus
 
     private static ImmutableArray<CheckResult>? UsersUnknown(IRequestFailure failure) =>
         ImmutableArray.Create(
-            CheckResult.Unknown(UsersReadable, ExternalReasons.Of(failure), "the cluster cannot be checked")
+            CheckResult.Unknown(
+                ExternalReasons.UsersReadable,
+                ExternalReasons.Of(failure),
+                "the cluster cannot be checked"
+            )
         );
 
     private static CheckResult CheckUsers(IEnumerable<IRequestFailure> failures) =>
         failures.FirstOrDefault() is { } first
             ? CheckResult.Unhealthy(
-                UsersReadable,
+                ExternalReasons.UsersReadable,
                 ExternalReasons.Of(first),
                 string.Join("; ", failures.Select(failure => failure.Message))
             )
             : CheckResult.Healthy(
-                UsersReadable,
+                ExternalReasons.UsersReadable,
                 ExternalReasons.Authorized,
                 "ACLs, SCRAM credentials and quotas can be read"
             );

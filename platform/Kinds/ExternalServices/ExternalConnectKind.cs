@@ -1,7 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Connectors;
-using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
 
@@ -14,7 +11,4 @@ public sealed class ExternalConnectKind : ExternalServiceKind<ExternalKafkaConne
     public static ExternalConnectKind Instance { get; } = new();
 
     public override ImmutableArray<string> ShortNames { get; } = ["gkec"];
-
-    internal override IEnumerable<Rule> Rules =>
-        [.. base.Rules, .. ExternalServiceRules.ForDependents<KafkaConnector>()];
 }

@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
-using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
 
@@ -17,6 +14,4 @@ public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaReg
     public override ImmutableArray<string> ShortNames { get; } = ["gkesr"];
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.AcceptSchemaIdLoss];
-
-    internal override IEnumerable<Rule> Rules => [.. base.Rules, .. ExternalServiceRules.ForDependents<Schema>()];
 }

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
 

@@ -1,9 +1,8 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -135,9 +134,10 @@ public static class KarapaceStatus
         : new Health.Progressing(ReconcileProgress.NotMadeYet, "the generated objects do not match the spec yet");
 
     private static int CountSubjects(SchemaRegistry registry, ObservedState observed) =>
-        observed
-            .OfType(ResourceKinds.Schemas)
-            .Values.Count(schema =>
+        ResourceKinds
+            .AppliedIn(SchemaRegistry.KindName)
+            .SelectMany(type => observed.OfType(type).Values)
+            .Count(schema =>
                 schema.At("status", "version") is not null
                 && ResourceKinds.ParentOf(schema)
                     == ResourceKey.TryOf(SchemaRegistry.KindName, registry.Metadata.Namespace, registry.Metadata.Name)

@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 

@@ -2,7 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -82,18 +82,6 @@ public sealed record SchemaSpec
 
     [DefaultValue(false), Description("If true, the subject cannot be deleted.")]
     public bool DeletionProtection { get; init; }
-}
-
-public enum SchemaType
-{
-    [JsonStringEnumMemberName("AVRO")]
-    Avro,
-
-    [JsonStringEnumMemberName("JSON")]
-    Json,
-
-    [JsonStringEnumMemberName("PROTOBUF")]
-    Protobuf,
 }
 
 /// <summary>

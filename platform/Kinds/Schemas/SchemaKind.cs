@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
-using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Rules;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
@@ -65,11 +67,15 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
             .. SchemaReferenceRules.All,
             .. SubjectRules.All,
             .. SchemaSourceRules.All,
+            .. ExternalServiceRules.ForDependents<Schema>(),
+            KarapaceRules.Mode<Schema>(schema => schema.Spec.Mode),
         ];
 
     internal override bool NeedsValidation(Change change) =>
         change.Effects.Any(effect => effect is SchemaEffect.RegisterSchema or SchemaEffect.DeleteSubject)
         || UncheckedChanges.SetsSpec(change, "schema", "type", "references");
+
+    internal override RiskClass OverwriteRisk => RiskClass.Availability;
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Unbatched;
 

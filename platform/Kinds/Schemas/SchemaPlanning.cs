@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Karapace;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Servers;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -86,9 +86,13 @@ public sealed class TopicKind
             .. RetentionRules.All,
             .. MessageSizeRules.All,
             .. TieredStorageRules.All,
+            .. ClusterChangeRules.All,
+            ExternalClusterRules.Ownership<KafkaTopic>("KT-40", "topic"),
         ];
 
     internal override string AdoptionRisk => "its new configuration can delete records";
+
+    internal override RiskClass OverwriteRisk => RiskClass.DataLoss;
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) =>
         deltas.Any(delta => delta.Path.EndsWith(".replicationFactor", StringComparison.Ordinal))
@@ -159,6 +163,20 @@ public sealed class TopicKind
     internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
         TopicRisks.Of(effect, (KafkaTopic)resource, context);
 
+    /// <summary>Corrects the effect that keeps a topic that does not exist.</summary>
+    internal override Change RefinePreview(Change change, ObservedState observed)
+    {
+        if (
+            change.Effects is not [ExternalEffect.KeepTopic, ..]
+            || new LiveRelatedResources(observed).Find(change.Key) is not KafkaTopic topic
+            || TopicPlanning.StateOf(topic, observed) is not { View: null, Failure: null } state
+            || state.Policy.CheckOwnership(topic) is not null
+        )
+            return change;
+        var effect = new Effect.LeaveInKafka($"it lists no topic {topic.TopicName}");
+        return change with { Effects = change.Effects.SetItem(0, effect) };
+    }
+
     protected override bool IsDeletionProtected(KafkaTopic resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(
@@ -178,7 +196,7 @@ public sealed class TopicKind
             return [];
         return
         [
-            .. BackupCoverage.PlanFinalCheckpoints(resource, observed),
+            .. ResourceKinds.All.SelectMany(kind => kind.PlanBeforeDeletionOf(resource, observed)),
             new TopicEffect.DeleteTopic(resource.TopicName),
         ];
     }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 

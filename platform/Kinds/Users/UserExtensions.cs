@@ -24,4 +24,24 @@ public static class UserExtensions
         public ImmutableDictionary<ResourceKey, ImmutableSortedDictionary<string, UserView>> Users =>
             observed.ViewsOf<ImmutableSortedDictionary<string, UserView>>();
     }
+
+    extension(AclBinding)
+    {
+        /// <summary>
+        /// Returns the bindings that the manifest of a user declares. There are no duplicates if the user passes rule
+        /// KU-12.
+        /// </summary>
+        public static IEnumerable<AclBinding> Of(KafkaUser user) =>
+            from acl in user.Spec.Acls
+            from operation in acl.Operations
+            select new AclBinding(
+                acl.Resource with
+                {
+                    Name = acl.Resource.Name ?? AclBinding.ClusterName,
+                },
+                operation,
+                acl.Permission,
+                acl.Host
+            );
+    }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Objects;
@@ -63,9 +64,12 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             .. QuotaRules.All,
             .. IneffectiveAclRules.All,
             .. TenantUserRules.All,
+            ExternalClusterRules.Ownership<KafkaUser>("KU-32", "user"),
         ];
 
     internal override string AdoptionRisk => "its password, ACLs and quotas are replaced";
+
+    internal override RiskClass OverwriteRisk => RiskClass.AccessLoss;
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 

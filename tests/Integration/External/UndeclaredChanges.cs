@@ -1,4 +1,4 @@
-using GitOpsKafka.Controllers.ExternalClusters.Undeclared;
+using GitOpsKafka.Controllers.Undeclared;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Fixtures;

@@ -1,8 +1,8 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 

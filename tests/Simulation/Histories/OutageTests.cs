@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Histories;

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using AngleSharp.Dom;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
+using GitOpsKafka.Platform.Kinds.Undeclared;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;

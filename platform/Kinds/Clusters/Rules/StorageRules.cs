@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -77,14 +76,6 @@ internal static class StorageRules
             "Tiered storage has a remote storage manager class",
             "Kafka includes no remote storage plugin, so brokers would not start.",
             CheckRemoteStoragePlugin
-        ),
-        Rule.Transition<KafkaCluster>(
-            "KC-068",
-            Severity.Deny,
-            "Tiered storage stays enabled while a topic uses it",
-            "Brokers without tiered storage fail on the configuration of such a topic, "
-                + "and its remote records become unreadable.",
-            CheckTieredStorageNotInUse
         ),
     ];
 
@@ -173,30 +164,6 @@ internal static class StorageRules
                 Settings.Path(Class),
                 "the plugin class that stores segments in remote storage"
             );
-    }
-
-    private static IEnumerable<Finding> CheckTieredStorageNotInUse(
-        KafkaCluster old,
-        KafkaCluster cluster,
-        RuleInput input
-    )
-    {
-        if (
-            old.Settings().IsTrue(TieredStorageSetting)
-            && !cluster.Settings().IsTrue(TieredStorageSetting)
-            && input
-                .Related.ActiveTopicsOf(cluster.TryKey())
-                .Where(topic => topic.Settings().IsTrue("remote.storage.enable"))
-                .MinBy(topic => topic.Metadata.Name, StringComparer.Ordinal)
-                is { } topic
-        )
-        {
-            yield return Finding.Forbidden(
-                Settings.Path(TieredStorageSetting),
-                $"KafkaTopic {Print.Value(topic.Metadata.Name)} uses tiered storage; "
-                    + "set its remote.storage.enable to false first"
-            );
-        }
     }
 
     private static string DescribeSegments(int count) =>

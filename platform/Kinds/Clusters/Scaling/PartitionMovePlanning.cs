@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Scaling;
@@ -42,7 +41,8 @@ internal static class PartitionMovePlanning
     {
         var placement =
             view is not null ? PlacementReader.Read(view)
-            : observed.Topics.TryGetValue(cluster.Key, out var topics) ? Of(topics)
+            : observed.ViewsOf<ImmutableSortedDictionary<string, TopicView>>().TryGetValue(cluster.Key, out var topics)
+                ? Of(topics)
             : null;
         ImmutableSortedSet<int> unavailable =
         [

@@ -1,12 +1,10 @@
-using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 
-/// <summary>EK-01, EK-10, KT-40, KU-32 and KU-33: validates an external cluster, and the topics and users on it.</summary>
+/// <summary>EK-01, EK-10, KT-40 and KU-32: validates an external cluster and its ownership.</summary>
 internal static class ExternalClusterRules
 {
     public static IEnumerable<Rule> All { get; } =
@@ -25,28 +23,17 @@ internal static class ExternalClusterRules
             "The canary creates a topic and writes records, and the mode Observe writes nothing.",
             CheckCanary
         ),
-        Rule.State<KafkaTopic>(
-            "KT-40",
-            Severity.Warn,
-            "The topic is within the ownership of its external cluster",
-            "The planner blocks every change of another topic.",
-            CheckOwnership
-        ),
-        Rule.State<KafkaUser>(
-            "KU-32",
-            Severity.Warn,
-            "The user is within the ownership of its external cluster",
-            "The planner blocks every change of another user.",
-            CheckOwnership
-        ),
-        Rule.State<KafkaUser>(
-            "KU-33",
-            Severity.Deny,
-            "GitOpsKafka issues only SCRAM passwords on an external cluster",
-            "GitOpsKafka has no CA that the brokers of an external cluster trust.",
-            CheckAuthenticationType
-        ),
     ];
+
+    public static Rule Ownership<T>(string id, string noun)
+        where T : Resource =>
+        Rule.State<T>(
+            id,
+            Severity.Warn,
+            $"The {noun} is within the ownership of its external cluster",
+            $"The planner blocks every change of another {noun}.",
+            CheckOwnership
+        );
 
     private static IEnumerable<Finding> CheckPrefixes(ExternalKafkaCluster cluster, RuleInput input) =>
         CheckPrefixes("topicPrefixes", cluster.Spec.Ownership?.TopicPrefixes)
@@ -78,22 +65,7 @@ internal static class ExternalClusterRules
         }
     }
 
-    private static IEnumerable<Finding> CheckAuthenticationType(KafkaUser user, RuleInput input)
-    {
-        if (
-            !ServerPolicy.ForKindOf(user.TryParentKey()).HasManagedSecurity
-            && user.Spec.Authentication is { Type: not ListenerAuthenticationType.ScramSha512 and var type }
-        )
-        {
-            yield return Finding.Invalid(
-                FieldPath.Spec.Field("authentication").Field("type"),
-                Print.Value(Print.EnumValue(type)),
-                "is not supported on an external cluster; use scram-sha-512, or replace authentication with principal"
-            );
-        }
-    }
-
-    internal static IEnumerable<Finding> CheckOwnership(Resource resource, RuleInput input) =>
+    private static IEnumerable<Finding> CheckOwnership(Resource resource, RuleInput input) =>
         ServerPolicy.Of(input.Related.FindParent<ExternalKafkaCluster>(resource)).CheckOwnership(resource) is { } block
             ? [Finding.Remark(FieldPath.Spec.Field("clusterRef"), block.Explanation)]
             : [];

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.RestProxies.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rendering;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 

@@ -1,9 +1,8 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Registries;
-using GitOpsKafka.Platform.Kinds.RestProxies;
-using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -52,11 +51,12 @@ internal static class KarapaceRules
                 CheckManagedKeys
             )
             .For(RestProxy.KindName, SchemaRegistry.KindName),
-        Rule.State<SchemaRegistry>("SR-10", Severity.Deny, ModeTitle, ModeWhy, (registry, input) =>
-            CheckMode(registry.Spec.Mode)
-        ),
-        Rule.State<Schema>("SR-10", Severity.Deny, ModeTitle, ModeWhy, (schema, input) => CheckMode(schema.Spec.Mode)),
+        Mode<SchemaRegistry>(registry => registry.Spec.Mode),
     ];
+
+    public static Rule Mode<T>(Func<T, SchemaMode?> modeOf)
+        where T : Resource =>
+        Rule.State<T>("SR-10", Severity.Deny, ModeTitle, ModeWhy, (resource, _) => CheckMode(modeOf(resource)));
 
     private static IEnumerable<Finding> CheckNoCors(RestProxySpec spec)
     {

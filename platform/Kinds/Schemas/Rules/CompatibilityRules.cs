@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
 

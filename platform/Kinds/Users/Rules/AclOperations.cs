@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
-using static GitOpsKafka.Platform.Kinds.Users.AclOperation;
+using static GitOpsKafka.Platform.Resources.AclOperation;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 

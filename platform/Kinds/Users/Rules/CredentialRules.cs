@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 
@@ -115,6 +116,13 @@ internal static class CredentialRules
                     Value = TypeExpression("self"),
                 }
             ),
+        Rule.State<KafkaUser>(
+            "KU-33",
+            Severity.Deny,
+            "GitOpsKafka issues only SCRAM passwords on an external cluster",
+            "GitOpsKafka has no CA that the brokers of an external cluster trust.",
+            CheckTypeCanBeIssued
+        ),
     ];
 
     private static FieldPath AuthenticationPath => FieldPath.Spec.Field("authentication");
@@ -231,4 +239,19 @@ internal static class CredentialRules
 
     private static CelConstraint Constraint(string field, string expression, FieldErrorType type, string detail) =>
         new($"{AuthenticationPath}.{field}", expression, type, detail) { Scope = $"{AuthenticationPath}" };
+
+    private static IEnumerable<Finding> CheckTypeCanBeIssued(KafkaUser user, RuleInput input)
+    {
+        if (
+            !ServerPolicy.ForKindOf(user.TryParentKey()).HasManagedSecurity
+            && user.Spec.Authentication is { Type: not ListenerAuthenticationType.ScramSha512 and var type }
+        )
+        {
+            yield return Finding.Invalid(
+                FieldPath.Spec.Field("authentication").Field("type"),
+                Print.Value(Print.EnumValue(type)),
+                "is not supported on an external cluster; use scram-sha-512, or replace authentication with principal"
+            );
+        }
+    }
 }

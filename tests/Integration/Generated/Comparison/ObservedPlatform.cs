@@ -3,7 +3,7 @@ using System.IO.Compression;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Controllers.ExternalClusters.Undeclared;
+using GitOpsKafka.Controllers.Undeclared;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Simulation.Generated.Model;

@@ -3,6 +3,7 @@ using GitOpsKafka.Cli.Import.Live;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.TestCluster;
 

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Kinds.Registries;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

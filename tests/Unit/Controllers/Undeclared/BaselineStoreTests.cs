@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Net;
-using GitOpsKafka.Controllers.ExternalClusters.Undeclared;
+using GitOpsKafka.Controllers.Undeclared;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
+using GitOpsKafka.Platform.Kinds.Undeclared;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;

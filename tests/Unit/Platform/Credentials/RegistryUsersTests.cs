@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Credentials;
 

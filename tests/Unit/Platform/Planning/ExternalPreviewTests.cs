@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.ExternalServices.Planning;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Servers;
 using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;

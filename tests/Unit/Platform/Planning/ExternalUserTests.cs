@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.RestProxies.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 

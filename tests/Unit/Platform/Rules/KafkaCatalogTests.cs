@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rules;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;

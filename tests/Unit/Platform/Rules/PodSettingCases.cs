@@ -1,5 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Kinds.RestProxies;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.General;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;

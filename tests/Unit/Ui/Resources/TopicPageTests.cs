@@ -1,5 +1,5 @@
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Tests.Unit.Queries.History;

@@ -1,8 +1,8 @@
 using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;

@@ -1,0 +1,34 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.ExternalClusters;
+using GitOpsKafka.Controllers.ExternalServices;
+using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Controllers.Connectors;
+
+/// <summary>Reports the connection of each ExternalKafkaConnect, and the tasks of its connectors.</summary>
+internal sealed class ExternalConnectLoop(
+    IOptions<HealthOptions> options,
+    ConnectionReporter reporter,
+    WatchCaches caches,
+    IConnectApiProvider connects,
+    ConnectorMonitor connectors
+) : ServerCheckLoop(options, ResourceKinds.ExternalConnects)
+{
+    protected override Task CheckAsync(WorkItem item, CancellationToken cancellationToken) =>
+        reporter.CheckServiceAsync(item.Live, key => MonitorAsync(key, cancellationToken), cancellationToken);
+
+    private async Task MonitorAsync(ResourceKey connect, CancellationToken cancellationToken)
+    {
+        var api = connects.For(connect);
+
+        // The monitor runs first, so that it also reports a failure in the status of each connector.
+        await connectors.ReconcileAsync(connect, api, new ObservedState(caches.Observe()), cancellationToken);
+        await api.ProbeAsync(cancellationToken);
+    }
+}

@@ -1,0 +1,42 @@
+using GitOpsKafka.Controllers.Topics;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Undeclared;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Controllers.Undeclared;
+
+/// <summary>Reports the undeclared changes of topics, ACLs, passwords and quotas on external clusters.</summary>
+internal sealed class ClusterScanLoop(
+    UndeclaredChangeScanner scanner,
+    IKafkaAdminProvider kafka,
+    IOptions<WorkerOptions> options,
+    TimeProvider time
+) : ScanLoop(ResourceKinds.ExternalClusters, scanner, options, time)
+{
+    protected override InventoryReader Reader =>
+        (server, inventory, known, token) => ReadAsync(kafka.For(server), inventory, known, token);
+
+    /// <summary>A part that Kafka denies stays unknown. The condition UsersReadable reports that.</summary>
+    internal static async Task ReadAsync(
+        IKafkaAdmin admin,
+        Inventory inventory,
+        IEnumerable<string> known,
+        CancellationToken cancellationToken
+    )
+    {
+        inventory.AddTopics(await ListTopicsAsync(admin, known, cancellationToken));
+        var users = await admin.ListUsersAsync(null, cancellationToken);
+        inventory.AddUsers(users);
+        if (users.QuotasFailure is null)
+            inventory.AddQuotas(await admin.DescribeQuotasAsync(cancellationToken));
+    }
+
+    private static async Task<TopicListing> ListTopicsAsync(
+        IKafkaAdmin admin,
+        IEnumerable<string> known,
+        CancellationToken cancellationToken
+    ) => await UnlistedTopics.AddAsync(admin, await admin.ListTopicsAsync(cancellationToken), known, cancellationToken);
+}

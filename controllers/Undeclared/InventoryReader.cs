@@ -1,0 +1,15 @@
+using GitOpsKafka.Platform.Kinds.Undeclared;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Undeclared;
+
+/// <summary>Reads the objects of an external server into an inventory.</summary>
+/// <param name="known">The topics from the baseline. A listing may hide some of them.</param>
+/// <exception cref="KafkaAdminException">A read failed. The parts that were added before are valid.</exception>
+internal delegate Task InventoryReader(
+    ResourceKey server,
+    Inventory inventory,
+    IEnumerable<string> known,
+    CancellationToken cancellationToken
+);

@@ -1,0 +1,21 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+
+/// <summary>Selects the undeclared changes of an external cluster that are reported. Immutable.</summary>
+public sealed record ClusterUndeclaredChanges
+{
+    [DefaultValue(UndeclaredChangePolicy.Report)]
+    [Description("Either Report, which publishes each change once as drift, or Ignore.")]
+    public UndeclaredChangePolicy Policy { get; init; }
+
+    [MaxLength(256), Description("Topics whose changes are not reported. An asterisk (*) matches any text.")]
+    public IReadOnlyList<string>? IgnoreTopics { get; init; }
+
+    [MaxLength(256)]
+    [Description(
+        "Users whose ACLs, passwords and quotas are not reported, without \"User:\". An asterisk (*) matches any text."
+    )]
+    public IReadOnlyList<string>? IgnoreUsers { get; init; }
+}

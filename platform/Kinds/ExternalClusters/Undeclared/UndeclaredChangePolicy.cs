@@ -1,8 +1,0 @@
-namespace GitOpsKafka.Platform.Kinds.ExternalClusters.Undeclared;
-
-/// <summary>What happens when an object that no resource declares changes on an external server.</summary>
-public enum UndeclaredChangePolicy
-{
-    Report,
-    Ignore,
-}

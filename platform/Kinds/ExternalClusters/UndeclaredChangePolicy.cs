@@ -1,0 +1,8 @@
+namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
+
+/// <summary>What happens when an object that no resource declares changes on an external server.</summary>
+public enum UndeclaredChangePolicy
+{
+    Report,
+    Ignore,
+}

@@ -1,0 +1,87 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Registries.Rules;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Kinds.Karapace.Rules;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Karapace.Registries;
+
+/// <summary>The definition of <see cref="SchemaRegistry"/>, a schema registry that runs Karapace.</summary>
+public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHeldKind
+{
+    private RegistryKind()
+        : base("schemaregistries") { }
+
+    public static RegistryKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gksr"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Cluster", "string", ".spec.clusterRef.name"),
+        .. PrinterColumn.ForStatelessPods,
+        new("Compatibility", "string", ".spec.compatibility"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField.Of<SchemaRegistry>("clusterRef", KafkaCluster.KindName, registry => registry.Spec.ClusterRef);
+
+    public override ImmutableArray<ReferenceField> OtherReferences { get; } =
+    [ReferenceField.Of<SchemaRegistry>("userRef", KafkaUser.KindName, registry => registry.Spec.UserRef)];
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
+
+    public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.AcceptSchemaIdLoss];
+
+    public bool StaysReadyWhileHeld => true;
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. RegistryRules.All,
+            .. HttpServerRules.All,
+            .. HttpOptionRules.All,
+            .. KarapaceRules.All,
+            .. KarapaceConfigRules.All,
+        ];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+
+    /// <summary>Holds the start of a registry, which would create its topic. A running registry is not held.</summary>
+    public Hold? FindHold(Resource resource, Holds holds)
+    {
+        var registry = (SchemaRegistry)resource;
+        var identity = KarapaceIdentity.Of(registry, "")!;
+        var pods = new ObjectKey(ResourceType.StatefulSets, identity.Namespace, identity.Name);
+        return holds.WouldStart(pods, registry.Spec.Replicas) ? FindHoldOnTopic(registry, holds) : null;
+    }
+
+    /// <summary>Returns the hold on the topic in which a registry stores its schemas, or null if there is none.</summary>
+    internal Hold? FindHoldOnTopic(SchemaRegistry registry, Holds holds) =>
+        ParentOf(registry) is { } cluster ? holds.OnSchemaTopic(cluster, registry.Spec.Topic) : null;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        SchemaRegistry resource,
+        ObservedState observed
+    ) => KarapacePlanning.Plan(difference, observed);
+
+    protected override IEnumerable<Hazard> RateSpec(SchemaRegistry previous, SchemaRegistry resource) =>
+        HttpServiceRisks
+            .Between(previous.Spec, previous.Spec.Port, resource.Spec, resource.Spec.Port)
+            .Concat(CompatibilityRisks.Between(previous.Spec.Compatibility, resource.Spec.Compatibility));
+
+    protected override StatelessPods PodsOf(SchemaRegistry resource) => resource.Spec;
+
+    protected override SchemaRegistry WithPodCount(SchemaRegistry resource, int replicas) =>
+        resource with
+        {
+            Spec = resource.Spec with { Replicas = replicas },
+        };
+}

@@ -1,0 +1,139 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Karapace.Registries.Rules;
+
+/// <summary>
+/// SR-02, SR-03, SR-05 and SR-11: validates the topic, the replica count and the exposure of a SchemaRegistry.
+/// </summary>
+internal static class RegistryRules
+{
+    private const int MinBrokersForRedundancy = 3;
+
+    private const string TopicIsImmutable = "is immutable, because the existing schema IDs would be lost";
+
+    private const string TlsRequired =
+        "basic authentication on an exposed registry requires TLS; set spec.tls or remove spec.expose";
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.Transition<SchemaRegistry>(
+                "SR-02",
+                Severity.Deny,
+                "The schemas topic is immutable",
+                "Existing records carry schema ids that are defined only in the old topic.",
+                CheckTopicUnchanged
+            )
+            .InPolicy(
+                new CelConstraint(
+                    "spec.topic",
+                    "self.spec.topic == oldSelf.spec.topic",
+                    FieldErrorType.Forbidden,
+                    TopicIsImmutable
+                )
+            ),
+        Rule.State<SchemaRegistry>(
+            "SR-02",
+            Severity.Deny,
+            "No two registries share a topic",
+            "The two registries would assign the same ids to different schemas.",
+            CheckTopicIsUnique
+        ),
+        Rule.State<SchemaRegistry>(
+            "SR-03",
+            Severity.Deny,
+            "The schemas topic has one partition and cleanup.policy=compact",
+            "With more partitions, the registry would read schemas out of order. "
+                + "With the delete policy, schemas would expire.",
+            CheckTopicConfig
+        ),
+        Rule.State<SchemaRegistry>(
+            "SR-05",
+            Severity.Warn,
+            "A registry for three or more brokers has at least two replicas",
+            "While the only pod restarts, clients that need to look up or register a schema fail.",
+            CheckRedundancy
+        ),
+        Rule.State<SchemaRegistry>(
+                "SR-11",
+                Severity.Deny,
+                "An exposed registry with authentication uses TLS",
+                "Without TLS, passwords cross external networks in clear text.",
+                CheckPasswordsUseTls
+            )
+            .InPolicy(
+                new CelConstraint(
+                    "spec.authentication",
+                    "!has(self.spec.authentication) || !has(self.spec.expose) || has(self.spec.tls)",
+                    FieldErrorType.Forbidden,
+                    TlsRequired
+                )
+            ),
+    ];
+
+    private static FieldPath TopicPath => FieldPath.Spec.Field("topic");
+
+    private static IEnumerable<Finding> CheckTopicUnchanged(
+        SchemaRegistry old,
+        SchemaRegistry registry,
+        RuleInput input
+    )
+    {
+        if (old.Spec.Topic != registry.Spec.Topic)
+            yield return Finding.Forbidden(TopicPath, TopicIsImmutable);
+    }
+
+    private static IEnumerable<Finding> CheckTopicIsUnique(SchemaRegistry registry, RuleInput input) =>
+        input
+            .Related.ActiveSiblings(registry)
+            .Where(other =>
+                (other.Spec.ClusterRef.Name, other.Spec.Topic) == (registry.Spec.ClusterRef.Name, registry.Spec.Topic)
+            )
+            .Select(other =>
+                Finding.Duplicate(
+                    TopicPath,
+                    Print.Value(registry.Spec.Topic),
+                    $"used by SchemaRegistry {other.Metadata.Namespace}/{other.Metadata.Name}"
+                )
+            );
+
+    private static IEnumerable<Finding> CheckTopicConfig(SchemaRegistry registry, RuleInput input)
+    {
+        var cluster = input.Related.FindSiblingCluster(registry, registry.Spec.ClusterRef.Name);
+        var name = Print.Value(registry.Spec.Topic);
+        foreach (
+            var topic in input
+                .Related.ActiveTopicsOf(registry.TryClusterKey(registry.Spec.ClusterRef.Name))
+                .Where(topic => topic.TopicName == registry.Spec.Topic)
+        )
+        {
+            if (TopicSize.Partitions(topic, input) is { Value: not 1 } partitions)
+                yield return Finding.Invalid(TopicPath, name, $"must have 1 partition, not {partitions}");
+            if (!CleanupPolicy.IncludesCompact(topic, cluster) || CleanupPolicy.IncludesDelete(topic, cluster))
+                yield return Finding.Invalid(TopicPath, name, "must have cleanup.policy=compact");
+        }
+    }
+
+    private static IEnumerable<Finding> CheckRedundancy(SchemaRegistry registry, RuleInput input)
+    {
+        if (
+            registry.Spec.Replicas < 2
+            && input.Related.FindSiblingCluster(registry, registry.Spec.ClusterRef.Name)?.Spec.Brokers.Replicas
+                is >= MinBrokersForRedundancy
+                    and { } brokers
+        )
+            yield return Finding.Remark(
+                FieldPath.Spec.Field("replicas"),
+                $"the registry has {Print.Count(registry.Spec.Replicas, "replica")} for {brokers} brokers; "
+                    + "use at least 2, so that clients can look up schemas during a restart"
+            );
+    }
+
+    private static IEnumerable<Finding> CheckPasswordsUseTls(SchemaRegistry registry, RuleInput input)
+    {
+        if (registry.Spec is { Authentication: not null, Expose: not null, Tls: null })
+            yield return Finding.Forbidden(FieldPath.Spec.Field("authentication"), TlsRequired);
+    }
+}

@@ -1,0 +1,89 @@
+namespace GitOpsKafka.Tests.Architecture;
+
+/// <summary>
+/// The code of one kind, or of closely related kinds. It consists of a folder in <c>platform/Kinds</c>, the folders of
+/// the same name in the other projects, and its <see cref="Parts"/>.
+/// </summary>
+/// <param name="Uses">The modules that it may use.</param>
+internal sealed record Module(string Name, params string[] Uses)
+{
+    /// <summary>Each module uses only earlier ones, so there is no cycle.</summary>
+    public static Module[] All { get; } =
+    [
+        // The reconciler is the controller of GitSources, and an installation creates and checks the first one.
+        new("Sources")
+        {
+            Parts =
+            [
+                "reconciler/Feedback/",
+                "reconciler/Git/",
+                "reconciler/Rendering/",
+                "worker/Setup/",
+                "cli/Install/",
+                "cli/Check/",
+            ],
+        },
+        new("Clusters")
+        {
+            Parts =
+            [
+                "adapters/Kafka/KafkaEndpointResolver.cs",
+                "adapters/Kafka/OperatorCredentials.cs",
+                "queries/KafkaState/",
+                "queries/Sla/",
+                "cli/Rebalance/",
+                "cli/ServerAddressOption.cs",
+            ],
+        },
+        new("ExternalClusters", "Clusters") { Parts = ["adapters/Kafka/External/", "queries/Clusters/"] },
+        new("ExternalServices", "Clusters", "ExternalClusters") { Parts = ["adapters/Http/ExternalServiceClients.cs"] },
+        new("Users", "Clusters", "ExternalClusters"),
+        new("Topics", "Clusters", "ExternalClusters", "Users") { Parts = ["queries/Groups/"] },
+        new("Karapace", "Clusters", "Users", "Topics"),
+        new("Schemas", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Karapace")
+        {
+            Parts =
+            [
+                "platform/Ports/ISchemaRegistry.cs",
+                "adapters/Registries/",
+                "controllers/Deletions/GatedRegistry.cs",
+            ],
+        },
+        new("Connect", "Clusters", "Users", "Topics", "Karapace"),
+        new("Connectors", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Connect")
+        {
+            Parts = ["adapters/Connect/"],
+        },
+        new("Mirrors", "Clusters", "ExternalClusters", "Users", "Topics", "Connect", "Connectors"),
+        new("Backups", "Sources", "Clusters", "ExternalClusters", "Topics", "Karapace"),
+        new(
+            "Undeclared",
+            "Clusters",
+            "ExternalClusters",
+            "ExternalServices",
+            "Users",
+            "Topics",
+            "Schemas",
+            "Connect",
+            "Connectors",
+            "Mirrors",
+            "Backups"
+        ),
+    ];
+
+    /// <summary>The clients, queries and commands of the module whose folder has another name.</summary>
+    public string[] Parts { get; init; } = [];
+
+    /// <summary>Returns the module of a source file, or null if the file is generic code.</summary>
+    public static Module? Of(string file)
+    {
+        var folder = file.Split('/') switch
+        {
+            ["platform", "Kinds", var name, _, ..] => name,
+            [not "platform", var name, _, ..] => name,
+            _ => null,
+        };
+        return Array.Find(All, module => module.Parts.Any(part => file.StartsWith(part, StringComparison.Ordinal)))
+            ?? Array.Find(All, module => module.Name == folder);
+    }
+}
