@@ -17,4 +17,7 @@ public interface IDesiredSource
     /// reached or read, it throws <see cref="DesiredSourceException"/>, so that an unknown state never looks empty.
     /// </summary>
     Task<Revision> ReadAsync(CancellationToken cancellationToken);
+
+    /// <summary>Does local work that makes the first read faster, while the caller waits for something else.</summary>
+    Task PrepareAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 }

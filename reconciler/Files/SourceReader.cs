@@ -32,9 +32,12 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
             .PlainFiles.Select(ManifestSource.Of)
             .Concat(renders.Where(render => render.Result.Errors.Count == 0).Select(ManifestSource.Of))
             .ToList();
-        // Git lists plain files in this order already.
-        if (sources.Skip(1).Where((source, previous) => CompareNames(sources[previous], source) > 0).Any())
-            sources.Sort(CompareNames);
+        // A well-formed Git tree lists plain files in this order already.
+        if (sources.Skip(1).Where((source, previous) => CompareNames(sources[previous], source) >= 0).Any())
+            sources =
+            [
+                .. sources.DistinctBy(source => source.Name).OrderBy(source => source.Name, StringComparer.Ordinal),
+            ];
         var parsed = _parsed.Read(sources, errors);
         List<ManifestError> warnings = [.. trees.SelectMany(tree => tree.Warnings), .. selection.Warnings];
         return new SourceContent<TFile>(parsed.Files, parsed.Parsed, [.. errors.Distinct()], warnings, renders)

@@ -86,6 +86,10 @@ internal sealed class CommitReader<TFile>(
         return _previous!;
     }
 
+    /// <summary>Parses the plain files of a commit for a later read. It runs no tool and validates nothing.</summary>
+    public void Parse(Repository repository, Commit commit) =>
+        _files.Read([CommitEntry.Folder(repository, commit, options.Path, _folders)], isTrusted: false, ClosingToken);
+
     /// <summary>Adds the commit to a failure, so that the failure can be reported on that commit.</summary>
     private Revision ReadHead(Repository repository, Commit commit, string branch)
     {

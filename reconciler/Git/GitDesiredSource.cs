@@ -105,6 +105,20 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         }
     }
 
+    /// <summary>Parses the last commit that the previous process has fetched. Most of its files are unchanged.</summary>
+    public async Task PrepareAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _thread.RunAsync(ParseLastFetched, cancellationToken);
+        }
+        catch (Exception failure) when (failure is not OperationCanceledException)
+        {
+            // The first read reports or repairs whatever is wrong with the local copy.
+            _logger.CopyNotPrepared(_url.Text, failure.Message);
+        }
+    }
+
     /// <summary>Stops the Git thread and unlocks the local copy. Call it after the last read.</summary>
     public void Dispose()
     {
@@ -136,6 +150,18 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
             return Update(tip, new BranchFetch(_url, server, cancellationToken), access.Signers, cancellationToken);
         _logger.CommitUnchanged(_url.Text, tip.Branch, tip.Sha);
         return last;
+    }
+
+    private bool ParseLastFetched()
+    {
+        _copy ??= LocalCopy.Acquire(_options.CacheDirectory, _url);
+        if (!_copy.HasPacks)
+            return false;
+        using var repository = _copy.Open();
+        if (repository.Branches.Select(branch => branch.Tip).MaxBy(commit => commit?.Committer.When) is not { } last)
+            return false;
+        _reader.Parse(repository, last);
+        return true;
     }
 
     private void ReleaseCopy()

@@ -59,4 +59,7 @@ internal static partial class Log
         int skippedCount,
         string commit
     );
+
+    [LoggerMessage(1031, LogLevel.Debug, "{Repository}: cannot parse the local copy in advance: {Problem}")]
+    public static partial void CopyNotPrepared(this ILogger logger, string repository, string problem);
 }

@@ -101,6 +101,8 @@ internal sealed class RevisionTracker(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         sources.Add(this);
+        if (!caches.IsSynced)
+            await source.PrepareAsync(cancellationToken);
         await caches.WaitForSyncAsync(cancellationToken);
         if (FindLastUsedCommit() is ({ } sha, var number))
             sequence.RaiseTo(number, sha);
