@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -81,7 +80,7 @@ public sealed class IncrementalRevisionReader(int maxErrors = RevisionReader.Max
 
         var previous = _resources;
         _resources = resources.ToImmutable();
-        SnapshotChanges.Record(previous, _resources, changed);
+        Revision.CarryOver(previous, _resources, changed);
     }
 
     private Revision Assemble(Commit commit, IReadOnlyList<ManifestFile> files, ObservedState? live)

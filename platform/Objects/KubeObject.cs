@@ -15,6 +15,12 @@ public sealed class KubeObject
 
     public JsonElement Json { get; }
 
+    /// <summary>
+    /// Caches the typed form of the object. A weak table with an entry for each topic would slow down every garbage
+    /// collection.
+    /// </summary>
+    internal object? Parsed { get; set; }
+
     public string ResourceVersion => MetadataField("resourceVersion") ?? "";
 
     public string Uid => MetadataField("uid") ?? "";

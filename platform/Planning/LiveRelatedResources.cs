@@ -14,10 +14,9 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResources
 {
-    // A live object is immutable, so each one is parsed only once.
-    private static readonly ConditionalWeakTable<KubeObject, CacheEntry> ResourceCache = [];
+    private static readonly object Unreadable = new();
 
-    // Snapshots are immutable too, so all rules and requests share one list per namespace until an object of the type
+    // Snapshots are immutable, so all rules and requests share one list per namespace until an object of the type
     // changes.
     private static readonly ConditionalWeakTable<
         ImmutableDictionary<ObjectKey, KubeObject>,
@@ -76,11 +75,6 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
 
     /// <returns>Null if the object does not match its schema because it predates the current one.</returns>
     internal static Resource? Read(KubeObject live) =>
-        ResourceCache
-            .GetValue(live, static source => new CacheEntry(
-                ResourceJson.TryRead(ResourceKinds.Get(source.Key.Type.Kind), source.Json, out _)
-            ))
-            .Resource;
-
-    private sealed record CacheEntry(Resource? Resource);
+        (live.Parsed ??= ResourceJson.TryRead(ResourceKinds.Get(live.Key.Type.Kind), live.Json, out _) ?? Unreadable)
+        as Resource;
 }

@@ -1,6 +1,8 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -18,7 +20,7 @@ public sealed record Revision(
     ImmutableArray<ManifestError> Warnings
 )
 {
-    private static readonly ConditionalWeakTable<object, ILookup<string, DesiredResource>> ByKind = [];
+    private static readonly ConditionalWeakTable<object, ConcurrentDictionary<string, DesiredResource[]>> ByKind = [];
 
     public bool IsValid => Errors.IsEmpty;
 
@@ -41,5 +43,20 @@ public sealed record Revision(
 
     /// <summary>Returns the resources of one kind, sorted by key.</summary>
     public IEnumerable<DesiredResource> OfKind(string kind) =>
-        ByKind.GetValue(Resources, _ => Resources.ToLookup(entry => entry.Key.Kind, entry => entry.Value))[kind];
+        ByKind
+            .GetOrCreateValue(Resources)
+            .GetOrAdd(kind, _ => [.. Resources.Values.Where(desired => desired.Key.Kind == kind)]);
+
+    /// <summary>Lets the resources of a commit reuse what was derived from those of the previous one.</summary>
+    /// <param name="changed">Must include every key at which the two differ.</param>
+    internal static void CarryOver(
+        ImmutableSortedDictionary<ResourceKey, DesiredResource> previous,
+        ImmutableSortedDictionary<ResourceKey, DesiredResource> next,
+        ResourceKey[] changed
+    )
+    {
+        SnapshotChanges.Record(previous, next, changed);
+        var unchanged = ByKind.GetOrCreateValue(previous).ExceptBy(changed.Select(key => key.Kind), kind => kind.Key);
+        ByKind.TryAdd(next, new ConcurrentDictionary<string, DesiredResource[]>(unchanged));
+    }
 }

@@ -91,7 +91,7 @@ internal sealed class QuorumLoop(
                 quorum = await kafka.For(key).DescribeQuorumAsync(cancellationToken);
                 metadataCache.Set(cluster.Uid, quorum);
                 await diskLosses.CheckAsync(cluster, observed, quorum, cancellationToken);
-            } while (await voterRestorer.RestoreAsync(key, quorum, cancellationToken));
+            } while (await voterRestorer.RestoreAsync(ReadableClusters.Read(cluster), quorum, cancellationToken));
         }
         catch (KafkaAdminException exception)
         {

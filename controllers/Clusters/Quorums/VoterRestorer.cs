@@ -28,9 +28,14 @@ internal sealed class VoterRestorer(
     /// count before it removes a voter, so that voter is not restored.
     /// </param>
     /// <returns>Whether the voters changed, in which case more work may remain.</returns>
-    public async Task<bool> RestoreAsync(ResourceKey key, QuorumView quorum, CancellationToken cancellationToken)
+    public async Task<bool> RestoreAsync(KafkaCluster cached, QuorumView quorum, CancellationToken cancellationToken)
     {
-        if (!assignment.Owns(key))
+        var key = cached.Key;
+        // The cache only saves the request for a quorum that is complete.
+        if (
+            !assignment.Owns(key)
+            || VoterDecision.NextRepair(cached, quorum) is not (VoterAction.Add or VoterAction.Remove)
+        )
             return false;
         try
         {

@@ -150,7 +150,9 @@ public sealed record PodView(
             .Select(container => container.TryGetProperty("image", out var image) ? image.GetString() : null)
             .FirstOrDefault();
 
-    private static PodView Of(KubeObject pod) =>
+    private static PodView Of(KubeObject pod) => (PodView)(pod.Parsed ??= Read(pod));
+
+    private static PodView Read(KubeObject pod) =>
         new(
             pod.Key.Name,
             pod.Uid,

@@ -1,5 +1,5 @@
-using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -10,19 +10,11 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 /// </summary>
 public static class ReadableClusters
 {
-    // A live object is immutable, so each one is parsed only once.
-    private static readonly ConditionalWeakTable<KubeObject, StrongBox<KafkaCluster?>> Cache = [];
-
     public static bool Contains(KubeObject cluster) => TryRead(cluster) is not null;
 
-    /// <summary>Returns the same instance for each call with the same live object.</summary>
+    /// <summary>Parses each live object only once.</summary>
     /// <exception cref="System.Text.Json.JsonException">The cluster does not match its schema.</exception>
     public static KafkaCluster Read(KubeObject live) => TryRead(live) ?? ResourceJson.Read<KafkaCluster>(live.Json);
 
-    private static KafkaCluster? TryRead(KubeObject cluster) =>
-        Cache
-            .GetValue(cluster, static live => new StrongBox<KafkaCluster?>(
-                ResourceJson.TryRead<KafkaCluster>(live.Json)
-            ))
-            .Value;
+    private static KafkaCluster? TryRead(KubeObject cluster) => LiveRelatedResources.Read(cluster) as KafkaCluster;
 }
