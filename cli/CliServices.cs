@@ -1,5 +1,4 @@
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli.Observed;
@@ -7,6 +6,7 @@ using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;

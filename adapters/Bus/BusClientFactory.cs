@@ -1,6 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Kafka.Connections;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;

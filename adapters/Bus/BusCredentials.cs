@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 using Microsoft.Extensions.Logging;
 

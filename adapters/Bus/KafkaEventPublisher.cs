@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Threading.Channels;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

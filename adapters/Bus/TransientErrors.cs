@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Network;
 
 namespace GitOpsKafka.Adapters.Bus;
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

@@ -1,8 +1,9 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
-using GitOpsKafka.Adapters.Kafka.Connections;
-using GitOpsKafka.Adapters.Kafka.Connections.Tokens;
+using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Kafka.Connections.Tokens;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 

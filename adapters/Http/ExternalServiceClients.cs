@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Connections;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka;

@@ -1,5 +1,5 @@
 using System.Net;
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 

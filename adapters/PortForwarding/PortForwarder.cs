@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Kubernetes.Access;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Ports;
 using k8s.Exceptions;
 using Microsoft.Extensions.Logging;
@@ -14,7 +15,7 @@ namespace GitOpsKafka.Adapters.PortForwarding;
 /// TCP connection, so TLS and SASL run between the client and the pod, with the original host name. Thread-safe. See
 /// decision 0041.
 /// </summary>
-public sealed class PortForwarder : IDisposable
+public sealed class PortForwarder : IPortForwarder, IDisposable
 {
     /// <summary>A name that resolves wherever cluster DNS is available.</summary>
     internal const string ApiServerHost = "kubernetes.default.svc";
@@ -52,15 +53,11 @@ public sealed class PortForwarder : IDisposable
     public static PortForwarder? Create(Func<KubernetesHttpApi> kubernetes, PortForwardMode mode, ILogger logger) =>
         IsEnabled(mode, ClientEnvironment.Current) ? new(kubernetes, mode, LocalDns.OfMachine(), logger) : null;
 
-    /// <summary>Opens a connection through the API server, if the host needs one.</summary>
-    /// <returns>Null if the caller must connect directly.</returns>
-    /// <exception cref="PortForwardException">The connection failed.</exception>
     public async Task<Stream?> TryConnectAsync(string host, int port, CancellationToken cancellationToken) =>
         await RouteAsync(host, cancellationToken) is { } service
             ? await ConnectAsync(service, port, cancellationToken)
             : null;
 
-    /// <summary>Opens a direct or forwarded connection, as <see cref="SocketsHttpHandler.ConnectCallback"/>.</summary>
     public async ValueTask<Stream> ConnectHttpAsync(
         SocketsHttpConnectionContext context,
         CancellationToken cancellationToken

@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Retention;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Backups;
 
 namespace GitOpsKafka.Backup.Capture;

@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,7 +1,7 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Capture;

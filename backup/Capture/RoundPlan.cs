@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 

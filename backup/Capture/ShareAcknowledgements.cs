@@ -1,7 +1,7 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Backup.Kafka.Protocol;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 

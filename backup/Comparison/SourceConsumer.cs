@@ -1,9 +1,9 @@
 using System.Diagnostics.CodeAnalysis;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Connections;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Comparison;
 

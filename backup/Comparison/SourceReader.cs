@@ -1,7 +1,7 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Connections;
 

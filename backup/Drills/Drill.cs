@@ -1,12 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Losses;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using Microsoft.Extensions.Logging;
 

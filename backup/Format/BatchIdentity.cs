@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Format;
 

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kafka.Records;
-using GitOpsKafka.Backup.Kafka.Protocol;
+using GitOpsKafka.Backup.Kafka.Compression;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Format;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Backup.Capture;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Backups;
 
 namespace GitOpsKafka.Backup.Hosting;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Backups;
 
 namespace GitOpsKafka.Backup.Kafka;

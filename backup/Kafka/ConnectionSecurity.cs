@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kafka.Connections;
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;

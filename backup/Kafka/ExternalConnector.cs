@@ -1,6 +1,5 @@
-using GitOpsKafka.Adapters.Kafka.External;
-using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;

@@ -1,7 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Backup.Kafka.Protocol;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Kafka;

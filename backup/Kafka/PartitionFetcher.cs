@@ -1,8 +1,8 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Adapters.Kafka.Records;
-using GitOpsKafka.Backup.Kafka.Protocol;
+using GitOpsKafka.Backup.Kafka.Compression;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Kafka;
 

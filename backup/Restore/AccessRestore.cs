@@ -1,7 +1,7 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Kafka.Protocol;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Ports;
 

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Backup.Restore.Protocol;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 

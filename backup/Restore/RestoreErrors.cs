@@ -1,6 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Losses;
 using GitOpsKafka.Backup.Restore.Records;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 

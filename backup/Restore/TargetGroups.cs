@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -1,5 +1,5 @@
 using Amazon.Runtime;
-using GitOpsKafka.Adapters.Kafka.Connections.Tokens;
+using GitOpsKafka.Kafka.Connections.Tokens;
 
 namespace GitOpsKafka.Backup.Storage;
 

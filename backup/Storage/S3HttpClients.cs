@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Amazon.Runtime;
-using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Backups;
 
 namespace GitOpsKafka.Backup.Storage;

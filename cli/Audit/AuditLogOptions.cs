@@ -1,7 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Net;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Cli.Audit;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;

@@ -1,5 +1,4 @@
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;

@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;

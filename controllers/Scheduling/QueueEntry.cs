@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Controllers.Scheduling;

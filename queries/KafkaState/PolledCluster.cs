@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Network;
 
 namespace GitOpsKafka.Queries.KafkaState;
 

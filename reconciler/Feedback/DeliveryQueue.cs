@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
 

@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Reconciler.Git;

@@ -15,6 +15,8 @@ public sealed partial class ModuleTests
     private static readonly string[] Projects =
     [
         "platform",
+        "network",
+        "kafka",
         "adapters",
         "controllers",
         "reconciler",

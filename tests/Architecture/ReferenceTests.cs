@@ -24,18 +24,22 @@ public sealed class ReferenceTests
         .LoadAssemblies(Platform, Adapters, Reconciler, Worker, Webhook, Simulation)
         .Build();
 
+    private static readonly string[] Clients = ["GitOpsKafka.Platform", "GitOpsKafka.Network", "GitOpsKafka.Kafka"];
+
     public static TheoryData<string, string[]> AllowedReferences =>
         new()
         {
             { "GitOpsKafka.Platform", [] },
-            { "GitOpsKafka.Adapters", ["GitOpsKafka.Platform"] },
-            { "GitOpsKafka.Controllers", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Reconciler", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
-            { "GitOpsKafka.Worker", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
-            { "GitOpsKafka.Webhook", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Queries", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Ui", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
-            { "GitOpsKafka.Backup", ["GitOpsKafka.Platform", "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Network", [] },
+            { "GitOpsKafka.Kafka", ["GitOpsKafka.Platform", "GitOpsKafka.Network"] },
+            { "GitOpsKafka.Adapters", Clients },
+            { "GitOpsKafka.Controllers", [.. Clients, "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Reconciler", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
+            { "GitOpsKafka.Worker", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
+            { "GitOpsKafka.Webhook", [.. Clients, "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Queries", [.. Clients, "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Ui", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
+            { "GitOpsKafka.Backup", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Simulation", ["GitOpsKafka.Platform"] },
         };
 
@@ -98,7 +102,7 @@ public sealed class ReferenceTests
     [Fact]
     public void Webhook_does_not_reference_the_Kafka_client() =>
         Assert.DoesNotContain(Webhook.GetReferencedAssemblies(), name =>
-            name.Name!.StartsWith("Confluent", StringComparison.Ordinal)
+            name.Name!.StartsWith("Confluent", StringComparison.Ordinal) || name.Name == "GitOpsKafka.Kafka"
         );
 
     [Fact]

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Clusters.Configuration;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;

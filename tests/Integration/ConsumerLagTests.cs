@@ -1,8 +1,8 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Adapters.Lag;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Observation;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;

@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;

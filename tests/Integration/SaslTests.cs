@@ -1,8 +1,8 @@
 using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Connections;
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -1,5 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Network;
 using Microsoft.Extensions.Options;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;

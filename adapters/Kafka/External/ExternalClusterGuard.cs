@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -90,7 +91,7 @@ internal sealed class ExternalClusterGuard : DelegatingKafkaAdmin
         _specVersion = version;
 
         var view = await _admin.DescribeClusterAsync(CancellationToken.None);
-        ClusterPin.Of(cluster)?.Check(cluster.Spec.Connection.BootstrapServers, view.ClusterId);
+        ExternalClusterResolver.PinOf(cluster)?.Check(cluster.Spec.Connection.BootstrapServers, view.ClusterId);
         return new Verified(cluster, view);
     }
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -15,7 +15,7 @@ internal sealed class ExternalClusterResolver(IKubernetesApi kubernetes, KafkaAd
     {
         var (cluster, _) = await GetAsync(key, cancellationToken);
         var connection = await _connections.ResolveAsync(key.Namespace, cluster.Spec.Connection, cancellationToken);
-        return KafkaEndpoint.Of(connection) with { Pin = ClusterPin.Of(cluster) };
+        return KafkaEndpoint.Of(connection) with { Pin = PinOf(cluster) };
     }
 
     /// <returns>The cluster, and a value that changes with its spec and its pinned ID.</returns>
@@ -41,4 +41,8 @@ internal sealed class ExternalClusterResolver(IKubernetesApi kubernetes, KafkaAd
 
     private static KafkaAdminException Failure(ResourceKey key, string reason, Exception? cause = null) =>
         new(isRejection: false, $"connect to {key}: {reason}", cause);
+
+    /// <summary>Returns null if the cluster has no pinned ID yet.</summary>
+    public static ClusterPin? PinOf(ExternalKafkaCluster cluster) =>
+        cluster.PinnedId() is { } id ? new ClusterPin(cluster.Key.ToString(), id) : null;
 }

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Network;
 using k8s.Exceptions;
 
 namespace GitOpsKafka.Adapters.Kubernetes.Access;

@@ -1,10 +1,9 @@
 using System.Globalization;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Backup.Restore.Protocol;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
 using static GitOpsKafka.Backup.Restore.Expiration.CleanupSettings;
 

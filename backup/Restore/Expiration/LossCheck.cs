@@ -1,7 +1,7 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 
 namespace GitOpsKafka.Backup.Restore.Expiration;

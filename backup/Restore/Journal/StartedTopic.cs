@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Restore.Losses;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Journal;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka.Protocol;
 
 namespace GitOpsKafka.Backup.Restore.Journal;
 

@@ -2,8 +2,8 @@ using System.Buffers;
 using System.Runtime.ExceptionServices;
 using System.Threading.Channels;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
 using BrokerView = GitOpsKafka.Platform.Observation.BrokerView;
 

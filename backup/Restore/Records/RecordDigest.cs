@@ -1,5 +1,5 @@
 using System.Numerics;
-using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

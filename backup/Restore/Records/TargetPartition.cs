@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore.Records;

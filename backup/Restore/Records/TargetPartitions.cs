@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Losses;
 using GitOpsKafka.Backup.Restore.Records;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 
 namespace GitOpsKafka.Backup.Restore.Schemas;

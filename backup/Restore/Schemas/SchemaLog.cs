@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Adapters.Kafka.Records;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Schemas;
 

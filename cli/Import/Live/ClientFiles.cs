@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Cli.Import.Live;

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

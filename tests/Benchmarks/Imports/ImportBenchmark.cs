@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Benchmarks.Imports;

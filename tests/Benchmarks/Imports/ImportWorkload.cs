@@ -1,6 +1,6 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Benchmarks.Imports;

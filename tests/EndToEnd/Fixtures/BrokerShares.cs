@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Observation;
 

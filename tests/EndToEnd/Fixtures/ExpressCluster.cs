@@ -1,5 +1,5 @@
 using System.Globalization;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
 

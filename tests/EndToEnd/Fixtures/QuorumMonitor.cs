@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Retention;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Tests.Integration.Fixtures;

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using AclOperation = Confluent.Kafka.Admin.AclOperation;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

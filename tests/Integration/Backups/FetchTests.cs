@@ -1,9 +1,10 @@
 using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;

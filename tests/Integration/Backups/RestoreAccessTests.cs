@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
@@ -9,6 +8,7 @@ using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;

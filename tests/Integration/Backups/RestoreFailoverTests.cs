@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;

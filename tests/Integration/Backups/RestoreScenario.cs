@@ -1,11 +1,12 @@
 using System.Security.Cryptography;
 using System.Text;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Storage;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Backups.Format;

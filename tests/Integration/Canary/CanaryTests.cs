@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Observation;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;

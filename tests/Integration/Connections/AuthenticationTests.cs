@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;

@@ -1,7 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Adapters.Kafka.Connections;
 using GitOpsKafka.Cli.Import;
 using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.TestCluster;
 

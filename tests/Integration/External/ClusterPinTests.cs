@@ -1,6 +1,4 @@
-using GitOpsKafka.Adapters.Canary;
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.External;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

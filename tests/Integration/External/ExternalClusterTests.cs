@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

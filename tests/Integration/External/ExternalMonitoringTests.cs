@@ -1,8 +1,7 @@
 using System.Net.Http.Headers;
 using System.Text.Json;
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Canary;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;

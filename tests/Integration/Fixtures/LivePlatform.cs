@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Tracing;
 using Microsoft.Extensions.Options;

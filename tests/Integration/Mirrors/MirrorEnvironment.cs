@@ -7,6 +7,7 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Events;

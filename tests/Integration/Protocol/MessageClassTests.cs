@@ -4,7 +4,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Protocol;

@@ -1,8 +1,6 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
-using GitOpsKafka.Adapters.Kafka.Records;
-using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Backup.Kafka.Protocol;
-using GitOpsKafka.Backup.Restore.Protocol;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Integration.Protocol;

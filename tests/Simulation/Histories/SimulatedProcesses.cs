@@ -186,8 +186,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
                 typeof(ExternalConnectLoop),
                 typeof(RegistryScanLoop),
                 typeof(ConnectScanLoop),
-                typeof(SubjectRetryLoop),
-                typeof(ConnectorRetryLoop)
+                typeof(RejectionRetryLoop)
             );
         }
 

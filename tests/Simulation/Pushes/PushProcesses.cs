@@ -91,8 +91,7 @@ internal sealed class PushProcesses(SimulationEnvironment environment, Simulated
             provider.RunLoopAsync<ConnectorRemovalLoop>,
             provider.RunLoopAsync<ExternalRegistryLoop>,
             provider.RunLoopAsync<ExternalConnectLoop>,
-            provider.RunLoopAsync<SubjectRetryLoop>,
-            provider.RunLoopAsync<ConnectorRetryLoop>,
+            provider.RunLoopAsync<RejectionRetryLoop>,
             pump.RunAsync
         );
     }

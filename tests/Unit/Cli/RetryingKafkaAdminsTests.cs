@@ -1,6 +1,6 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Time.Testing;

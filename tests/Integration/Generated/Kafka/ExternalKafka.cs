@@ -1,5 +1,5 @@
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Simulation.Generated.Model;

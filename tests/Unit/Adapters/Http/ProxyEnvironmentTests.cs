@@ -1,5 +1,5 @@
 using System.Net;
-using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Network;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Http;
 

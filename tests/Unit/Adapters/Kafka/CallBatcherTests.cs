@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
 

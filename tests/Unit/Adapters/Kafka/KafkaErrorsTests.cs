@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
 

@@ -1,5 +1,5 @@
-using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;

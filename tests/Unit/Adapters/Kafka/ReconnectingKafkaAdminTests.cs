@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Ports;

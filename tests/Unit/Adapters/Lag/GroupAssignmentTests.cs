@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Lag;

@@ -5,6 +5,7 @@ using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Observation;

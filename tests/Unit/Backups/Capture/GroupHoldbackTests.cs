@@ -1,7 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Records;
 using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;

@@ -1,8 +1,8 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;

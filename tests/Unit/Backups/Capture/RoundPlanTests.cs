@@ -1,9 +1,10 @@
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
 

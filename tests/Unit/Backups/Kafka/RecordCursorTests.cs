@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
-using GitOpsKafka.Adapters.Kafka.Records;
-using GitOpsKafka.Backup.Kafka.Protocol;
+using GitOpsKafka.Backup.Kafka.Compression;
+using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Kafka;
 

@@ -1,9 +1,9 @@
 using CsCheck;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Records;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Unit.Backups.Format;

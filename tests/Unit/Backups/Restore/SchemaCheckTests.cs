@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
-using GitOpsKafka.Adapters.Kafka.Records;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Restore.Schemas;
+using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;

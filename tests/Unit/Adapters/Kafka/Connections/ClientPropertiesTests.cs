@@ -1,5 +1,5 @@
 using System.Text;
-using GitOpsKafka.Adapters.Kafka.Connections;
+using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.TestCluster;
 

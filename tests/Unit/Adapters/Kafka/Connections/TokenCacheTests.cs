@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Connections.Tokens;
+using GitOpsKafka.Kafka.Connections.Tokens;
 using GitOpsKafka.Platform.Connections;
 using Microsoft.Extensions.Time.Testing;
 

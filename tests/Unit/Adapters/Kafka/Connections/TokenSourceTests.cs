@@ -1,7 +1,7 @@
 using System.Buffers.Text;
 using System.Net;
 using System.Text;
-using GitOpsKafka.Adapters.Kafka.Connections.Tokens;
+using GitOpsKafka.Kafka.Connections.Tokens;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.TestCluster;
 using Microsoft.Extensions.Time.Testing;

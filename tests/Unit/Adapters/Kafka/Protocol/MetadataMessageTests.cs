@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;

@@ -1,7 +1,7 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
-using GitOpsKafka.Adapters.Kafka.Connections;
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kafka.Protocol;
+using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -1,9 +1,0 @@
-using System.Collections.Immutable;
-using Confluent.Kafka;
-
-namespace GitOpsKafka.Adapters.Kafka.Protocol;
-
-/// <summary>The configuration of one topic or broker in a DescribeConfigs response. Immutable.</summary>
-/// <param name="Name">The topic name or the broker id.</param>
-/// <param name="Error">The reason why no configuration was returned; NoError on success.</param>
-internal sealed record ConfigsResponse(string Name, Error Error, ImmutableArray<SettingResponse> Settings);

@@ -1,9 +1,0 @@
-namespace GitOpsKafka.Adapters.Kafka.Protocol;
-
-/// <summary>A topic to create. Immutable.</summary>
-internal sealed record NewTopic(
-    string Name,
-    int Partitions,
-    int ReplicationFactor,
-    IReadOnlyDictionary<string, string> Config
-);

@@ -1,0 +1,137 @@
+using Confluent.Kafka;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// IncrementalAlterConfigs, version 1 (Kafka 2.4 and later), which alters the configuration of topics and brokers.
+/// Pure. Source: KIP-339, KIP-226 and https://kafka.apache.org/protocol#The_Messages_IncrementalAlterConfigs.
+/// </summary>
+internal static class AlterConfigsMessage
+{
+    private const byte Set = 0;
+    private const byte Delete = 1;
+
+    private static readonly ApiRange Versions = new(ApiKey.IncrementalAlterConfigs, 1, 1);
+
+    /// <summary>Alters the configuration of topics. Any broker forwards the request to the controller.</summary>
+    /// <param name="topics">At most one change per topic.</param>
+    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> ForTopics(IReadOnlyList<TopicConfigChange> topics) =>
+        CreateForTopics(topics, validateOnly: false);
+
+    /// <summary>The request of <see cref="ForTopics"/> with <c>validateOnly</c>: Kafka changes nothing.</summary>
+    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> ValidateForTopics(
+        IReadOnlyList<TopicConfigChange> topics
+    ) => CreateForTopics(topics, validateOnly: true);
+
+    private static BrokerRequest<IReadOnlyList<CallResult<bool>>> CreateForTopics(
+        IReadOnlyList<TopicConfigChange> topics,
+        bool validateOnly
+    ) =>
+        new(
+            WriteBatch.Describe(topics, "alter topic configurations"),
+            Versions,
+            version => WriteTopics(version, topics, validateOnly),
+            (_, response) => ReadTopics(topics, response)
+        );
+
+    /// <summary>
+    /// Alters the cluster-wide default, whose resource name is empty. Any broker forwards the request to the
+    /// controller.
+    /// </summary>
+    /// <param name="changes">The new values. A null value deletes the setting.</param>
+    public static BrokerRequest<bool> ForAllBrokers(IReadOnlyDictionary<string, string?> changes) =>
+        Create("alter the cluster-wide broker configuration", "", changes);
+
+    /// <summary>Alters the configuration of one broker. The request must be sent to that broker.</summary>
+    /// <param name="changes">The new values. A null value deletes the setting.</param>
+    public static BrokerRequest<bool> ForBroker(int broker, IReadOnlyDictionary<string, string?> changes) =>
+        Create($"alter the configuration of broker {broker}", ConfigsMessage.BrokerResourceName(broker), changes);
+
+    /// <summary>The request of <see cref="ForAllBrokers"/> with <c>validateOnly</c>: Kafka changes nothing.</summary>
+    public static BrokerRequest<bool> ValidateForAllBrokers(IReadOnlyDictionary<string, string?> changes) =>
+        Create("validate broker configuration", "", changes, validateOnly: true);
+
+    /// <summary>Alters the configuration of a group, which need not exist (Kafka 4.0 and later).</summary>
+    public static BrokerRequest<Error> ForGroup(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        bool validateOnly
+    ) =>
+        new(
+            $"alter the configuration of group {group}",
+            Versions,
+            version => WriteSingle(version, ConfigsMessage.GroupResource, group, changes, validateOnly),
+            static (_, response) => ResponseReader.AtSingleResult(response).ReadItemError()
+        );
+
+    private static BrokerRequest<bool> Create(
+        string operation,
+        string name,
+        IReadOnlyDictionary<string, string?> changes,
+        bool validateOnly = false
+    ) =>
+        new(
+            operation,
+            Versions,
+            version => WriteSingle(version, ConfigsMessage.BrokerResource, name, changes, validateOnly),
+            (_, response) => ReadResponse(operation, response)
+        );
+
+    private static byte[] WriteSingle(
+        short version,
+        byte resourceType,
+        string name,
+        IReadOnlyDictionary<string, string?> changes,
+        bool validateOnly
+    )
+    {
+        var request = new RequestWriter(Versions.Key, version).ArrayLength(1);
+        WriteResource(request, resourceType, name, changes);
+        return request.Boolean(validateOnly).NoTags().ToArray();
+    }
+
+    private static byte[] WriteTopics(short version, IReadOnlyList<TopicConfigChange> topics, bool validateOnly)
+    {
+        var request = new RequestWriter(Versions.Key, version).ArrayLength(topics.Count);
+        foreach (var topic in topics)
+            WriteResource(request, ConfigsMessage.TopicResource, topic.Name, topic.Changes);
+        return request.Boolean(validateOnly).NoTags().ToArray();
+    }
+
+    private static void WriteResource(
+        RequestWriter request,
+        byte resourceType,
+        string name,
+        IReadOnlyDictionary<string, string?> changes
+    )
+    {
+        request.Byte(resourceType).Text(name).ArrayLength(changes.Count);
+        foreach (var (setting, value) in changes.OrderBy(change => change.Key, StringComparer.Ordinal))
+            request.Text(setting).Byte(value is null ? Delete : Set).Text(value).NoTags();
+        request.NoTags();
+    }
+
+    /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
+    private static List<CallResult<bool>> ReadTopics(IReadOnlyList<TopicConfigChange> topics, ReadOnlySpan<byte> bytes)
+    {
+        var response = new ResponseReader(bytes);
+        response.ReadInt32(); // throttle time
+        var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var error = response.ReadItemError();
+            response.ReadByte(); // resource type
+            errors[response.ReadString() ?? ""] = error;
+            response.SkipTaggedFields();
+        }
+
+        return [.. topics.Select(topic => CallResult.Of(topic, errors.GetValueOrDefault(topic.Name)))];
+    }
+
+    private static bool ReadResponse(string operation, ReadOnlySpan<byte> bytes)
+    {
+        var response = ResponseReader.AtSingleResult(bytes);
+        KafkaErrors.ThrowIfError(operation, response.ReadInt16(), response.ReadString());
+        return true;
+    }
+}

@@ -1,0 +1,92 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// ApiVersions, versions 3 and 4, which returns the API versions that a broker supports and the features of the
+/// cluster. Version 3 requires Kafka 2.4. Version 4 also reports features whose minimum level is 0. Pure. Source:
+/// KIP-511, KIP-584 and https://kafka.apache.org/protocol#The_Messages_ApiVersions.
+/// </summary>
+internal static class ApiVersionsMessage
+{
+    private const string Operation = "describe features";
+    private const ApiKey Key = ApiKey.ApiVersions;
+    private const int SupportedFeaturesTag = 0;
+    private const int FinalizedEpochTag = 1;
+    private const int FinalizedFeaturesTag = 2;
+
+    public static BrokerRequest<BrokerVersions> Request { get; } =
+        new(Operation, new ApiRange(Key, 3, 4), Write, static (_, response) => ReadResponse(response));
+
+    /// <summary>
+    /// The request in the version that every supported broker accepts. It starts the version negotiation.
+    /// </summary>
+    public static byte[] InitialRequest { get; } = Write(3);
+
+    /// <summary>Parses a response.</summary>
+    /// <exception cref="GitOpsKafka.Platform.Ports.KafkaAdminException">The broker reported an error.</exception>
+    /// <exception cref="IOException">The response is malformed.</exception>
+    public static BrokerVersions ReadResponse(ReadOnlySpan<byte> bytes)
+    {
+        // This is the only response whose header has no tagged fields, so that clients of any version can parse it.
+        var response = ResponseReader.WithoutHeader(bytes);
+        response.ReadInt32(); // correlation id
+        KafkaErrors.ThrowIfError(Operation, response.ReadInt16());
+        var requests = ImmutableDictionary.CreateBuilder<ApiKey, ApiRange>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var range = new ApiRange((ApiKey)response.ReadInt16(), response.ReadInt16(), response.ReadInt16());
+            response.SkipTaggedFields();
+            requests[range.Key] = range;
+        }
+
+        response.ReadInt32(); // throttle time
+        return WithFeatures(new BrokerVersions(requests.ToImmutable()), ref response);
+    }
+
+    private static byte[] Write(short version) =>
+        new RequestWriter(Key, version).Text("gitopskafka").Text("1").NoTags().ToArray();
+
+    private static BrokerVersions WithFeatures(BrokerVersions versions, ref ResponseReader response)
+    {
+        for (var tags = response.ReadTagCount(); tags > 0; tags--)
+        {
+            var tag = response.ReadTaggedField(out var field);
+            versions = tag switch
+            {
+                SupportedFeaturesTag => versions with { Supported = ReadSupportedFeatures(ref field) },
+                FinalizedEpochTag => versions with { Epoch = field.ReadInt64() },
+                FinalizedFeaturesTag => versions with { Finalized = ReadFinalizedFeatures(ref field) },
+                _ => versions,
+            };
+        }
+
+        return versions;
+    }
+
+    private static ImmutableSortedDictionary<string, FeatureLevels> ReadSupportedFeatures(ref ResponseReader field)
+    {
+        var features = ImmutableSortedDictionary.CreateBuilder<string, FeatureLevels>(StringComparer.Ordinal);
+        for (var count = field.ReadArrayLength(); count > 0; count--)
+        {
+            features[field.ReadString() ?? ""] = new FeatureLevels(field.ReadInt16(), field.ReadInt16());
+            field.SkipTaggedFields();
+        }
+
+        return features.ToImmutable();
+    }
+
+    private static ImmutableSortedDictionary<string, int> ReadFinalizedFeatures(ref ResponseReader field)
+    {
+        var features = ImmutableSortedDictionary.CreateBuilder<string, int>(StringComparer.Ordinal);
+        for (var count = field.ReadArrayLength(); count > 0; count--)
+        {
+            features[field.ReadString() ?? ""] = field.ReadInt16();
+            field.ReadInt16(); // minimum level, unused
+            field.SkipTaggedFields();
+        }
+
+        return features.ToImmutable();
+    }
+}

@@ -1,0 +1,86 @@
+using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Network;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// An authenticated connection and the API versions of the broker process behind it. The versions stay valid as long
+/// as the connection, because a broker closes its connections when it restarts. Not thread-safe.
+/// </summary>
+internal sealed class BrokerSession(BrokerConnection connection, BrokerVersions versions) : IDisposable
+{
+    private bool _hasResponded;
+
+    /// <summary>
+    /// Returns whether the SASL session is about to expire, after which the broker closes the connection at the next
+    /// request (KIP-368). Null if the connection has no SASL session.
+    /// </summary>
+    public Func<bool>? HasExpired { get; init; }
+
+    /// <summary>Called if the first request gets no response. It may throw an exception that names the cause.</summary>
+    public Func<CancellationToken, Task>? ExplainFirstFailure { get; init; }
+
+    /// <summary>Whether the broker has closed this idle connection, or would close it at the next request.</summary>
+    public bool IsClosed => HasExpired?.Invoke() == true || connection.IsClosed;
+
+    /// <summary>Connects to a broker, authenticates and reads its API versions.</summary>
+    /// <param name="security">Null for a plaintext connection without authentication.</param>
+    public static async Task<BrokerSession> OpenAsync(
+        BrokerView broker,
+        ClientSecurity? security,
+        IPortForwarder? forwarder,
+        CancellationToken cancellationToken
+    )
+    {
+        if (security is not null)
+            return await security.OpenAsync(broker, forwarder, cancellationToken);
+        var opened = await BrokerConnection.OpenAsync(broker.Host, broker.Port, forwarder, cancellationToken);
+        try
+        {
+            return new BrokerSession(opened, await ReadVersionsAsync(opened, cancellationToken));
+        }
+        catch
+        {
+            opened.Dispose();
+            throw;
+        }
+    }
+
+    public static async Task<BrokerVersions> ReadVersionsAsync(
+        BrokerConnection opened,
+        CancellationToken cancellationToken
+    ) =>
+        ApiVersionsMessage.ReadResponse(
+            await opened.ExchangeAsync(ApiVersionsMessage.InitialRequest, cancellationToken)
+        );
+
+    /// <summary>Sends the request in the highest version that both sides support.</summary>
+    /// <exception cref="UnsupportedApiVersionException">There is no common version.</exception>
+    /// <exception cref="IOException">There is no response, or it is malformed.</exception>
+    public async Task<T> SendAsync<T>(BrokerRequest<T> request, CancellationToken cancellationToken)
+    {
+        var version = versions.NegotiateVersion(request.Versions);
+        var bytes = request.WriteBuffered?.Invoke(version) ?? request.Write(version).AsMemory();
+        byte[] response;
+        try
+        {
+            response = await connection.ExchangeAsync(bytes, request.GetBuffer, cancellationToken);
+        }
+        catch (IOException) when (!_hasResponded && ExplainFirstFailure is { } explain)
+        {
+            await explain(cancellationToken);
+            throw;
+        }
+
+        _hasResponded = true;
+        return request.Read(version, response);
+    }
+
+    /// <summary>Sends a request that has no effect, to check that the broker still responds.</summary>
+    /// <exception cref="IOException">The connection is broken.</exception>
+    public Task ProbeAsync(CancellationToken cancellationToken) =>
+        connection.ExchangeAsync(ApiVersionsMessage.InitialRequest, cancellationToken);
+
+    public void Dispose() => connection.Dispose();
+}

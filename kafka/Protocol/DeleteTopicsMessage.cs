@@ -1,0 +1,64 @@
+using Confluent.Kafka;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// DeleteTopics, versions 4 to 6, which the controller serves. In the preferred version 4, a mutation
+/// quota only delays the client. In later versions, Kafka fails the topics that exceed it. Pure. Source: KIP-599 and
+/// https://kafka.apache.org/protocol#The_Messages_DeleteTopics.
+/// </summary>
+internal static class DeleteTopicsMessage
+{
+    private const short FirstVersionWithIds = 6;
+
+    public static BrokerRequest<List<Result>> ByName(IEnumerable<string> names, TimeSpan timeout) =>
+        Create(minVersion: 4, [.. names.Select(name => ((string?)name, Guid.Empty))], timeout);
+
+    /// <summary>Creates a request that never deletes a newer topic with the same name.</summary>
+    public static BrokerRequest<List<Result>> ById(IEnumerable<Guid> ids, TimeSpan timeout) =>
+        Create(FirstVersionWithIds, [.. ids.Select(id => ((string?)null, id))], timeout);
+
+    private static BrokerRequest<List<Result>> Create(
+        short minVersion,
+        List<(string? Name, Guid Id)> topics,
+        TimeSpan timeout
+    ) =>
+        new(
+            "delete topics",
+            new ApiRange(ApiKey.DeleteTopics, minVersion, 6) { Preferred = 4 },
+            version => Write(version, topics, timeout),
+            static (version, bytes) => Read(version, bytes)
+        );
+
+    private static byte[] Write(short version, List<(string? Name, Guid Id)> topics, TimeSpan timeout)
+    {
+        var request = new RequestWriter(ApiKey.DeleteTopics, version).ArrayLength(topics.Count);
+        foreach (var (name, id) in topics)
+        {
+            request.Text(name);
+            if (version >= FirstVersionWithIds)
+                request.Uuid(id).NoTags();
+        }
+
+        return request.Int32((int)timeout.TotalMilliseconds).NoTags().ToArray();
+    }
+
+    private static List<Result> Read(short version, ReadOnlySpan<byte> bytes)
+    {
+        var response = new ResponseReader(bytes);
+        response.ReadInt32(); // throttle time
+        var results = new List<Result>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var name = response.ReadString() ?? "";
+            var id = version >= FirstVersionWithIds ? response.ReadUuid() : Guid.Empty;
+            results.Add(new Result(name, id, response.ReadItemError(hasMessage: version >= 5)));
+            response.SkipTaggedFields();
+        }
+
+        return results;
+    }
+
+    /// <summary>The result of one topic. Only the identifier that the request used is reliable.</summary>
+    public sealed record Result(string Topic, Guid Id, Error Error);
+}

@@ -1,0 +1,104 @@
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// ListOffsets, versions 4 to 8, which the leader of the partitions serves. Pure. Source:
+/// https://kafka.apache.org/protocol#The_Messages_ListOffsets.
+/// </summary>
+internal static class ListOffsetsMessage
+{
+    /// <summary>The timestamp that requests the start offset.</summary>
+    public const long Earliest = -2;
+
+    /// <summary>The timestamp that requests the end offset.</summary>
+    public const long Latest = -1;
+
+    /// <summary>The timestamp that requests the first offset on the broker's own disk (KIP-405).</summary>
+    public const long EarliestLocal = -4;
+
+    /// <summary>The leader epoch that turns off the broker's check of the epoch.</summary>
+    public const int AnyEpoch = -1;
+
+    private static readonly ApiRange Versions = new(ApiKey.ListOffsets, 4, 6);
+
+    /// <summary>Version 8 (Kafka 3.5) has the same fields, and adds <see cref="EarliestLocal"/>.</summary>
+    private static readonly ApiRange TieredVersions = new(ApiKey.ListOffsets, 8, 8);
+
+    /// <summary>Creates a request for one offset of each partition.</summary>
+    /// <param name="partitions">Partitions of one leader, with their epochs, which a former leader rejects.</param>
+    /// <param name="timestamp">
+    /// <see cref="Earliest"/>, <see cref="Latest"/>, or Unix milliseconds to find the first record at or after that
+    /// time. The offset is -1 if there is no such record.
+    /// </param>
+    /// <param name="readCommitted">Whether the end is the last stable offset instead of the high watermark.</param>
+    public static BrokerRequest<Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>>> Create(
+        IReadOnlyList<(PartitionId Id, int LeaderEpoch)> partitions,
+        long timestamp,
+        bool readCommitted = false
+    ) =>
+        new(
+            "list offsets",
+            timestamp == EarliestLocal ? TieredVersions : Versions,
+            version => Write(version, partitions, timestamp, readCommitted),
+            (version, bytes) => Read(version, bytes, isSearch: timestamp >= 0)
+        );
+
+    private static byte[] Write(
+        short version,
+        IReadOnlyList<(PartitionId Id, int LeaderEpoch)> partitions,
+        long timestamp,
+        bool readCommitted
+    )
+    {
+        var topics = partitions.ToLookup(partition => partition.Id.Topic, StringComparer.Ordinal);
+        var request = new RequestWriter(Versions.Key, version)
+            .Int32(-1) // the replica id of a consumer
+            .Boolean(readCommitted) // the isolation level, which is 1 for read_committed
+            .ArrayLength(topics.Count);
+        foreach (var topic in topics)
+        {
+            request.Text(topic.Key).ArrayLength(topic.Count());
+            foreach (var partition in topic)
+                request.Int32(partition.Id.Number).Int32(partition.LeaderEpoch).Int64(timestamp).NoTags();
+            request.NoTags();
+        }
+
+        return request.NoTags().ToArray();
+    }
+
+    private static Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>> Read(
+        short version,
+        ReadOnlySpan<byte> bytes,
+        bool isSearch
+    )
+    {
+        var response = new ResponseReader(bytes, Versions.Key.IsFlexible(version));
+        response.ReadInt32(); // throttle time
+        var offsets = new Dictionary<PartitionId, CallResult<(long Offset, long Timestamp)>>();
+        for (var topics = response.ReadArrayLength(); topics > 0; topics--)
+        {
+            var topic = response.ReadString() ?? "";
+            for (var partitions = response.ReadArrayLength(); partitions > 0; partitions--)
+            {
+                var partition = new PartitionId(topic, response.ReadInt32());
+                var error = (ErrorCode)response.ReadInt16();
+                var timestamp = response.ReadInt64();
+                var offset = response.ReadInt64();
+                response.ReadInt32(); // leader epoch
+                response.SkipTaggedFields();
+                if (error == ErrorCode.NoError && offset < 0 && !isSearch)
+                    error = ErrorCode.OffsetNotAvailable;
+                offsets[partition] =
+                    error == ErrorCode.NoError
+                        ? new((offset, timestamp))
+                        : new(default, KafkaErrors.ToException($"list the offsets of {partition}", error));
+            }
+
+            response.SkipTaggedFields();
+        }
+
+        return offsets;
+    }
+}

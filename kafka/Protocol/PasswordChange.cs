@@ -1,0 +1,51 @@
+using System.Security.Cryptography;
+using System.Text;
+using GitOpsKafka.Platform.Credentials;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// The new SCRAM-SHA-512 credential of one user, or its removal. It holds a salted hash and never the password.
+/// Immutable. Source: RFC 5802.
+/// </summary>
+internal sealed class PasswordChange : IBatchedWrite
+{
+    private const int SaltLength = 32;
+
+    private PasswordChange(string user) => Name = user;
+
+    /// <summary>The user name.</summary>
+    public string Name { get; }
+
+    public string Operation => $"{(IsRemoval ? "remove" : "set")} the password of user {Name}";
+
+    public int Weight => WriteBatch.Weight(1, Name);
+
+    public bool IsRemoval => SaltedPassword.IsEmpty;
+
+    public int Iterations { get; private init; }
+
+    public ReadOnlyMemory<byte> Salt { get; private init; }
+
+    public ReadOnlyMemory<byte> SaltedPassword { get; private init; }
+
+    /// <summary>Hashes the password with a random salt, which takes a few milliseconds of CPU time by design.</summary>
+    public static PasswordChange Set(string user, Password password, int iterations)
+    {
+        var salt = RandomNumberGenerator.GetBytes(SaltLength);
+        return new PasswordChange(user)
+        {
+            Iterations = iterations,
+            Salt = salt,
+            SaltedPassword = Rfc2898DeriveBytes.Pbkdf2(
+                Encoding.UTF8.GetBytes(password.Reveal()),
+                salt,
+                iterations,
+                HashAlgorithmName.SHA512,
+                SHA512.HashSizeInBytes
+            ),
+        };
+    }
+
+    public static PasswordChange Remove(string user) => new(user);
+}

@@ -1,0 +1,147 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// DescribeClientQuotas, version 1 (Kafka 2.8 and later), which any broker serves. Pure. Source: KIP-546 and
+/// https://kafka.apache.org/protocol#The_Messages_DescribeClientQuotas.
+/// </summary>
+internal static class QuotasMessage
+{
+    public const string User = "user";
+    public const string ClientId = "client-id";
+    public const string Ip = "ip";
+
+    public const string ProducerByteRate = "producer_byte_rate";
+    public const string ConsumerByteRate = "consumer_byte_rate";
+    public const string RequestPercentage = "request_percentage";
+    public const string ControllerMutationRate = "controller_mutation_rate";
+    public const string ConnectionCreationRate = "connection_creation_rate";
+
+    private const string Operation = "describe quotas";
+    private const ApiKey Key = ApiKey.DescribeClientQuotas;
+    private const byte ExactName = 0;
+
+    /// <summary>Requests all quotas with Kafka's names. The filter is empty and not strict.</summary>
+    public static BrokerRequest<List<LiveQuota>> Verbatim { get; } =
+        new(
+            Operation,
+            new ApiRange(Key, 1, 1),
+            static version => new RequestWriter(Key, version).ArrayLength(0).Boolean(false).NoTags().ToArray(),
+            static (_, response) => Read(response)
+        );
+
+    /// <summary>Requests all quotas whose entity types are known.</summary>
+    public static BrokerRequest<ImmutableDictionary<QuotaEntity, QuotaLimits>> Request { get; } = Verbatim.Map(Decode);
+
+    /// <summary>
+    /// Requests the quota that applies to a user regardless of the client id. The strict filter excludes all other
+    /// quotas.
+    /// </summary>
+    public static BrokerRequest<ImmutableDictionary<QuotaEntity, QuotaLimits>> ForUser(string name) =>
+        new(
+            Operation,
+            new ApiRange(Key, 1, 1),
+            version =>
+                new RequestWriter(Key, version)
+                    .ArrayLength(1)
+                    .Text(User)
+                    .Byte(ExactName)
+                    .Text(name)
+                    .NoTags()
+                    .Boolean(true)
+                    .NoTags()
+                    .ToArray(),
+            static (_, response) => Decode(Read(response))
+        );
+
+    /// <summary>Reads an entity, which has the same encoding in the response to a change.</summary>
+    public static IReadOnlyDictionary<string, string?> ReadEntity(ref ResponseReader response)
+    {
+        var entity = new SortedDictionary<string, string?>(StringComparer.Ordinal);
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            entity[response.ReadString() ?? ""] = response.ReadString();
+            response.SkipTaggedFields();
+        }
+
+        return entity;
+    }
+
+    /// <returns>Null if a part has an unknown type, such as Redpanda's <c>client-id-prefix</c>.</returns>
+    public static QuotaEntity? DecodeEntity(IReadOnlyDictionary<string, string?> parts)
+    {
+        var entity = new QuotaEntity();
+        foreach (var (type, text) in parts)
+        {
+            var name = new QuotaName(text);
+            entity = type switch
+            {
+                _ when entity is null => null,
+                User => entity with { User = name },
+                ClientId => entity with { ClientId = name },
+                Ip => entity with { Ip = name },
+                // If only the unknown part were ignored, the quota would be attributed to the wrong entity.
+                _ => null,
+            };
+        }
+
+        return entity;
+    }
+
+    private static List<LiveQuota> Read(ReadOnlySpan<byte> bytes)
+    {
+        var response = new ResponseReader(bytes);
+        response.ReadInt32(); // throttle time
+        KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
+        var quotas = new List<LiveQuota>();
+        for (var entries = response.ReadArrayLength(); entries > 0; entries--)
+        {
+            var entity = ReadEntity(ref response);
+            var limits = new SortedDictionary<string, double>(StringComparer.Ordinal);
+            for (var count = response.ReadArrayLength(); count > 0; count--)
+            {
+                limits[response.ReadString() ?? ""] = response.ReadFloat64();
+                response.SkipTaggedFields();
+            }
+
+            response.SkipTaggedFields();
+            quotas.Add(new LiveQuota(entity, limits));
+        }
+
+        return quotas;
+    }
+
+    private static ImmutableDictionary<QuotaEntity, QuotaLimits> Decode(List<LiveQuota> quotas)
+    {
+        var decoded = ImmutableDictionary.CreateBuilder<QuotaEntity, QuotaLimits>();
+        foreach (var quota in quotas)
+        {
+            if (DecodeEntity(quota.Entity) is { } entity)
+                decoded[entity] = DecodeLimits(quota);
+        }
+
+        return decoded.ToImmutable();
+    }
+
+    /// <summary>Ignores the limits that newer brokers may add.</summary>
+    private static QuotaLimits DecodeLimits(LiveQuota quota)
+    {
+        var limits = QuotaLimits.None;
+        foreach (var (limit, value) in quota.Limits)
+        {
+            limits = limit switch
+            {
+                ProducerByteRate => limits with { ProducerByteRate = (long)value },
+                ConsumerByteRate => limits with { ConsumerByteRate = (long)value },
+                RequestPercentage => limits with { RequestPercentage = value },
+                ControllerMutationRate => limits with { ControllerMutationRate = value },
+                ConnectionCreationRate => limits with { ConnectionCreationRate = (int)value },
+                _ => limits,
+            };
+        }
+
+        return limits;
+    }
+}

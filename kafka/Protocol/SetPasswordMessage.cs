@@ -1,0 +1,59 @@
+using Confluent.Kafka;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// AlterUserScramCredentials, version 0, which the controller serves. Pure. Source: KIP-554 and
+/// https://kafka.apache.org/protocol#The_Messages_AlterUserScramCredentials.
+/// </summary>
+internal static class SetPasswordMessage
+{
+    private const ApiKey Key = ApiKey.AlterUserScramCredentials;
+
+    /// <summary>Creates a request whose result for a change is false if the user had no password to remove.</summary>
+    /// <param name="changes">At most one change per user.</param>
+    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<PasswordChange> changes) =>
+        new(
+            WriteBatch.Describe(changes, "alter passwords"),
+            new ApiRange(Key, 0, 0),
+            version => Write(version, changes),
+            (_, response) => Read(changes, response)
+        );
+
+    private static byte[] Write(short version, IReadOnlyList<PasswordChange> changes)
+    {
+        var removals = changes.Where(change => change.IsRemoval).ToList();
+        var request = new RequestWriter(Key, version).ArrayLength(removals.Count);
+        foreach (var removal in removals)
+            request.Text(removal.Name).Byte(PasswordsMessage.Sha512).NoTags();
+        request.ArrayLength(changes.Count - removals.Count);
+        foreach (var change in changes.Where(change => !change.IsRemoval))
+        {
+            request.Text(change.Name).Byte(PasswordsMessage.Sha512).Int32(change.Iterations);
+            request.Bytes(change.Salt.Span).Bytes(change.SaltedPassword.Span).NoTags();
+        }
+
+        return request.NoTags().ToArray();
+    }
+
+    /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
+    private static List<CallResult<bool>> Read(IReadOnlyList<PasswordChange> changes, ReadOnlySpan<byte> bytes)
+    {
+        var response = new ResponseReader(bytes);
+        response.ReadInt32(); // throttle time
+        var errors = new Dictionary<string, Error>(StringComparer.Ordinal);
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var user = response.ReadString() ?? "";
+            errors[user] = response.ReadItemError();
+            response.SkipTaggedFields();
+        }
+
+        return
+        [
+            .. changes.Select(change =>
+                CallResult.Of(change, errors.GetValueOrDefault(change.Name), notFound: ErrorCode.ResourceNotFound)
+            ),
+        ];
+    }
+}

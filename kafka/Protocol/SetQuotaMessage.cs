@@ -1,0 +1,88 @@
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Kafka.Protocol;
+
+/// <summary>
+/// AlterClientQuotas, version 1 (Kafka 2.8 and later). Any broker forwards it to the controller. Pure. Source: KIP-546
+/// and https://kafka.apache.org/protocol#The_Messages_AlterClientQuotas.
+/// </summary>
+internal static class SetQuotaMessage
+{
+    private const string Operation = "set quotas";
+    private const ApiKey Key = ApiKey.AlterClientQuotas;
+
+    /// <param name="changes">At most one change per entity.</param>
+    public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<QuotaChange> changes) =>
+        Create(WriteBatch.Describe(changes, Operation), [.. changes.Select(EntryOf)])
+            // Kafka returns the results in any order.
+            .Map(results => results.ToLookup(result => result.Entity, result => result.Error))
+            .Map<IReadOnlyList<CallResult<bool>>>(errors =>
+                [.. changes.Select(change => CallResult.Of(change, errors[change.Entity].FirstOrDefault()))]
+            );
+
+    /// <summary>Sets the given limits and keeps the others. The request fails with the first error.</summary>
+    public static BrokerRequest<bool> Merge(IEnumerable<LiveQuota> quotas) =>
+        Create(Operation, [.. quotas.Select(EntryOf)])
+            .Map(results => results.ConvertAll(result => result.Error))
+            .FailOnAnyError();
+
+    private static BrokerRequest<List<(QuotaEntity? Entity, Error Error)>> Create(
+        string operation,
+        List<Entry> entries
+    ) => new(operation, new ApiRange(Key, 1, 1), version => Write(version, entries), static (_, bytes) => Read(bytes));
+
+    /// <summary>Kafka accepts the removal of a limit that is not set or that does not apply to the entity.</summary>
+    private static Entry EntryOf(QuotaChange change) =>
+        new(
+            change.EntityParts(),
+            [
+                (QuotasMessage.ProducerByteRate, change.Limits.ProducerByteRate),
+                (QuotasMessage.ConsumerByteRate, change.Limits.ConsumerByteRate),
+                (QuotasMessage.RequestPercentage, change.Limits.RequestPercentage),
+                (QuotasMessage.ControllerMutationRate, change.Limits.ControllerMutationRate),
+                (QuotasMessage.ConnectionCreationRate, change.Limits.ConnectionCreationRate),
+            ]
+        );
+
+    private static Entry EntryOf(LiveQuota quota) =>
+        new(
+            [.. quota.Entity.Select(part => (part.Key, part.Value))],
+            [.. quota.Limits.Select(limit => (limit.Key, (double?)limit.Value))]
+        );
+
+    private static byte[] Write(short version, List<Entry> entries)
+    {
+        var request = new RequestWriter(Key, version).ArrayLength(entries.Count);
+        foreach (var (entity, limits) in entries)
+        {
+            request.ArrayLength(entity.Count);
+            foreach (var (type, name) in entity)
+                request.Text(type).Text(name).NoTags();
+            request.ArrayLength(limits.Count);
+            foreach (var (limit, value) in limits)
+                request.Text(limit).Float64(value ?? 0).Boolean(value is null).NoTags();
+            request.NoTags();
+        }
+
+        return request.Boolean(false).NoTags().ToArray(); // validateOnly is false
+    }
+
+    private static List<(QuotaEntity? Entity, Error Error)> Read(ReadOnlySpan<byte> bytes)
+    {
+        var response = new ResponseReader(bytes);
+        response.ReadInt32(); // throttle time
+        var results = new List<(QuotaEntity?, Error)>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var error = response.ReadItemError();
+            results.Add((QuotasMessage.DecodeEntity(QuotasMessage.ReadEntity(ref response)), error));
+            response.SkipTaggedFields();
+        }
+
+        return results;
+    }
+
+    /// <param name="Limits">A null value removes the limit.</param>
+    private sealed record Entry(List<(string Type, string? Name)> Entity, List<(string Name, double? Value)> Limits);
+}
