@@ -23,7 +23,7 @@ internal sealed record Module(string Name, params string[] Uses)
                 "cli/Check/",
             ],
         },
-        new("Clusters")
+        new("Clusters", "Sources")
         {
             Parts =
             [

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
-using GitOpsKafka.Platform.Kinds.Karapace.Rules;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
@@ -68,7 +67,7 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
             .. SubjectRules.All,
             .. SchemaSourceRules.All,
             .. ExternalServiceRules.ForDependents<Schema>(),
-            KarapaceRules.Mode<Schema>(schema => schema.Spec.Mode),
+            SchemaPlanning.ModeRule,
         ];
 
     internal override bool NeedsValidation(Change change) =>

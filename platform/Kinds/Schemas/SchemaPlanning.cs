@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Karapace;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
+using GitOpsKafka.Platform.Kinds.Karapace.Rules;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Servers;
@@ -15,9 +16,11 @@ internal static class SchemaPlanning
     /// </summary>
     public const string RefusedByRegistry = nameof(RefusedByRegistry);
 
+    public static Rule ModeRule { get; } = KarapaceRules.Mode<Schema>(schema => schema.Spec.Mode);
+
     public static Change? Plan(ResourceDifference difference, Schema schema, ObservedState observed)
     {
-        if (KarapaceGuards.NotServed(schema, NoRelatedResources.Instance) is { } notServed)
+        if (KarapaceGuards.NotServed([ModeRule], schema, NoRelatedResources.Instance) is { } notServed)
             return difference.ToChange([], ExternalDifferences.None, notServed);
         var policy = ServerPolicy.Of(schema.RegistryKey, observed);
         var foreign = policy.CheckOwnership(schema);

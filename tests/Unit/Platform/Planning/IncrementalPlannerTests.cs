@@ -29,7 +29,7 @@ public sealed class IncrementalPlannerTests
         World.Subject(type: "long"),
         World.Connector(),
         Moved(World.Topic("b"), "streaming", cluster: "payments"),
-        Moved(World.Topic("a"), "shop", cluster: "orders"),
+        Moved(World.Topic("a-of-tenant"), "shop", cluster: "orders"),
     ];
 
     private readonly IncrementalPlanner _planner = new();
@@ -130,6 +130,7 @@ public sealed class IncrementalPlannerTests
     {
         var json = topic.Manifest.ToNode();
         json["metadata"]!["namespace"] = @namespace;
+        json["spec"]!["topicName"] = topic.Key.Name.Split('-')[0];
         json["spec"]!["clusterRef"] = new JsonObject { ["name"] = cluster, ["namespace"] = "streaming" };
         return World.Desired(json.ToJsonString());
     }
@@ -170,11 +171,7 @@ public sealed class IncrementalPlannerTests
             3 => world.RemoveFromGit(child.Key),
             4 => world.Has(child),
             5 => world.HasUnmanaged(child),
-            6 when isLive && childKey.Namespace == "streaming" => world.Lacks(
-                childKey.Type,
-                childKey.Name,
-                choice % 2 == 0 ? $"uid-{choice}" : null
-            ),
+            6 when isLive => world.Lacks(childKey.Type, childKey.Name, choice % 2 == 0 ? $"uid-{choice}" : null),
             7 => world.ReplaceSpec(child),
             8 => world.Edit(key => key == childKey, json => SetCondition(json, choice)),
             9 => world.Has(parent),
