@@ -306,5 +306,11 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _offsets.DescribeRetentionAsync(topics, cancellationToken);
 
+    /// <exception cref="ArgumentException">The request is a write, which would bypass the audit log.</exception>
+    public Task<T> QueryAsync<T>(IKafkaQuery<T> query, CancellationToken cancellationToken) =>
+        query is BrokerRequest<T> { IsRead: true } request
+            ? _metadata.RequestAsync(request, cancellationToken)
+            : throw new ArgumentException($"{query.Operation} is not a request that only reads", nameof(query));
+
     public void Dispose() => _pool.Dispose();
 }

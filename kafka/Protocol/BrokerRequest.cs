@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Ports;
+
 namespace GitOpsKafka.Kafka.Protocol;
 
 /// <summary>
@@ -14,7 +16,7 @@ internal sealed record BrokerRequest<T>(
     ApiRange Versions,
     Func<short, byte[]> Write,
     Func<short, byte[], T> Read
-)
+) : IKafkaQuery<T>
 {
     /// <summary>
     /// Returns an array of at least the given length that receives the response. Null allocates a new array.
@@ -25,12 +27,13 @@ internal sealed record BrokerRequest<T>(
     public Func<short, ReadOnlyMemory<byte>>? WriteBuffered { get; init; }
 
     /// <summary>Whether the request changes nothing, so that it is always safe to repeat.</summary>
-    public bool IsRead => Versions.Key.IsRead();
+    public bool IsRead { get; init; } = Versions.Key.IsRead();
 
     /// <summary>Returns the same request with a converted response.</summary>
     public BrokerRequest<TResult> Map<TResult>(Func<T, TResult> convert) =>
         new(Operation, Versions, Write, (version, bytes) => convert(Read(version, bytes)))
         {
+            IsRead = IsRead,
             GetBuffer = GetBuffer,
             WriteBuffered = WriteBuffered,
         };

@@ -340,6 +340,9 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
+    public Task<T> QueryAsync<T>(IKafkaQuery<T> query, CancellationToken cancellationToken) =>
+        ReadAsync(query.Operation, admin => admin.QueryAsync(query, cancellationToken), cancellationToken);
+
     /// <summary>Intercepts a call.</summary>
     /// <param name="call">The description of the call.</param>
     /// <param name="invoke">Performs the call on the given admin client.</param>

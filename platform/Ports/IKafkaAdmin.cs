@@ -145,4 +145,7 @@ public interface IKafkaAdmin
     /// </summary>
     /// <param name="listener">Any TLS listener of the broker, by its name in the Kafka configuration.</param>
     Task ReloadCertificatesAsync(int broker, string listener, CancellationToken cancellationToken);
+
+    /// <summary>Sends a request that a module defines, so that a new read needs no change of this interface.</summary>
+    Task<T> QueryAsync<T>(IKafkaQuery<T> query, CancellationToken cancellationToken);
 }

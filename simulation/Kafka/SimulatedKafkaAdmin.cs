@@ -13,6 +13,9 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     public Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken) =>
         cluster.RespondAsync(isWrite: false, ClusterView, cancellationToken);
 
+    public Task<T> QueryAsync<T>(IKafkaQuery<T> query, CancellationToken cancellationToken) =>
+        cluster.RespondAsync(isWrite: false, () => (T)cluster.QueryResponses[query.Operation], cancellationToken);
+
     public Task<KafkaHealthView> DescribeHealthAsync(bool hasQuorum, CancellationToken cancellationToken) =>
         cluster.RespondAsync(
             isWrite: false,

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -46,6 +47,9 @@ public sealed class SimulatedKafkaCluster
     /// <summary>Each occasion on which a partition fell below its <c>min.insync.replicas</c>, oldest first.</summary>
     public IReadOnlyList<UnavailableWrite> UnavailableWrites =>
         Read<IReadOnlyList<UnavailableWrite>>(() => [.. _replication.UnavailableWrites]);
+
+    /// <summary>The response to each <see cref="IKafkaQuery{TResponse}"/>, by its operation.</summary>
+    public ConcurrentDictionary<string, object> QueryResponses { get; } = [];
 
     /// <summary>How often the controller quorum lost its majority.</summary>
     public int QuorumLosses => Read(() => Quorum.Losses);

@@ -67,6 +67,7 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Registered_kind_works_from_Git_to_status()
     {
+        SetViews(0);
         await CreateAsync();
         await UpdateAsync();
         await CountViewsAsync();
@@ -104,10 +105,13 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
 
     private async Task CountViewsAsync()
     {
-        _platform.Boards.Views = 7;
+        SetViews(7);
 
         await _wait.ReadyAsync(Key, live => live.At("status", "views")?.GetInt32() == 7);
     }
+
+    private void SetViews(int views) =>
+        _platform.SimulatedKafka.Cluster(Cluster).QueryResponses[TransactionsMessage.Count.Operation] = views;
 
     private async Task RejectInvalidTextAsync()
     {

@@ -15,7 +15,7 @@ namespace GitOpsKafka.Tests.Architecture;
 /// </summary>
 public sealed class WriteRecordingTests
 {
-    private static readonly string[] ReadVerbs = ["Describe", "Find", "Has", "List", "Probe", "Validate"];
+    private static readonly string[] ReadVerbs = ["Describe", "Find", "Has", "List", "Probe", "Query", "Validate"];
     private static readonly ResourceKey Server = ResourceKey.Of("KafkaCluster", "streaming", "orders");
 
     private static readonly Dictionary<string, MethodInfo> Methods = typeof(IKafkaAdmin)

@@ -2,12 +2,13 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Architecture.ToyKind;
 
-/// <summary>Keeps the number of views in the status of each ready Banner up to date.</summary>
-internal sealed class BannerViewLoop(NoticeBoards boards, StatusWriter status) : ControlLoop
+/// <summary>Keeps the number of views in the status up to date. Each viewer has a transaction.</summary>
+internal sealed class BannerViewLoop(IKafkaAdminProvider kafka, StatusWriter status) : ControlLoop
 {
     public override LoopSettings Settings { get; } =
         new("count the views of", BannerKind.Instance.Type) { Interval = TimeSpan.FromSeconds(1) };
@@ -17,8 +18,10 @@ internal sealed class BannerViewLoop(NoticeBoards boards, StatusWriter status) :
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var current = ResourceJson.Read<Banner>(item.Live.Json).Status!;
-        if (current.Views != boards.Views)
-            await status.WriteIfUnchangedAsync(item.Live, current with { Views = boards.Views }, cancellationToken);
+        var admin = kafka.For(ResourceKinds.ParentOf(item.Live)!);
+        var views = await admin.QueryAsync(TransactionsMessage.Count, cancellationToken);
+        if (current.Views != views)
+            await status.WriteIfUnchangedAsync(item.Live, current with { Views = views }, cancellationToken);
         return LoopResult.Done;
     }
 }

@@ -9,8 +9,6 @@ internal sealed class NoticeBoards
 {
     private readonly ConcurrentDictionary<(ResourceKey Cluster, string Name), string> _texts = new();
 
-    public int? Views { get; set; }
-
     public BoardView Read(ResourceKey cluster) =>
         new(
             _texts

@@ -1,9 +1,11 @@
 using System.Text;
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Tests.Architecture.ToyKind;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
 
@@ -32,6 +34,24 @@ public sealed class RequestVersionTests(SharedCaptureBrokers brokers)
                 topic.Partitions.Select(partition => $"{partition.Leader!.Host}:{partition.Leader.Port}")
             );
         }
+    }
+
+    [SkippableFact]
+    public async Task Module_can_send_a_read_that_the_client_does_not_know_but_no_write()
+    {
+        var bootstrap = (await brokers.GetAsync()).Kafka.Connection.Bootstrap;
+        var timeout = TimeSpan.FromSeconds(30);
+        using var admin = new KafkaAdmin(bootstrap, timeout);
+        var before = await admin.QueryAsync(TransactionsMessage.Count, default);
+        var config = new ProducerConfig { BootstrapServers = bootstrap, TransactionalId = "versions.viewer" };
+        using var producer = new ProducerBuilder<Null, Null>(config).Build();
+
+        producer.InitTransactions(timeout);
+
+        Assert.Equal(before + 1, await admin.QueryAsync(TransactionsMessage.Count, default));
+        await Assert.ThrowsAsync<ArgumentException>(() =>
+            admin.QueryAsync(DeleteTopicsMessage.ByName(["versions.missing"], timeout), default)
+        );
     }
 
     [SkippableFact]

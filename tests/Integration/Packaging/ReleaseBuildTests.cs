@@ -11,7 +11,9 @@ namespace GitOpsKafka.Tests.Integration.Packaging;
 public sealed class ReleaseBuildTests(ITestOutputHelper output)
 {
     private static readonly string Runtime =
-        RuntimeInformation.OSArchitecture == Architecture.Arm64 ? "linux-arm64" : "linux-x64";
+        RuntimeInformation.OSArchitecture == System.Runtime.InteropServices.Architecture.Arm64
+            ? "linux-arm64"
+            : "linux-x64";
 
     [SkippableFact]
     public async Task Release_from_a_Git_URL_works_as_a_tool_and_as_a_kubectl_plugin()
