@@ -36,6 +36,19 @@ public sealed class ChartRenderingTests : IDisposable
     }
 
     [SkippableFact]
+    public async Task Small_profile_has_one_replica_of_everything_and_lets_a_node_drain()
+    {
+        var values = Path.Combine(Checkout.Root, "manifests", "chart", "values-small.yaml");
+
+        var chart = await _chart.RenderAsync(await File.ReadAllTextAsync(values));
+
+        var workloads = chart.OfKind("StatefulSet").Concat(chart.OfKind("Deployment"));
+        Assert.Equal(["1", "1", "1"], workloads.Select(workload => workload["spec"]!["replicas"]!.ToString()));
+        Assert.Equal("1", chart.Variable("worker", "EventCluster__Replicas"));
+        Assert.All(chart.OfKind("PodDisruptionBudget"), budget => Assert.Null(budget["spec"]!["minAvailable"]));
+    }
+
+    [SkippableFact]
     public async Task Tracing_is_configured_for_the_reconciler_and_the_worker()
     {
         var chart = await _chart.RenderAsync(
