@@ -188,6 +188,7 @@ internal static class RuleCatalog
                 "The commit is signed by an allowed signer",
                 "The source is configured to verify signatures."
             ),
+            Error("GIT-09", "File names are distinct", "Rename the files whose names are not UTF-8."),
             Error("GIT-20", "Kustomizations and charts render", "The message has the cause. See docs/repositories.md."),
             Error("GIT-21", "Kustomize and Helm are installed", "Rendering needs kustomize or helm on PATH."),
             Error(

@@ -34,10 +34,14 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
             .ToList();
         // A well-formed Git tree lists plain files in this order already.
         if (sources.Skip(1).Where((source, previous) => CompareNames(sources[previous], source) >= 0).Any())
+        {
+            errors.AddRange(FindDuplicates(sources.Select(source => source.Name)));
             sources =
             [
                 .. sources.DistinctBy(source => source.Name).OrderBy(source => source.Name, StringComparer.Ordinal),
             ];
+        }
+        errors.AddRange(trees.SelectMany(tree => FindDuplicates(tree.Markers.Select(marker => marker.DisplayPath))));
         var parsed = _parsed.Read(sources, errors);
         List<ManifestError> warnings = [.. trees.SelectMany(tree => tree.Warnings), .. selection.Warnings];
         return new SourceContent<TFile>(parsed.Files, parsed.Parsed, [.. errors.Distinct()], warnings, renders)
@@ -51,4 +55,11 @@ internal sealed class SourceReader<TFile>(GitSourceOptions options, ManifestRead
 
     private static int CompareNames(ManifestSource first, ManifestSource second) =>
         string.CompareOrdinal(first.Name, second.Name);
+
+    /// <summary>Names that are not UTF-8 can decode to the same text. Skipping one would prune its resources.</summary>
+    private static IEnumerable<ManifestError> FindDuplicates(IEnumerable<string> names) =>
+        names
+            .CountBy(name => name)
+            .Where(name => name.Value > 1)
+            .Select(name => GitRule.At(name.Key, GitRule.DuplicateName, "names two files: rename them in UTF-8"));
 }

@@ -1,3 +1,4 @@
+using System.Text;
 using GitOpsKafka.Reconciler.Files;
 using LibGit2Sharp;
 
@@ -47,6 +48,25 @@ public sealed class ManifestTreeTests : IDisposable
             Assert.Equal("kind: Schema"u8.ToArray(), file.Read());
             return file;
         }
+    }
+
+    [Fact]
+    public async Task Two_names_that_decode_to_the_same_text_reject_the_commit()
+    {
+        using var origin = new OriginRepository(_folder.Folder("platform.git"));
+        origin.Commit("main", ("orders.yaml", "partitions: 3"));
+        using var repository = new Repository(origin.Path);
+        var tip = repository.Branches["main"].Tip;
+        byte[] Entry(string name) =>
+            [.. Encoding.Latin1.GetBytes($"100644 {name}\0"), .. tip.Tree.Single().Target.Id.RawId];
+        var tree = repository.Lookup<Tree>(
+            repository.ObjectDatabase.Write<Tree>([.. Entry("bär.yaml"), .. Entry("bör.yaml")])
+        );
+        var commit = repository.ObjectDatabase.CreateCommit(tip.Author, tip.Committer, "Rename", tree, [tip], false);
+        repository.Refs.Add("refs/heads/main", commit.Id, allowOverwrite: true);
+        using var source = new GitSourceFixture(origin.Path);
+
+        Assert.Equal("GIT-09", Assert.Single((await source.ReadAsync()).Errors).RuleId);
     }
 
     public void Dispose() => _folder.Dispose();
