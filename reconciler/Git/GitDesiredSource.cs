@@ -18,6 +18,8 @@ namespace GitOpsKafka.Reconciler.Git;
 /// <typeparam name="TFile">The parsed form of one manifest file. See <see cref="ManifestReading{TFile}"/>.</typeparam>
 public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
 {
+    private const string LastReadReference = "refs/gitopskafka/read";
+
     private readonly GitSourceOptions _options;
     private readonly GitUrl _url;
     private readonly CommitReader<TFile> _reader;
@@ -105,12 +107,12 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         }
     }
 
-    /// <summary>Parses the last commit that the previous process has fetched. Most of its files are unchanged.</summary>
+    /// <summary>Parses the last commit that the previous process has read. Most of its files are unchanged.</summary>
     public async Task PrepareAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await _thread.RunAsync(ParseLastFetched, cancellationToken);
+            await _thread.RunAsync(ParseLastRead, cancellationToken);
         }
         catch (Exception failure) when (failure is not OperationCanceledException)
         {
@@ -152,14 +154,16 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         return last;
     }
 
-    private bool ParseLastFetched()
+    private bool ParseLastRead()
     {
         _copy ??= LocalCopy.Acquire(_options.CacheDirectory, _url);
         if (!_copy.HasPacks)
             return false;
         using var repository = _copy.Open();
-        if (repository.Branches.Select(branch => branch.Tip).MaxBy(commit => commit?.Committer.When) is not { } last)
+        if (repository.Lookup<LibGit2Sharp.Commit>(LastReadReference) is not { } last)
             return false;
+        // If this commit exhausts the memory now, the next start must be able to fetch its revert.
+        repository.Refs.Remove(LastReadReference);
         _reader.Parse(repository, last);
         return true;
     }
@@ -295,7 +299,9 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         ReadSlots?.Wait(cancellationToken);
         try
         {
-            return _reader.Read(repository, commit, tip.Branch);
+            var revision = _reader.Read(repository, commit, tip.Branch);
+            repository.Refs.Add(LastReadReference, commit.Id, allowOverwrite: true);
+            return revision;
         }
         finally
         {
