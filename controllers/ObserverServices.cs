@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace GitOpsKafka.Controllers;
 
-/// <summary>Registers the observer of each kind. The reconciler and <c>gitopskafka plan</c> both use it.</summary>
+/// <summary>Registers and creates observers, for the reconciler and for <c>gitopskafka plan</c>.</summary>
 public static class ObserverServices
 {
     /// <summary>Registers the observer of one kind, unless it is already registered.</summary>

@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Connectors;
 
-/// <summary>Registers the services that reconcile KafkaConnectors.</summary>
+/// <summary>Registers the services that reconcile KafkaConnectors and monitor their Connect clusters.</summary>
 internal static class ConnectorModule
 {
     public static IServiceCollection AddConnectorModule(this IServiceCollection services) =>

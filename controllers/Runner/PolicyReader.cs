@@ -24,7 +24,8 @@ internal sealed class PolicyReader(UncachedObserver observer, ObjectWriter objec
     )
     {
         var parent = await ReadAsync(server, cancellationToken);
-        if (ServerPolicy.Of(server, parent).Precondition is { } precondition)
+        var isTerminating = parent.Objects.Values.Any(objects => objects.Values.Any(live => live.IsTerminating));
+        if ((isTerminating ? "be created again" : ServerPolicy.Of(server, parent).Precondition) is { } precondition)
             throw new KafkaAdminException(isRejection: false, $"waiting for {server} to {precondition}")
             {
                 Reason = ExternalReasons.WaitingForCluster,

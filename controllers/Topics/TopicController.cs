@@ -73,7 +73,6 @@ internal sealed class TopicController(
     {
         var topic = (KafkaTopic)run.Desired.Value;
         // Kafka comes first, so that a failure names its own cause instead of the cluster's status.
-
         var views = await kafka.For(topic.ClusterKey).DescribeTopicsAsync([topic.TopicName], cancellationToken);
         return (await policies.ObserveAsync(run, topic.ClusterKey, cancellationToken)).WithView(
             topic.ClusterKey,

@@ -13,7 +13,7 @@ using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.Users;
 
-/// <summary>Reads how clients connect to a cluster from the live KafkaCluster and its Secrets. Thread-safe.</summary>
+/// <summary>Reads how clients connect to a cluster from its live resource and its Secrets. Thread-safe.</summary>
 internal sealed class ClientAccessReader(IKubernetesApi kubernetes, IOptions<KafkaAdminOptions> options)
 {
     private readonly CoalescedReads<ResourceKey, Awaited<ClientAccess>> _reads = new();

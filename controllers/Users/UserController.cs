@@ -78,7 +78,11 @@ internal sealed class UserController(
             return run.Complete(observed);
         }
 
-        var (access, missingAccess) = await accessReader.ReadAsync(user.ClusterKey, cancellationToken);
+        // The ACLs of a principal that others authenticate must not wait for any Secret.
+        var (access, missingAccess) =
+            policy.HasOtherOwners && user.Spec.Authentication is null
+                ? new Awaited<ClientAccess>(new ClientAccess([], "", null))
+                : await accessReader.ReadAsync(user.ClusterKey, cancellationToken);
         if (missingAccess is not null)
             return missingAccess;
         var live = run.Resource.Live!;

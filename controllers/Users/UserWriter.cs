@@ -86,7 +86,7 @@ internal sealed class UserWriter(IKafkaAdminProvider kafka)
     }
 
     /// <summary>Removes the ACLs that a broker reports for a user, and those that its resource declares.</summary>
-    public static async Task RemoveAclsAsync(
+    private static async Task RemoveAclsAsync(
         IKafkaAdmin admin,
         string user,
         UserView reported,

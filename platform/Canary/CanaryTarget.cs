@@ -41,6 +41,6 @@ public sealed record CanaryTarget(int Brokers, int MinInSyncReplicas)
     /// </summary>
     public string? ExternalClusterId { get; init; }
 
-    /// <summary>Whether the canary may place replicas and leaders, and may delete its topic.</summary>
+    /// <summary>Says whether the canary may place replicas and leaders, and may delete its topic.</summary>
     public ServerPolicy Policy => ExternalClusterId is null ? ServerPolicy.Own : ExternalPolicy.Unknown;
 }

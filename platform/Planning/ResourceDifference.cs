@@ -232,4 +232,18 @@ internal sealed record ResourceDifference(
             .. deltas.Select(delta => delta.ToString()),
             .. versions,
         ]);
+
+    /// <summary>
+    /// Names kubectl as the cause of a change that an annotation outside Git requests. The first change after a switch
+    /// to Manage keeps its cause, by which <see cref="PolicyGate"/> recognizes it.
+    /// </summary>
+    public Change? AttributeToAnnotation(Change? change, string annotation) =>
+        change is { Cause: not Cause.FromCommit { FollowsParent: true } }
+        && !MustApply
+        && !Desired.Value.Metadata.Annotations.ContainsKey(annotation)
+            ? change with
+            {
+                Cause = KubectlCause($"metadata.annotations[{annotation}]"),
+            }
+            : change;
 }

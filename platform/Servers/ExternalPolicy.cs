@@ -24,7 +24,7 @@ internal sealed class ExternalPolicy : ServerPolicy
     }
 
     public static ExternalPolicy Unknown { get; } =
-        new(ManagementMode.Manage, allowDeletion: false) { IsKnown = false, Precondition = "exist" };
+        new(ManagementMode.Manage, allowDeletion: false) { IsKnown = false, Precondition = "exist and be readable" };
 
     /// <summary>The server in messages.</summary>
     public string Noun { get; init; } = "Kafka";

@@ -36,7 +36,10 @@ internal sealed class VoterRestorer(
             !assignment.Owns(key)
             || VoterDecision.NextRepair(cached, quorum) is not (VoterAction.Add or VoterAction.Remove)
         )
+        {
+            _failures.Clear(ResourceKinds.ObjectOf(key));
             return false;
+        }
         try
         {
             var hasChanged =

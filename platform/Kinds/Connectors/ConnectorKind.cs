@@ -86,7 +86,9 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
     public object? SelectView(Resource resource, ObservedState observed)
     {
         var connect = ((KafkaConnector)resource).ConnectKey;
-        return (ServerPolicy.Of(connect, observed), observed.Connectors.GetValueOrDefault(connect));
+        var views = observed.Connectors.GetValueOrDefault(connect);
+        // The ownership of a name is checked even without a view.
+        return ServerPolicy.Of(connect, observed) is { HasOtherOwners: true } policy ? (policy, views) : views;
     }
 
     public Hold? FindHold(Resource resource, Holds holds) => ConnectorHolds.Find((KafkaConnector)resource, holds);

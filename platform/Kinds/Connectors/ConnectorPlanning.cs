@@ -16,8 +16,6 @@ namespace GitOpsKafka.Platform.Kinds.Connectors;
 /// </summary>
 internal static class ConnectorPlanning
 {
-    private const string RestartPath = $"metadata.annotations[{NodeAnnotations.RestartReason}]";
-
     private const int MaxListedKeys = 10;
     private const string Redacted = "<redacted>";
 
@@ -46,9 +44,10 @@ internal static class ConnectorPlanning
             IsStatusOutdated = ApplyRejection.IsReportedInReady(difference.Live),
             Rotation = restartRequest,
         };
-        return policy.Plan(difference, comparison) is { } change
-            ? AttributeRestart(change, difference, connector, restartRequest)
-            : null;
+        var change = policy.Plan(difference, comparison);
+        return restartRequest is null
+            ? change
+            : difference.AttributeToAnnotation(change, NodeAnnotations.RestartReason);
     }
 
     private static Comparison Observe(ResourceDifference difference, KafkaConnector connector, ConnectorView? view)
@@ -94,22 +93,6 @@ internal static class ConnectorPlanning
                 + "add the keys to spec.config or spec.preservedConfig, or remove them in Kafka Connect"
         );
     }
-
-    /// <summary>Names kubectl as the cause of a change that a restart annotation outside Git requests.</summary>
-    public static Change AttributeRestart(
-        Change change,
-        ResourceDifference difference,
-        KafkaConnector connector,
-        string? restartRequest
-    ) =>
-        restartRequest is not null
-        && !difference.MustApply
-        && !connector.Metadata.Annotations.ContainsKey(NodeAnnotations.RestartReason)
-            ? change with
-            {
-                Cause = difference.KubectlCause(RestartPath),
-            }
-            : change;
 
     /// <summary>Returns the writes that give the connector its desired configuration and state, in order.</summary>
     public static IEnumerable<Effect> PlanEffects(

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
 
-/// <summary>Adds the members of this module to the generic types, and answers what a cluster allows.</summary>
+/// <summary>Adds the members of this module to the generic types, and reads the identities of a cluster.</summary>
 public static class ExternalClusterExtensions
 {
     /// <summary>A CEL condition that is true if a topic or user references an external cluster.</summary>

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
@@ -40,7 +41,9 @@ internal static class MirrorPlanning
             return null;
         string?[] versions = [connection.Revision, difference.ClusterMissingSince, restartRequest];
         var change = difference.ToChange(effects, external with { Versions = [.. versions.OfType<string>()] }, null);
-        return ConnectorPlanning.AttributeRestart(change, difference, connectors[0], restartRequest);
+        return restartRequest is null
+            ? change
+            : difference.AttributeToAnnotation(change, NodeAnnotations.RestartReason);
     }
 
     /// <summary>Returns whether the connector uses an earlier Secret. A credential rotation is not drift.</summary>

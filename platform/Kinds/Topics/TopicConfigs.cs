@@ -25,7 +25,7 @@ internal static class TopicConfigs
         string? DesiredValue(string key) => topic.Spec.Config.GetValueOrDefault(key)?.Text;
     }
 
-    internal static bool IsSameValue(string name, string? desired, string? actual) =>
+    private static bool IsSameValue(string name, string? desired, string? actual) =>
         desired == actual || AreEquivalent(name, desired, actual);
 
     /// <summary>

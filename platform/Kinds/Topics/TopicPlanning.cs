@@ -97,7 +97,7 @@ internal static class TopicPlanning
     private static FieldDelta DeletionDelta(KafkaTopic topic) =>
         Comparison.Delta("kafka.topic", null, $"{topic.TopicName} is recreated because it was deleted in Kafka");
 
-    internal static TopicEffect.CreateTopic PlanCreation(KafkaTopic topic) =>
+    private static TopicEffect.CreateTopic PlanCreation(KafkaTopic topic) =>
         new(topic.TopicName, topic.Spec.Partitions, topic.Spec.ReplicationFactor, DesiredConfig(topic));
 
     private static ImmutableSortedDictionary<string, string> DesiredConfig(KafkaTopic topic) =>

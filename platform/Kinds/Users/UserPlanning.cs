@@ -17,8 +17,6 @@ internal static class UserPlanning
     /// </summary>
     internal const string NameChange = nameof(NameChange);
 
-    private const string RotationPath = $"metadata.annotations[{MetadataKeys.Rotate}]";
-
     /// <summary>Returns the users of the user's cluster, or null if they were not observed.</summary>
     public static UserListing? FindListing(KafkaUser user, ObservedState observed)
     {
@@ -53,17 +51,9 @@ internal static class UserPlanning
         };
 
         var change = policy.Plan(difference, comparison);
-        var isRotatedWithKubectl =
-            comparison.Rotation is not null
-            && !policy.IsReadOnly
-            && !difference.MustApply
-            && !user.Metadata.Annotations.ContainsKey(MetadataKeys.Rotate);
-        return change is not null && isRotatedWithKubectl
-            ? change with
-            {
-                Cause = difference.KubectlCause(RotationPath),
-            }
-            : change;
+        return comparison.Rotation is null || policy.IsReadOnly
+            ? change
+            : difference.AttributeToAnnotation(change, MetadataKeys.Rotate);
     }
 
     /// <summary>
@@ -204,11 +194,11 @@ internal static class UserPlanning
 
     private static long? ToBytes(Quantity? rate) => rate is null ? null : long.CreateSaturating(rate.Value);
 
-    internal static ImmutableArray<AclBinding> Sorted(IEnumerable<AclBinding> acls) =>
+    private static ImmutableArray<AclBinding> Sorted(IEnumerable<AclBinding> acls) =>
         [.. acls.OrderBy(acl => acl.ToString(), StringComparer.Ordinal)];
 
     /// <summary>Blocks a rename, because the ACLs and the password would remain under the old name.</summary>
-    internal static BlockReason? CheckRename(ResourceDifference difference, KafkaUser user) =>
+    private static BlockReason? CheckRename(ResourceDifference difference, KafkaUser user) =>
         StatusField(difference, "userName") is { } name && name != user.UserName
             ? new BlockReason(
                 NameChange,

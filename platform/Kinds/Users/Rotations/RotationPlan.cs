@@ -6,7 +6,10 @@ using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
 
-/// <summary>Plans a user with graceful rotation, which can have two names in Kafka. Pure.</summary>
+/// <summary>
+/// Plans a user with graceful rotation from the status, which can be behind the Secret. The effects therefore only
+/// request and describe a change, and the worker derives its writes from the Secret (<see cref="RotationStep"/>). Pure.
+/// </summary>
 internal static class RotationPlan
 {
     /// <returns>Null if the user does not have graceful rotation.</returns>

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 
-/// <summary>KU-01, KU-04, KU-05, KU-06 and KU-16: validates how a KafkaUser authenticates.</summary>
+/// <summary>KU-01, KU-04, KU-05, KU-06, KU-16 and KU-33: validates how a KafkaUser authenticates.</summary>
 internal static class CredentialRules
 {
     /// <summary>
