@@ -1,5 +1,6 @@
 using System.Net;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
@@ -16,7 +17,7 @@ internal static class FailureMessages
     public static string Describe(Exception exception) =>
         exception switch
         {
-            CliException or BackupException => exception.Message,
+            CommandException or BackupException => exception.Message,
             AuditLogException unreadable => WithRemedy(unreadable),
             KubernetesApiException apiError => $"Kubernetes: {FirstLine(apiError)}{Remedy(apiError)}",
             KubeConfigException or YamlException =>

@@ -28,7 +28,7 @@ internal sealed class HelmFlags(string valuesFileBase = "the working directory")
         command.Add(_namespace);
     }
 
-    /// <exception cref="CliException">A value is invalid.</exception>
+    /// <exception cref="CommandException">A value is invalid.</exception>
     public HelmOptions Read(ParseResult parsed)
     {
         var helm = new HelmOptions
@@ -39,7 +39,7 @@ internal sealed class HelmFlags(string valuesFileBase = "the working directory")
         };
         if (RenderOptionsValidator.Validate(helm).FirstOrDefault() is { } problem)
         {
-            throw new CliException(
+            throw new CommandException(
                 problem
                     .Replace("Helm:Values:", $"{_values.Name}:", StringComparison.Ordinal)
                     .Replace("Helm:ReleaseName:", $"{_releaseName.Name}:", StringComparison.Ordinal)

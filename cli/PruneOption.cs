@@ -17,13 +17,13 @@ internal sealed class PruneOption(string note)
     }
 
     /// <returns>Null if neither flag is set.</returns>
-    /// <exception cref="CliException">The flags contradict each other.</exception>
+    /// <exception cref="CommandException">The flags contradict each other.</exception>
     public bool? Read(ParseResult parsed)
     {
         if (!parsed.GetValue(_noPrune))
             return parsed.GetResult(_prune) is { Implicit: false } ? parsed.GetValue(_prune) : null;
         return parsed.GetValue(_prune)
-            ? throw new CliException("--prune and --no-prune cannot be used together")
+            ? throw new CommandException("--prune and --no-prune cannot be used together")
             : false;
     }
 }

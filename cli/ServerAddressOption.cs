@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
@@ -29,7 +30,7 @@ internal sealed class ServerAddressOption
     /// <param name="subject">
     /// The cluster that the command operates on, if any. An address without a name belongs to this cluster.
     /// </param>
-    /// <exception cref="CliException">An entry is invalid.</exception>
+    /// <exception cref="CommandException">An entry is invalid.</exception>
     public Dictionary<string, string> Read(ParseResult parsed, ResourceKey? subject = null)
     {
         var addresses = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -38,7 +39,7 @@ internal sealed class ServerAddressOption
             var parts = entry.Split('=', 2);
             var key = parts.Length == 1 ? subject : ParseKey(parts[0]);
             if (key is null || parts[^1].Length == 0)
-                throw new CliException($"{_option.Name} {entry}: expected {_option.HelpName}");
+                throw new CommandException($"{_option.Name} {entry}: expected {_option.HelpName}");
             addresses[key.ToString()] = parts[^1];
         }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries;
@@ -39,7 +40,7 @@ internal sealed class AuditFilterOptions
         command.Add(_allNamespaces);
     }
 
-    /// <exception cref="CliException">A value is invalid.</exception>
+    /// <exception cref="CommandException">A value is invalid.</exception>
     public AuditLogFilter Read(ParseResult parsed, TimeProvider time)
     {
         var @namespace = parsed.GetValue(_allNamespaces) ? null : parsed.GetValue(_namespace);
@@ -53,12 +54,12 @@ internal sealed class AuditFilterOptions
 
     private static DateTimeOffset ParseSince(string text, DateTimeOffset now) =>
         Durations.TryParse(text, now)
-        ?? throw new CliException(
+        ?? throw new CommandException(
             $"--since {text}: expected a duration such as 15m or 7d, or a timestamp such as 2026-03-01T12:00:00Z"
         );
 
     /// <param name="label">The name of the flag or argument, for the error message.</param>
-    /// <exception cref="CliException">The text does not name a resource.</exception>
+    /// <exception cref="CommandException">The text does not name a resource.</exception>
     public static ResourceKey ParseResource(string label, string text, string? defaultNamespace)
     {
         var key = text.Split('/') switch
@@ -68,7 +69,7 @@ internal sealed class AuditFilterOptions
             _ => null,
         };
         return key
-            ?? throw new CliException(
+            ?? throw new CommandException(
                 $"{label} {text}: expected KIND/NAMESPACE/NAME, such as topic/streaming/orders.v1, "
                     + "or KIND/NAME with -n"
             );

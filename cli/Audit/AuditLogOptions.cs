@@ -68,7 +68,7 @@ internal sealed class AuditLogOptions
     }
 
     /// <summary>Opens the export, or else the given event topic, or else the event topic of the installation.</summary>
-    /// <exception cref="CliException">No audit log is specified, and no installation is found.</exception>
+    /// <exception cref="CommandException">No audit log is specified, and no installation is found.</exception>
     /// <exception cref="PortForwardException">The brokers need port forwarding, which failed.</exception>
     public async Task<OpenAuditLog> OpenAsync(
         ParseResult parsed,
@@ -183,13 +183,13 @@ internal sealed class AuditLogOptions
         }
         catch (Exception failure) when (failure is KubeConfigException or YamlException or KubernetesApiException)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"{Unspecified}. The search for an installation failed: {FailureMessages.Describe(failure)}",
                 failure
             );
         }
 
         var place = @namespace is null ? "this Kubernetes cluster" : $"the namespace {@namespace}";
-        throw new CliException($"{Unspecified}. GitOpsKafka is not installed in {place}");
+        throw new CommandException($"{Unspecified}. GitOpsKafka is not installed in {place}");
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using GitOpsKafka.Adapters.AuditCheckpoints;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Queries.Audit;
 
@@ -28,7 +29,7 @@ internal sealed class CheckpointOptions
     }
 
     /// <returns>Null if the log was not selected through an installation and no checkpoint is given.</returns>
-    /// <exception cref="CliException">A file is unusable, or a key is pinned without a checkpoint.</exception>
+    /// <exception cref="CommandException">A file is unusable, or a key is pinned without a checkpoint.</exception>
     public async Task<CheckpointEvidence?> ReadAsync(
         ParseResult parsed,
         CliServices services,
@@ -53,7 +54,7 @@ internal sealed class CheckpointOptions
         if (auditLog.ReadCheckpointAsync is { } read)
             return await read(cancellationToken) with { PinnedKeys = keys };
         if (keys is not null)
-            throw new CliException(
+            throw new CommandException(
                 "--public-key needs an audit checkpoint; pass --checkpoint, or read the event topic of an installation"
             );
         return null;
@@ -65,17 +66,17 @@ internal sealed class CheckpointOptions
     )
     {
         if (!File.Exists(path))
-            throw new CliException($"--public-key {path}: no such file");
+            throw new CommandException($"--public-key {path}: no such file");
         var keys = AuditPublicKey.ParseAll(await File.ReadAllTextAsync(path, cancellationToken));
         if (keys.IsEmpty)
-            throw new CliException($"--public-key {path}: expected an ECDSA key that starts with BEGIN PUBLIC KEY");
+            throw new CommandException($"--public-key {path}: expected an ECDSA key that starts with BEGIN PUBLIC KEY");
         return keys;
     }
 
     private static async Task<SignedCheckpoint> ReadCheckpointAsync(string path, CancellationToken cancellationToken)
     {
         if (!File.Exists(path))
-            throw new CliException($"--checkpoint {path}: no such file");
+            throw new CommandException($"--checkpoint {path}: no such file");
         try
         {
             var json = JsonElement.Parse(await File.ReadAllTextAsync(path, cancellationToken));
@@ -83,7 +84,7 @@ internal sealed class CheckpointOptions
         }
         catch (Exception failure) when (failure is JsonException or FormatException)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"--checkpoint {path}: expected the output of "
                     + $"'kubectl get configmap {SignedCheckpoint.ConfigMapName} -o json'",
                 failure

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Net;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -65,7 +66,7 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
 
     /// <param name="worker">The StatefulSet of the installation's workers.</param>
     /// <param name="overrides">The user's librdkafka properties, which replace those of the installation.</param>
-    /// <exception cref="CliException">There is no event topic yet, or its credentials are denied.</exception>
+    /// <exception cref="CommandException">There is no event topic yet, or its credentials are denied.</exception>
     /// <exception cref="KubernetesApiException">The configuration cannot be read.</exception>
     public async Task<EventTopicTarget> DiscoverAsync(
         KubeObject worker,
@@ -91,7 +92,9 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
         }
 
         if (string.IsNullOrEmpty(bootstrap))
-            throw new CliException($"the configuration of {worker} has no bootstrap servers; pass --bootstrap-servers");
+            throw new CommandException(
+                $"the configuration of {worker} has no bootstrap servers; pass --bootstrap-servers"
+            );
         return new EventTopicTarget(
             bootstrap,
             configuration["Bus:Topic"] ?? DefaultTopic,
@@ -124,7 +127,7 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
         // The broker that the installation names would get a token that is valid for every MSK cluster of the user.
         if (SecurityProperties.UseAmbientIdentity(properties) && !SecurityProperties.UseAmbientIdentity(overrides))
         {
-            throw new CliException(
+            throw new CommandException(
                 "the event topic uses MSK IAM with the AWS identity of its pods; to use your own AWS identity, pass "
                     + "--kafka-config with a file that contains sasl.mechanism=AWS_MSK_IAM"
             );
@@ -138,14 +141,14 @@ internal sealed class EventTopicDiscovery(IKubernetesApi kubernetes, Action<stri
         try
         {
             return await EventClusterAccess.FindReaderAsync(kubernetes, @namespace, cancellationToken)
-                ?? throw new CliException(
+                ?? throw new CommandException(
                     $"the event cluster in the namespace {@namespace} has no credentials for readers yet; "
                         + $"check its progress with 'gitopskafka get clusters,users -n {@namespace}'"
                 );
         }
         catch (KubernetesApiException failure) when (failure.Status == HttpStatusCode.Forbidden)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"cannot read the credentials for the event cluster: {failure.Message}; "
                     + "you need the RBAC permission to get this Secret",
                 failure

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 
@@ -21,19 +22,19 @@ internal static class KafkaProperties
             "FILE"
         );
 
-    /// <exception cref="CliException">The file is missing or invalid.</exception>
+    /// <exception cref="CommandException">The file is missing or invalid.</exception>
     public static Dictionary<string, string> Read(string path, CliServices services)
     {
         var fullPath = services.FullPath(path);
         return File.Exists(fullPath)
             ? Parse(path, File.ReadAllText(fullPath))
-            : throw new CliException($"--kafka-config {path}: no such file");
+            : throw new CommandException($"--kafka-config {path}: no such file");
     }
 
     /// <param name="file">
     /// The file name for error messages. They never include a value, because it may be a secret.
     /// </param>
-    /// <exception cref="CliException">A line is neither a property nor a comment.</exception>
+    /// <exception cref="CommandException">A line is neither a property nor a comment.</exception>
     public static Dictionary<string, string> Parse(string file, string text)
     {
         var lines = text.Split(["\r\n", "\r", "\n"], StringSplitOptions.None);
@@ -46,7 +47,7 @@ internal static class KafkaProperties
                 continue;
             var separator = line.IndexOf('=', StringComparison.Ordinal);
             if (separator <= 0)
-                throw new CliException($"{file}:{index + 1}: expected name=value");
+                throw new CommandException($"{file}:{index + 1}: expected name=value");
             properties[line[..separator].TrimEnd()] = line[(separator + 1)..].TrimStart();
         }
 
@@ -66,7 +67,7 @@ internal static class KafkaProperties
         }
         catch (ConnectionException failure)
         {
-            throw new CliException(failure.Message, failure);
+            throw new CommandException(failure.Message, failure);
         }
     }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 
@@ -12,7 +13,7 @@ internal static class WorkerSearch
 
     /// <param name="namespace">Null to search the default namespace, and then all namespaces.</param>
     /// <returns>Null if there is no installation.</returns>
-    /// <exception cref="CliException">There are several installations, or the user may not search for them.</exception>
+    /// <exception cref="CommandException">There are several installations, or the user may not search for them.</exception>
     public static async Task<KubeObject?> FindAsync(
         IKubernetesApi kubernetes,
         string? @namespace,
@@ -29,7 +30,7 @@ internal static class WorkerSearch
             .ToList();
         if (namespaces.Count > 1)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"GitOpsKafka is installed in the namespaces {string.Join(", ", namespaces)}; "
                     + "select one with --install-namespace"
             );
@@ -51,7 +52,7 @@ internal static class WorkerSearch
         }
         catch (KubernetesApiException failure) when (failure.Status == HttpStatusCode.Forbidden)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"cannot find the installation: {failure.Message}; pass --install-namespace with a namespace in which "
                     + "you may list statefulsets, or pass --bootstrap-servers",
                 failure

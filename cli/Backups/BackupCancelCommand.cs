@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Platform.Backups;
@@ -72,7 +73,7 @@ internal static class BackupCancelCommand
                 var cancellation = runner.CancelAsync(parsed.GetValue(deleteTopics), cancellationToken);
                 await new RestoreWatcher(runner, services.Console, services.Time).WatchAsync(cancellation);
                 if (runner.Report.Fault is { Reason: not BackupReasons.RestoreCanceled } fault)
-                    throw new CliException(fault.Message);
+                    throw new CommandException(fault.Message);
                 services.Console.Note($"restore {id} canceled");
                 return ExitCode.Success;
             }

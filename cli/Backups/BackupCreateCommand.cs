@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Diagnostics.Metrics;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Rules;
@@ -52,7 +53,7 @@ internal static class BackupCreateCommand
             var commit = create.ReadCommit(parsed);
             var timeout = create.ReadTimeout(parsed);
             using var client = source.CreateClient(parsed, services)
-                ?? throw new CliException("no cluster is specified; pass --bootstrap-servers");
+                ?? throw new CommandException("no cluster is specified; pass --bootstrap-servers");
 
             // The owner keeps the command from writing to the backup of another cluster, or to that of a KafkaBackup.
             var cluster = await client.DescribeAsync([], cancellationToken);

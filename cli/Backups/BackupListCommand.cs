@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Cli.Output;
@@ -50,7 +51,7 @@ internal static class BackupListCommand
             async (parsed, cancellationToken) =>
             {
                 if (parsed.GetValue(limit) < 0)
-                    throw new CliException("--limit must not be negative; pass 0 to show all checkpoints");
+                    throw new CommandException("--limit must not be negative; pass 0 to show all checkpoints");
                 using var backup = await options.OpenAsync(parsed, services, cancellationToken);
                 var damage = new List<BackupException>();
                 var document = await ReadAsync(

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Journal;
@@ -95,7 +96,7 @@ internal sealed class BackupOptions
         }
     }
 
-    /// <exception cref="CliException">The flags are invalid.</exception>
+    /// <exception cref="CommandException">The flags are invalid.</exception>
     /// <exception cref="BackupException">The location has no backup that this release and key can read.</exception>
     public async Task<OpenBackup> OpenAsync(
         ParseResult parsed,
@@ -152,7 +153,7 @@ internal sealed class BackupOptions
     )
     {
         if (parsed.GetValue(_from) is not null)
-            throw new CliException("--from names a backup to read; pass the location to write to in --to");
+            throw new CommandException("--from names a backup to read; pass the location to write to in --to");
         var key = EncryptionKey.Load(ReadPath(_encryptionKey, parsed, services));
         var store = ObjectStores.Open(ReadLocation(To, parsed, services), services.Time);
         try
@@ -176,19 +177,19 @@ internal sealed class BackupOptions
         var path = services.FullPath(value);
         return File.Exists(path)
             ? path
-            : throw new CliException($"{option.Name}: no such file; pass the path of a file");
+            : throw new CommandException($"{option.Name}: no such file; pass the path of a file");
     }
 
     private StorageLocation ReadLocation(Option<string?> flag, ParseResult parsed, CliServices services)
     {
         if (parsed.GetValue(flag) is not { Length: > 0 } location)
-            throw new CliException(
+            throw new CommandException(
                 $"no backup is specified; pass {flag.Name} s3://BUCKET/PREFIX or {flag.Name} FOLDER"
             );
         if (location.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
             return new StorageLocation { S3 = ReadS3(flag, location[S3Scheme.Length..], parsed, services) };
         if (location.Contains("://", StringComparison.Ordinal))
-            throw new CliException(
+            throw new CommandException(
                 $"{flag.Name}: expected s3://BUCKET/PREFIX or a folder; pass a server's URL in --endpoint"
             );
         var hasJournalBucket =
@@ -197,12 +198,12 @@ internal sealed class BackupOptions
             !hasJournalBucket
             && Array.Find(S3Options, option => parsed.GetResult(option) is { Implicit: false }) is { } unused
         )
-            throw new CliException($"{unused.Name} needs a bucket; pass {flag.Name} s3://BUCKET/PREFIX");
+            throw new CommandException($"{unused.Name} needs a bucket; pass {flag.Name} s3://BUCKET/PREFIX");
 
         var folder = services.FullPath(location);
         return Directory.Exists(folder)
             ? new StorageLocation { Path = folder }
-            : throw new CliException($"{flag.Name} {folder}: no such folder");
+            : throw new CommandException($"{flag.Name} {folder}: no such folder");
     }
 
     private StorageLocation ReadJournal(string location, ParseResult parsed, CliServices services)
@@ -210,13 +211,13 @@ internal sealed class BackupOptions
         if (location.StartsWith(S3Scheme, StringComparison.OrdinalIgnoreCase))
             return new StorageLocation { S3 = ReadS3(Journal, location[S3Scheme.Length..], parsed, services) };
         if (location.Length == 0 || location.Contains("://", StringComparison.Ordinal))
-            throw new CliException("--journal: expected s3://BUCKET/PREFIX or a folder");
+            throw new CommandException("--journal: expected s3://BUCKET/PREFIX or a folder");
 
         // A mistyped folder must not look like the journal of a restore that has not started.
         var folder = services.FullPath(location);
         return Directory.Exists(folder)
             ? new StorageLocation { Path = folder }
-            : throw new CliException($"--journal {folder}: no such folder; create it first");
+            : throw new CommandException($"--journal {folder}: no such folder; create it first");
     }
 
     private S3Location ReadS3(Option flag, string bucketAndPrefix, ParseResult parsed, CliServices services)
@@ -224,9 +225,11 @@ internal sealed class BackupOptions
         var parts = bucketAndPrefix.Split('/', 2);
         var hasCredentials = parts[0].Contains(':', StringComparison.Ordinal);
         if (parts[0].Length == 0 || hasCredentials || parts[0].Contains('@', StringComparison.Ordinal))
-            throw new CliException($"{flag.Name}: expected s3://BUCKET/PREFIX, without a server or credentials");
+            throw new CommandException($"{flag.Name}: expected s3://BUCKET/PREFIX, without a server or credentials");
         if (parsed.GetValue(_serverSideEncryption) == "AES256" && parsed.GetValue(_kmsKeyId) is not null)
-            throw new CliException("--kms-key-id cannot be used with AES256; pass --server-side-encryption aws:kms");
+            throw new CommandException(
+                "--kms-key-id cannot be used with AES256; pass --server-side-encryption aws:kms"
+            );
         return new S3Location
         {
             Bucket = parts[0],

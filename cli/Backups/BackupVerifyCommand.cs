@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Verification;
@@ -59,11 +60,13 @@ internal static class BackupVerifyCommand
             {
                 var hash = parsed.GetValue(expected);
                 if (hash is not null && (hash.Length != 64 || !hash.All(char.IsAsciiHexDigit)))
-                    throw new CliException("--expect-hash: expected the 64 hexadecimal digits of a checkpoint's hash");
+                    throw new CommandException(
+                        "--expect-hash: expected the 64 hexadecimal digits of a checkpoint's hash"
+                    );
 
                 using var client = cluster.CreateClient(parsed, services);
                 if (parsed.GetValue(against) != (client is not null))
-                    throw new CliException(
+                    throw new CommandException(
                         "to compare with Kafka, pass both --against-cluster and --bootstrap-servers"
                     );
 

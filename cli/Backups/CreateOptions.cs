@@ -1,6 +1,6 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Backups;
-using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Backups;
@@ -69,7 +69,7 @@ internal sealed class CreateOptions
     }
 
     /// <summary>Returns the settings, with an empty owner.</summary>
-    /// <exception cref="CliException">A flag is invalid.</exception>
+    /// <exception cref="CommandException">A flag is invalid.</exception>
     public BackupSettings Read(ParseResult parsed)
     {
         return new BackupSettings
@@ -100,7 +100,9 @@ internal sealed class CreateOptions
             return null;
         return commit.Length is >= 7 and <= 64 && commit.All(char.IsAsciiHexDigit)
             ? commit.ToLowerInvariant()
-            : throw new CliException($"--git-commit {commit}: expected a hash, such as that from 'git rev-parse HEAD'");
+            : throw new CommandException(
+                $"--git-commit {commit}: expected a hash, such as that from 'git rev-parse HEAD'"
+            );
     }
 
     private static TimeSpan? ReadDuration(Option<string?> option, ParseResult parsed)
@@ -109,6 +111,8 @@ internal sealed class CreateOptions
             return null;
         return DurationText.TryParse(text) is { Ticks: > 0 } duration
             ? duration
-            : throw new CliException($"{option.Name} {text}: expected a positive duration, such as 90s, 12h or 30d");
+            : throw new CommandException(
+                $"{option.Name} {text}: expected a positive duration, such as 90s, 12h or 30d"
+            );
     }
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Resources;
@@ -85,10 +86,10 @@ internal sealed class RestoreOptions
     public static Option<string?> CreateId(string note) =>
         CommonOptions.Text("--id", $"The ID of the restore. {note}", "ID");
 
-    /// <exception cref="CliException">The flag is missing.</exception>
+    /// <exception cref="CommandException">The flag is missing.</exception>
     public static string ReadRequiredId(Option<string?> option, ParseResult parsed)
     {
-        var id = parsed.GetValue(option) ?? throw new CliException("no restore is specified; pass --id");
+        var id = parsed.GetValue(option) ?? throw new CommandException("no restore is specified; pass --id");
         RestoreIds.Check(id);
         return id;
     }
@@ -102,7 +103,7 @@ internal sealed class RestoreOptions
     }
 
     /// <summary>Returns the settings. Their id is empty unless the flag gives one.</summary>
-    /// <exception cref="CliException">A flag is invalid.</exception>
+    /// <exception cref="CommandException">A flag is invalid.</exception>
     public RestoreSettings Read(ParseResult parsed)
     {
         return new RestoreSettings
@@ -138,23 +139,23 @@ internal sealed class RestoreOptions
     private static TopicRename ParseRename(string text) =>
         text.Split('=') is [{ Length: > 0 } from, { Length: > 0 } to]
             ? new TopicRename { From = from, To = to }
-            : throw new CliException($"--rename {text}: expected FROM=TO, such as orders=orders-restored");
+            : throw new CommandException($"--rename {text}: expected FROM=TO, such as orders=orders-restored");
 
     public static long ParseRate(string text) =>
         Quantity.TryParse(text, out var rate) && rate.Value is >= 1 and <= long.MaxValue
             ? (long)rate.Value
-            : throw new CliException($"--max-bytes-per-second {text}: expected a positive quantity, such as 50Mi");
+            : throw new CommandException($"--max-bytes-per-second {text}: expected a positive quantity, such as 50Mi");
 
     // A relative time is not accepted, because the repeated command would not resume the same restore.
     private static DateTimeOffset ParseTime(string text) =>
         DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
             ? time
-            : throw new CliException($"--at-time {text}: expected a timestamp such as 2026-03-01T12:00:00Z");
+            : throw new CommandException($"--at-time {text}: expected a timestamp such as 2026-03-01T12:00:00Z");
 
     private RestorePoint ReadPoint(ParseResult parsed)
     {
         if (new Option[] { _time, _checkpoint, _commit }.Count(option => parsed.GetResult(option) is not null) > 1)
-            throw new CliException("pass only one of --at-time, --at-checkpoint and --at-commit");
+            throw new CommandException("pass only one of --at-time, --at-checkpoint and --at-commit");
         return new RestorePoint
         {
             Time = parsed.GetValue(_time) is { } time ? ParseTime(time) : null,

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
@@ -69,7 +70,7 @@ internal sealed class RestorePreviewer(CliServices services, KubernetesTarget ta
         {
             return Unavailable($"{failure.Message} [{failure.Reason}]");
         }
-        catch (Exception failure) when (failure is CliException or KubernetesApiException or IOException)
+        catch (Exception failure) when (failure is CommandException or KubernetesApiException or IOException)
         {
             return Unavailable(failure.Message);
         }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
@@ -27,13 +28,13 @@ internal sealed class SourceComparison(long checkpoint, ComparisonReport report)
     {
         var reader = await BackupReader.OpenAsync(repository, cancellationToken);
         var last = (await reader.ListAsync(cancellationToken)).LastComplete
-            ?? throw new CliException(
+            ?? throw new CommandException(
                 "the backup has no recovery point to compare; wait for one, or omit --against-cluster"
             );
         var point = await reader.ReadCheckpointAsync(last.Sequence, cancellationToken);
         if (point.Topics.Count == 0)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"checkpoint {point.Sequence} has no topics to compare; check the topic patterns and the permissions "
                     + "of the backup"
             );

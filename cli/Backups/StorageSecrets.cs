@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Platform.Backups;
 using GitOpsKafka.Platform.Kinds.Backups;
@@ -17,7 +18,7 @@ internal sealed class StorageSecrets(IKubernetesApi kubernetes, string @namespac
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("gitopskafka-storage-");
 
-    /// <exception cref="CliException">The Secret or its key does not exist.</exception>
+    /// <exception cref="CommandException">The Secret or its key does not exist.</exception>
     public async Task<EncryptionKey> ReadKeyAsync(BackupEncryption encryption, CancellationToken cancellationToken)
     {
         var reference = encryption.Key.SecretKeyRef;
@@ -25,7 +26,7 @@ internal sealed class StorageSecrets(IKubernetesApi kubernetes, string @namespac
     }
 
     /// <summary>Returns the location of a backup. It is valid until this object is disposed.</summary>
-    /// <exception cref="CliException">A Secret or its key does not exist.</exception>
+    /// <exception cref="CommandException">A Secret or its key does not exist.</exception>
     public async Task<StorageLocation> LocateAsync(S3Storage s3, CancellationToken cancellationToken) =>
         new()
         {
@@ -60,9 +61,9 @@ internal sealed class StorageSecrets(IKubernetesApi kubernetes, string @namespac
     {
         var key = new ObjectKey(ResourceType.Secrets, @namespace, reference.Name);
         var secret = await kubernetes.GetAsync(key, cancellationToken)
-            ?? throw new CliException($"{key} does not exist");
+            ?? throw new CommandException($"{key} does not exist");
         return secret.At("data", reference.Key) is { ValueKind: JsonValueKind.String } value
             ? value.GetBytesFromBase64()
-            : throw new CliException($"{key} has no key {reference.Key}");
+            : throw new CommandException($"{key} has no key {reference.Key}");
     }
 }

@@ -18,7 +18,7 @@ internal sealed class TargetClusterOptions(string purpose = "to restore to")
     );
     private readonly Option<string?> _config = KafkaProperties.CreateOption();
 
-    public static CliException Missing() => new("no target cluster is specified; pass --bootstrap-servers");
+    public static CommandException Missing() => new("no target cluster is specified; pass --bootstrap-servers");
 
     public void AddTo(Command command)
     {

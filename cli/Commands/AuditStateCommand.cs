@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Rules;
@@ -73,11 +74,11 @@ internal static class AuditStateCommand
         if (text is null)
             return now;
         var time = Durations.TryParse(text, now)
-            ?? throw new CliException(
+            ?? throw new CommandException(
                 $"--at {text}: expected a duration such as 15m or 7d, or a timestamp such as 2026-03-01T12:00:00Z"
             );
         if (time > now)
-            throw new CliException($"--at {text}: the time is in the future; omit --at for the current state");
+            throw new CommandException($"--at {text}: the time is in the future; omit --at for the current state");
         return time.ToUniversalTime();
     }
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
@@ -122,7 +123,7 @@ internal static class AuditVerifyCommand
     )
     {
         if (!File.Exists(path))
-            throw new CliException($"--heads {path}: no such file");
+            throw new CommandException($"--heads {path}: no such file");
         try
         {
             await using var file = File.OpenRead(path);
@@ -136,7 +137,7 @@ internal static class AuditVerifyCommand
         catch (Exception exception)
             when (exception is JsonException or NullReferenceException or InvalidOperationException)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"--heads {path}: expected the output of 'gitopskafka audit verify -o json'",
                 exception
             );

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Planning;
 
@@ -36,14 +37,14 @@ internal static class FailureConditions
             HelpName = "CONDITIONS",
         };
 
-    /// <exception cref="CliException">A name is unknown, or its condition can never be met.</exception>
+    /// <exception cref="CommandException">A name is unknown, or its condition can never be met.</exception>
     public static IReadOnlyList<string> Parse(string[]? values, bool withKafka)
     {
         var names = (values ?? []).SelectMany(value => value.Split(',', StringSplitOptions.TrimEntries)).ToList();
         if (!withKafka && names.Contains("unknown"))
-            throw new CliException("--fail-on unknown: add --with-kafka, because plan otherwise queries no server");
+            throw new CommandException("--fail-on unknown: add --with-kafka, because plan otherwise queries no server");
         return names.Find(name => !Array.Exists(All, condition => condition.Name == name)) is { } unknown
-            ? throw new CliException($"--fail-on {unknown}: expected one or more of {Names}")
+            ? throw new CommandException($"--fail-on {unknown}: expected one or more of {Names}")
             : names;
     }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 
 namespace GitOpsKafka.Cli.Commands;
@@ -71,7 +72,7 @@ internal static class GetCommand
                 string[] words = parsed.GetValue(kind) is { } first ? [first, .. parsed.GetValue(names) ?? []] : [];
                 var request = GetRequest.Parse(words, @namespace, parsed.GetRequiredValue(output));
                 if (@namespace is null && !request.Names.IsEmpty)
-                    throw new CliException(
+                    throw new CommandException(
                         "a resource cannot be retrieved by name across all namespaces; use -n instead of -A"
                     );
                 var handler = new GetHandler(

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -20,7 +21,7 @@ internal sealed record GetRequest(
     public bool IsTable => Format is "table" or "wide";
 
     /// <summary>Parses <c>[KIND [NAME...]]</c> or <c>KIND/NAME...</c>.</summary>
-    /// <exception cref="CliException">A kind is unknown, or the two forms are mixed.</exception>
+    /// <exception cref="CommandException">A kind is unknown, or the two forms are mixed.</exception>
     public static GetRequest Parse(string[] words, string? @namespace, string format)
     {
         if (words.Any(word => word.Contains('/', StringComparison.Ordinal)))
@@ -44,10 +45,10 @@ internal sealed record GetRequest(
         word.Split('/') switch
         {
             [var kind, { Length: > 0 } name] => new RequestedName([KindNames.Get(kind)], name),
-            [var kind, var @namespace, var name] => throw new CliException(
+            [var kind, var @namespace, var name] => throw new CommandException(
                 $"{word}: pass the namespace as a flag: {kind}/{name} -n {@namespace}"
             ),
-            _ => throw new CliException($"{word}: use either KIND NAME or KIND/NAME for all resources"),
+            _ => throw new CommandException($"{word}: use either KIND NAME or KIND/NAME for all resources"),
         };
 }
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Usage;
 
 namespace GitOpsKafka.Cli.Commands;
@@ -51,7 +52,7 @@ internal static class HelpCommand
         foreach (var word in words)
         {
             command = CommandPath.FindSubcommand(command, word)
-                ?? throw new CliException($"unknown command {word}{UsageErrors.Suggestion(word, command)}");
+                ?? throw new CommandException($"unknown command {word}{UsageErrors.Suggestion(word, command)}");
         }
 
         return command;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Schemas;
 
@@ -19,19 +20,19 @@ internal static class KindNames
 
     /// <summary>Parses a comma-separated list of kinds.</summary>
     /// <param name="names">Null or <c>all</c> for all kinds.</param>
-    /// <exception cref="CliException">A kind is unknown.</exception>
+    /// <exception cref="CommandException">A kind is unknown.</exception>
     public static ImmutableArray<ResourceKind> Parse(string? names) =>
         names is null or AllKinds ? [.. ResourceKinds.All] : [.. names.Trim(',').Split(',').Select(Get).Distinct()];
 
-    /// <exception cref="CliException">The kind is unknown.</exception>
+    /// <exception cref="CommandException">The kind is unknown.</exception>
     public static ResourceKind Get(string name)
     {
         if (Find(name) is { } kind)
             return kind;
         if (WordSuggestion.FindClosest(name, All) is { } closest)
-            throw new CliException($"unknown kind {name}; did you mean {closest}?");
+            throw new CommandException($"unknown kind {name}; did you mean {closest}?");
         var known = ResourceKinds.All.Select(other => $"{other.Type.Plural} ({string.Join(',', other.ShortNames)})");
-        throw new CliException($"unknown kind {name}; valid kinds are {string.Join(", ", known)}");
+        throw new CommandException($"unknown kind {name}; valid kinds are {string.Join(", ", known)}");
     }
 
     /// <summary>Returns the kind, or null if the name is unknown or if unrelated kinds end in that word.</summary>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
@@ -154,7 +155,7 @@ internal sealed class PlanHandler(CliServices services)
             cancellationToken
         );
         if (!input.Unreadable.IsEmpty)
-            throw new CliException($"{input.Unreadable[0]}; cannot plan because the input is incomplete");
+            throw new CommandException($"{input.Unreadable[0]}; cannot plan because the input is incomplete");
         foreach (var line in request.IsVerbose ? ProblemLines.Skipped(input.Files) : [])
             services.Console.Note(line);
         if (!revision.IsValid && revision.Errors.All(error => RuleSet.All.Any(rule => rule.Id == error.RuleId)))
@@ -191,7 +192,7 @@ internal sealed class PlanHandler(CliServices services)
                 );
             return revision;
         }
-        catch (Exception failure) when (failure is KubernetesApiException or CliException)
+        catch (Exception failure) when (failure is KubernetesApiException or CommandException)
         {
             services.Console.Warn(
                 $"could not check whether the live resources have the same errors: {failure.Message}"

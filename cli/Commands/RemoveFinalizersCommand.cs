@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
@@ -58,7 +59,7 @@ internal static class RemoveFinalizersCommand
                     ? null
                     : parsed.GetValue(namespaceOption) ?? access.Namespace;
                 if (namespaces is not null && namespaces.Split(',').Any(string.IsNullOrWhiteSpace))
-                    throw new CliException("--namespace contains an empty name; use -A for all namespaces");
+                    throw new CommandException("--namespace contains an empty name; use -A for all namespaces");
                 var keepsProtected = parsed.GetValue(keepProtected);
                 await RemoveAsync(access.Api, namespaces, keepsProtected, services.Console, cancellationToken);
                 return 0;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Manifests;
@@ -29,7 +30,7 @@ internal sealed class ValidateHandler(CliServices services)
     )
     {
         if (request is { Among: not null, Revision: not null })
-            throw new CliException(
+            throw new CommandException(
                 "--among and --revision cannot be used together; to validate a revision, pass the whole "
                     + "directory as the path"
             );

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -25,11 +26,11 @@ internal sealed class ClusterSetup(IKubernetesApi api, string @namespace)
 
     /// <summary>Creates the namespace and the CRDs that are not installed yet.</summary>
     /// <returns>The objects that were created.</returns>
-    /// <exception cref="CliException">The namespace already exists.</exception>
+    /// <exception cref="CommandException">The namespace already exists.</exception>
     public async Task<IReadOnlyCollection<ObjectKey>> CreateAsync(CancellationToken cancellationToken)
     {
         if (await api.GetAsync(NamespaceKey, cancellationToken) is not null)
-            throw new CliException(
+            throw new CommandException(
                 $"namespace \"{@namespace}\" already exists; the demo deletes its namespace when it ends, so "
                     + "choose a new one with --namespace"
             );

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Net;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 
 namespace GitOpsKafka.Cli.Demo;
@@ -57,15 +58,15 @@ internal sealed class DemoOptions
     }
 
     /// <returns>Null if the user did not choose a port.</returns>
-    /// <exception cref="CliException">The port is invalid, or the demo has no console.</exception>
+    /// <exception cref="CommandException">The port is invalid, or the demo has no console.</exception>
     public int? ReadPort(ParseResult parsed)
     {
         if (parsed.GetValue(Port) is not { } port)
             return null;
         if (!parsed.GetValue(Serve) || parsed.GetValue(Cluster))
-            throw new CliException("--port requires --serve, and cannot be used with --cluster");
+            throw new CommandException("--port requires --serve, and cannot be used with --cluster");
         if (port is < 0 or > IPEndPoint.MaxPort)
-            throw new CliException($"--port {port}: expected a number from 0 to {IPEndPoint.MaxPort}");
+            throw new CommandException($"--port {port}: expected a number from 0 to {IPEndPoint.MaxPort}");
         return port;
     }
 

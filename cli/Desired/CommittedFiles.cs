@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler.Files;
 using LibGit2Sharp;
 using Commit = LibGit2Sharp.Commit;
@@ -22,22 +23,22 @@ internal sealed class CommittedFiles : IDisposable
     /// <param name="revision">
     /// A branch, tag, SHA or expression such as <c>HEAD~1</c>: https://git-scm.com/docs/gitrevisions.
     /// </param>
-    /// <exception cref="CliException">The repository or the commit does not exist.</exception>
+    /// <exception cref="CommandException">The repository or the commit does not exist.</exception>
     public static CommittedFiles Open(string folder, string revision)
     {
         try
         {
             var repository = new Repository(
                 Repository.Discover(NearestExistingFolder(folder))
-                    ?? throw new CliException($"--revision {revision}: {folder} is not in a Git repository")
+                    ?? throw new CommandException($"--revision {revision}: {folder} is not in a Git repository")
             );
             return repository.Lookup(revision)?.Peel<Commit>() is { } commit
                 ? new CommittedFiles(repository, commit)
-                : throw new CliException($"--revision {revision}: no such commit");
+                : throw new CommandException($"--revision {revision}: no such commit");
         }
         catch (LibGit2SharpException failure)
         {
-            throw new CliException($"--revision {revision}: {failure.Message}", failure);
+            throw new CommandException($"--revision {revision}: {failure.Message}", failure);
         }
     }
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 
@@ -28,7 +29,7 @@ internal static class DesiredInput
         }
 
         if (paths.Contains(ManifestFiles.StandardInput))
-            throw new CliException("--revision cannot be used with standard input (-)");
+            throw new CommandException("--revision cannot be used with standard input (-)");
         using var committed = CommittedFiles.Open(services.FullPath(paths[0]), revision);
         var committedInput = committed.Read(services, paths, settings, cancellationToken);
         return (committedInput, RevisionOf(committedInput, committed.Commit(source), settings));

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Git;
@@ -104,7 +105,7 @@ internal sealed class ManifestFiles(CliServices services, ReadSettings settings)
         var input = settings.Read(services, tree.Root, folders, cancellationToken);
         if (input.Problems.Any(problem => problem.RuleId == GitRule.TooManyFiles))
         {
-            throw new CliException(
+            throw new CommandException(
                 $"found more than {CliLimits.Source.MaxFiles} manifest files; specify a directory with fewer files"
             );
         }

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Cli.Desired;
@@ -39,14 +40,14 @@ internal sealed class PathOptions
 
     /// <returns>At least one path.</returns>
     /// <param name="revision">Null for the working tree, in which the directories of <c>-k</c> are checked.</param>
-    /// <exception cref="CliException">A directory of <c>-k</c> has no kustomization.</exception>
+    /// <exception cref="CommandException">A directory of <c>-k</c> has no kustomization.</exception>
     public string[] Read(ParseResult parsed, CliServices services, string? revision)
     {
         var kustomizations = parsed.GetValue(_kustomizations) ?? [];
         foreach (var directory in revision is null ? kustomizations : [])
         {
             if (!RenderMarker.Kustomizations.Any(name => File.Exists(Path.Join(services.FullPath(directory), name))))
-                throw new CliException(
+                throw new CommandException(
                     $"-k {directory}: not a directory with a kustomization.yaml; use -f for other manifests"
                 );
         }

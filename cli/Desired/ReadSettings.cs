@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Files;
@@ -65,7 +66,7 @@ internal sealed record ReadSettings(string? Namespace, HelmOptions Helm)
             options.RenderTimeout =
                 GoDuration.TryParseSetting(time) is { } timeout && timeout > TimeSpan.Zero
                     ? timeout
-                    : throw new CliException($"Git__RenderTimeout={time}: {GoDuration.Hint}");
+                    : throw new CommandException($"Git__RenderTimeout={time}: {GoDuration.Hint}");
         }
 
         if (services.Environment("Git__MaxRenderMemoryBytes") is { Length: > 0 } memory)
@@ -73,7 +74,7 @@ internal sealed record ReadSettings(string? Namespace, HelmOptions Helm)
             options.MaxRenderMemoryBytes =
                 long.TryParse(memory, out var bytes) && bytes > 0
                     ? bytes
-                    : throw new CliException($"Git__MaxRenderMemoryBytes={memory}: expected a number of bytes");
+                    : throw new CommandException($"Git__MaxRenderMemoryBytes={memory}: expected a number of bytes");
         }
     }
 }

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Import;
 
 namespace GitOpsKafka.Cli.Import;
 
@@ -15,6 +17,6 @@ internal interface IImportSource
     void AddTo(Command command);
 
     /// <param name="namespace">The valid value of <c>--namespace</c>, or null if it is not set.</param>
-    /// <exception cref="CliException">An option is invalid, or the input cannot be read.</exception>
+    /// <exception cref="CommandException">An option is invalid, or the input cannot be read.</exception>
     Task<ImportResult> ReadAsync(ParseResult parsed, string? @namespace, CancellationToken cancellationToken);
 }

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using GitOpsKafka.Cli.Import.Live;
-using GitOpsKafka.Cli.Import.Strimzi;
-using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Import;
+using GitOpsKafka.Import.Writing;
 
 namespace GitOpsKafka.Cli.Import;
 
@@ -93,10 +93,12 @@ internal sealed class ImportCommand
         var source = SelectSource(parsed);
         var directory = parsed.GetRequiredValue(_directory);
         if (directory is "" or "-" || File.Exists(_services.FullPath(directory)))
-            throw new CliException($"\"{directory}\" is not a directory; pass the directory for the manifests");
+            throw new CommandException($"\"{directory}\" is not a directory; pass the directory for the manifests");
         var @namespace = parsed.GetValue(_namespace);
         if (@namespace is not null && !ResourceNames.IsValidLabel(@namespace))
-            throw new CliException($"--namespace {@namespace}: must be at most 63 lowercase letters, digits and '-'");
+            throw new CommandException(
+                $"--namespace {@namespace}: must be at most 63 lowercase letters, digits and '-'"
+            );
 
         var result = await source.ReadAsync(parsed, @namespace, cancellationToken);
         var namespaces = result.Manifests.Select(manifest => manifest.Namespace).Distinct(StringComparer.Ordinal);
@@ -126,7 +128,7 @@ internal sealed class ImportCommand
         foreach (var (option, owner) in _owners)
         {
             if (owner != selected && parsed.GetResult(option) is { Implicit: false })
-                throw new CliException($"{option.Name} can be used only with --from {owner.Name}");
+                throw new CommandException($"{option.Name} can be used only with --from {owner.Name}");
         }
 
         return selected;

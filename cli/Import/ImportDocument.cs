@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Import;
+using GitOpsKafka.Import.Writing;
 
 namespace GitOpsKafka.Cli.Import;
 

@@ -1,5 +1,6 @@
-using GitOpsKafka.Cli.Import.Writing;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Import;
+using GitOpsKafka.Import.Writing;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Import;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 
 namespace GitOpsKafka.Cli.Init;
@@ -75,12 +76,12 @@ internal static partial class InitCommand
     private static string CheckNamespace(string value) =>
         NamespaceName().IsMatch(value)
             ? value
-            : throw new CliException($"--namespace {value}: must be at most 63 lowercase letters, digits and '-'");
+            : throw new CommandException($"--namespace {value}: must be at most 63 lowercase letters, digits and '-'");
 
     private static string CheckSource(string value) =>
         SourceName().IsMatch(value)
             ? value
-            : throw new CliException(
+            : throw new CommandException(
                 $"--source {value}: expected NAME or NAMESPACE/NAME, in lowercase letters, digits, '-' and '.'"
             );
 
@@ -91,7 +92,7 @@ internal static partial class InitCommand
     )
     {
         if (File.Exists(root))
-            throw new CliException($"{root} is a file; pass a directory");
+            throw new CommandException($"{root} is a file; pass a directory");
         var result = new InitDocument([], []);
         foreach (var (path, text) in files)
         {

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 
@@ -65,7 +66,7 @@ internal static class InstallCommand
     private static int Export(InstallRequest request, CliServices services)
     {
         if (request.EventTopicSecret is not null)
-            throw new CliException(
+            throw new CommandException(
                 "--export never prints secrets, so it cannot be used with --kafka-config; "
                     + $"create the Secret {InstallSecrets.EventTopic} yourself"
             );

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Cli.Install;
@@ -44,7 +45,7 @@ internal sealed record InstallConfig(
     public static ObjectKey KeyOf(string installNamespace) =>
         new(ResourceType.ConfigMaps, installNamespace, "gitopskafka-installation");
 
-    /// <exception cref="CliException">The ConfigMap was edited and is no longer valid.</exception>
+    /// <exception cref="CommandException">The ConfigMap was edited and is no longer valid.</exception>
     public static InstallConfig FromConfigMap(KubeObject configMap)
     {
         try
@@ -63,7 +64,7 @@ internal sealed record InstallConfig(
         }
         catch (JsonException exception)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"{configMap.Key} is invalid: {exception.Message}; delete it, and pass all flags again",
                 exception
             );

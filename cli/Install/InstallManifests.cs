@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 
@@ -82,7 +83,7 @@ internal static class InstallManifests
     }
 
     /// <summary>Sets <c>arbitraryUserId</c> in a pod template, unless the template already has the field.</summary>
-    /// <exception cref="CliException">The template is not a JSON object.</exception>
+    /// <exception cref="CommandException">The template is not a JSON object.</exception>
     private static string WithArbitraryUserId(string template)
     {
         try
@@ -93,7 +94,7 @@ internal static class InstallManifests
         }
         catch (JsonException exception)
         {
-            throw new CliException($"EventCluster:Template must be a JSON object: {exception.Message}", exception);
+            throw new CommandException($"EventCluster:Template must be a JSON object: {exception.Message}", exception);
         }
     }
 

@@ -71,13 +71,13 @@ internal sealed partial class InstallOptions
     }
 
     /// <summary>Reads the flags and the files that they name.</summary>
-    /// <exception cref="CliException">A flag or a file is invalid.</exception>
+    /// <exception cref="CommandException">A flag or a file is invalid.</exception>
     public InstallRequest Read(ParseResult parsed, CliServices services)
     {
         var installNamespace = Target.ReadNamespace(parsed);
         var image = parsed.GetValue(_image);
         if (image is not null && !ImagePattern().IsMatch(image))
-            throw new CliException("--image must be an image name, such as registry.example.com/gitopskafka:0.1.0");
+            throw new CommandException("--image must be an image name, such as registry.example.com/gitopskafka:0.1.0");
 
         var settings = (parsed.GetValue(_set) ?? []).Select(ParseSetting).ToList();
         KubeObject? secret = null;
@@ -115,12 +115,14 @@ internal sealed partial class InstallOptions
         var parts = text.Split('=', 2);
         var key = parts[0].Replace(":", "__", StringComparison.Ordinal);
         if (parts.Length < 2 || !KeyPattern().IsMatch(key))
-            throw new CliException("--set expects KEY=VALUE, such as Reconciler:ResyncInterval=1m");
+            throw new CommandException("--set expects KEY=VALUE, such as Reconciler:ResyncInterval=1m");
         if (SecretKeyPattern().IsMatch(key))
-            throw new CliException($"--set would store {parts[0]} in a ConfigMap; pass it in --kafka-config instead");
+            throw new CommandException(
+                $"--set would store {parts[0]} in a ConfigMap; pass it in --kafka-config instead"
+            );
         var isRepository = key.Equals(InstallManifests.RepositoryKey, StringComparison.OrdinalIgnoreCase);
         if (isRepository && parts[1].Length > 0 && !SourceOptions.IsUrlWithoutSecrets(parts[1]))
-            throw new CliException(
+            throw new CommandException(
                 $"--set {parts[0]} is stored in a ConfigMap, so it must be a clone URL without a password or token; "
                     + "for a private repository, run 'gitopskafka bootstrap' with --repo and --token-file"
             );
@@ -134,7 +136,9 @@ internal sealed partial class InstallOptions
         foreach (var (name, value) in properties)
         {
             if (!PropertyPattern().IsMatch(name))
-                throw new CliException("--kafka-config: a line does not start with the name of a librdkafka property");
+                throw new CommandException(
+                    "--kafka-config: a line does not start with the name of a librdkafka property"
+                );
             var setting = value;
             // librdkafka takes "probe" as a request to search the CA stores of the system.
             if (name.EndsWith(".location", StringComparison.Ordinal) && value is not ("probe" or ""))

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Cli.Install;
@@ -20,11 +21,11 @@ internal sealed record InstallRequest(
     /// <summary>Returns the values to install.</summary>
     /// <param name="installed">The values of the existing installation, or null if there is none.</param>
     /// <param name="version">The version of the CLI.</param>
-    /// <exception cref="CliException">The request is a downgrade, or is inconsistent.</exception>
+    /// <exception cref="CommandException">The request is a downgrade, or is inconsistent.</exception>
     public InstallConfig ApplyTo(InstallConfig? installed, string version)
     {
         if (installed is not null && !AllowsDowngrade && IsNewer(installed.Version, version))
-            throw new CliException(
+            throw new CommandException(
                 $"version {installed.Version} is installed, and this CLI has version {version}; "
                     + "upgrade the CLI, or pass --allow-downgrade"
             );
@@ -34,7 +35,9 @@ internal sealed record InstallRequest(
         foreach (var (key, value) in Settings)
             config = config.WithSetting(key, value);
         if (EventTopicSecret is not null && !config.HasExternalKafka)
-            throw new CliException("--kafka-config applies only to an external Kafka; also pass --bootstrap-servers");
+            throw new CommandException(
+                "--kafka-config applies only to an external Kafka; also pass --bootstrap-servers"
+            );
         return config with
         {
             PullSecret = PullSecret ?? config.PullSecret,

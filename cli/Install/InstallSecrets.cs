@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Cli.Install;
@@ -32,18 +33,18 @@ internal static class InstallSecrets
     /// Reads a file or a pipe. An error omits the path, because users pass the secret itself by mistake.
     /// </summary>
     /// <param name="origin">The flag or the property that names the file.</param>
-    /// <exception cref="CliException">The file is missing, empty or too large.</exception>
+    /// <exception cref="CommandException">The file is missing, empty or too large.</exception>
     public static byte[] ReadFile(string origin, string fullPath)
     {
         if (!File.Exists(fullPath))
-            throw new CliException($"{origin}: no such file; pass the path of a file instead of its contents");
+            throw new CommandException($"{origin}: no such file; pass the path of a file instead of its contents");
         using var file = File.OpenRead(fullPath);
         var buffer = new byte[MaxFileBytes];
         var length = file.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false);
         if (length == MaxFileBytes)
-            throw new CliException($"{origin}: the file is too large; a Secret holds less than 1 MiB");
+            throw new CommandException($"{origin}: the file is too large; a Secret holds less than 1 MiB");
         if (buffer.AsSpan(0, length).Trim(" \t\r\n"u8).IsEmpty)
-            throw new CliException($"{origin}: the file is empty");
+            throw new CommandException($"{origin}: the file is empty");
         return buffer[..length];
     }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Check;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
@@ -35,7 +36,7 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
 
     /// <summary>Applies all objects, and waits until the processes are ready.</summary>
     /// <returns>The installed values.</returns>
-    /// <exception cref="CliException">
+    /// <exception cref="CommandException">
     /// Another installation is in the way, or a process is not ready in time.
     /// </exception>
     public async Task<InstallConfig> InstallAsync(CancellationToken cancellationToken)
@@ -120,7 +121,7 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
         var json = InstallManifests.Render(config).Single(item => item.Key.Type == ResourceType.Namespaces).ToNode();
         var live = await Installation.FindNamespaceAsync(cancellationToken);
         if (live is { IsTerminating: true })
-            throw new CliException($"the namespace {config.Namespace} is being deleted; try again when it is gone");
+            throw new CommandException($"the namespace {config.Namespace} is being deleted; try again when it is gone");
         // The Pod Security labels could lock other workloads out of a namespace that the user created.
         if (live is not null && !InstallLabels.IsManagedByCli(live))
             json["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Operator] = "true" };

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Cli.Install;
@@ -9,7 +10,7 @@ namespace GitOpsKafka.Cli.Install;
 internal static class Ownership
 {
     /// <summary>Checks that no other tool and no other namespace has an installation.</summary>
-    /// <exception cref="CliException">There is such an installation.</exception>
+    /// <exception cref="CommandException">There is such an installation.</exception>
     public static async Task RequireNoOtherInstallationAsync(
         LiveInstallation installation,
         CancellationToken cancellationToken
@@ -19,7 +20,7 @@ internal static class Ownership
         {
             RequireCli(worker, "upgrade", "apply your own manifests again to upgrade it, or uninstall it first");
             if (worker.Key.Namespace != installation.Namespace)
-                throw new CliException(
+                throw new CommandException(
                     $"GitOpsKafka is already installed in the namespace {worker.Key.Namespace}; "
                         + $"pass --namespace {worker.Key.Namespace}, or uninstall it first"
                 );
@@ -29,17 +30,17 @@ internal static class Ownership
     /// <summary>Checks that the CLI installed a worker's StatefulSet.</summary>
     /// <param name="helmCommand">The Helm command that the user should run instead.</param>
     /// <param name="otherRemedy">The remedy if Helm did not install the worker either.</param>
-    /// <exception cref="CliException">Another tool installed the worker.</exception>
+    /// <exception cref="CommandException">Another tool installed the worker.</exception>
     public static void RequireCli(KubeObject worker, string helmCommand, string otherRemedy)
     {
         var installNamespace = worker.Key.Namespace;
         if (worker.Annotation("meta.helm.sh/release-name") is { } release)
-            throw new CliException(
+            throw new CommandException(
                 $"the Helm release {release} in the namespace {installNamespace} manages GitOpsKafka; "
                     + $"use 'helm {helmCommand}' instead"
             );
         if (!InstallLabels.IsManagedByCli(worker))
-            throw new CliException(
+            throw new CommandException(
                 $"GitOpsKafka in the namespace {installNamespace} was not installed by this CLI; {otherRemedy}"
             );
     }

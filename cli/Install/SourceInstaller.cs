@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -21,7 +22,7 @@ internal sealed class SourceInstaller(
     private LiveInstallation Installation => installer.Installation;
 
     /// <summary>Renders the GitSource. It writes nothing.</summary>
-    /// <exception cref="CliException">
+    /// <exception cref="CommandException">
     /// The GitSource is invalid or ambiguous, or conflicts with one that a repository manages.
     /// </exception>
     public static async Task<SourceInstaller> PrepareAsync(
@@ -38,7 +39,7 @@ internal sealed class SourceInstaller(
         var desired = resolved.RenderSource(live);
         // The reconciler would revert the change.
         if (live is not null && IsManagedByGit(live) && !HasFieldsOf(live, desired))
-            throw new CliException(
+            throw new CommandException(
                 $"a repository manages {key}, and the flags differ from its spec; change its manifest in Git instead"
             );
         return new SourceInstaller(installer, resolved, desired, live);
@@ -103,7 +104,7 @@ internal sealed class SourceInstaller(
         if (candidates.FindAll(live => live.At("spec", "url")?.GetString() == request.Url) is [var match])
             return match.Key;
         var names = candidates.Select(live => live.Key.Name).Order(StringComparer.Ordinal);
-        throw new CliException(
+        throw new CommandException(
             "--repo does not identify one of the existing GitSources; "
                 + $"pass --source {string.Join(" or --source ", names)} to change it, or a new name to add a source"
         );
@@ -128,7 +129,7 @@ internal sealed class SourceInstaller(
 
     private async Task<KubeObject> GetAsync(CancellationToken cancellationToken) =>
         await Installation.Api.GetAsync(request.Key, cancellationToken)
-        ?? throw new CliException($"{request.Key} was deleted; run the command again");
+        ?? throw new CommandException($"{request.Key} was deleted; run the command again");
 
     private async Task<Readiness> ProbeAdoptionAsync(CancellationToken cancellationToken) =>
         (await GetAsync(cancellationToken)).Annotation(MetadataKeys.DesiredHash) is null

@@ -68,13 +68,13 @@ internal sealed partial class SourceOptions
     }
 
     /// <summary>Reads the flags, and the files and environment variables that hold the credentials.</summary>
-    /// <exception cref="CliException">A flag or a file is invalid.</exception>
+    /// <exception cref="CommandException">A flag or a file is invalid.</exception>
     public SourceRequest Read(ParseResult parsed, CliServices services, string installNamespace)
     {
         var url = parsed.GetRequiredValue(_url);
         // The message omits the URL, because it may contain a password.
         if (!IsUrlWithoutSecrets(url))
-            throw new CliException(
+            throw new CommandException(
                 "--repo must be a URL such as https://git.example.com/platform.git or "
                     + "git@git.example.com:team/platform.git; pass a password or token with --token-file"
             );
@@ -111,7 +111,7 @@ internal sealed partial class SourceOptions
     private static void RejectFlags(ParseResult parsed, string requirement, params Option[] options)
     {
         if (Array.Find(options, option => parsed.GetResult(option) is not null) is { } given)
-            throw new CliException($"{given.Name} requires {requirement} in --repo");
+            throw new CommandException($"{given.Name} requires {requirement} in --repo");
     }
 
     private static byte[]? ReadSecret(ParseResult parsed, CliServices services, Option<string?> file, string variable)
@@ -128,7 +128,7 @@ internal sealed partial class SourceOptions
         if (ReadSecret(parsed, services, _tokenFile, TokenVariable) is { } token)
             entries[SourceRequest.TokenKey] = token;
         else if (parsed.GetValue(_username) is not null)
-            throw new CliException($"--username requires a token; pass --token-file, or set {TokenVariable}");
+            throw new CommandException($"--username requires a token; pass --token-file, or set {TokenVariable}");
         return entries;
     }
 
@@ -139,9 +139,9 @@ internal sealed partial class SourceOptions
         if (key is null && knownHosts is null)
             return [];
         if (key is null)
-            throw new CliException($"the SSH private key is missing; pass --ssh-key-file, or set {SshKeyVariable}");
+            throw new CommandException($"the SSH private key is missing; pass --ssh-key-file, or set {SshKeyVariable}");
         if (knownHosts is null)
-            throw new CliException(
+            throw new CommandException(
                 $"the host keys of the Git server are missing; pass --known-hosts-file, or set {KnownHostsVariable}"
             );
         return new(StringComparer.Ordinal) { ["ssh-privatekey"] = key, ["known_hosts"] = knownHosts };

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
@@ -66,7 +67,7 @@ internal sealed partial record SourceRequest(
 
     /// <summary>Renders and validates the GitSource.</summary>
     /// <param name="live">The existing GitSource, or null if there is none.</param>
-    /// <exception cref="CliException">The GitSource violates a rule.</exception>
+    /// <exception cref="CommandException">The GitSource violates a rule.</exception>
     public KubeObject RenderSource(KubeObject? live)
     {
         var spec = new JsonObject { ["url"] = Url };
@@ -89,7 +90,7 @@ internal sealed partial record SourceRequest(
         }
 
         if (GitUrl.Parse(Url).IsSsh && !spec.ContainsKey("credentials"))
-            throw new CliException("an SSH URL requires a key; pass --ssh-key-file and --known-hosts-file");
+            throw new CommandException("an SSH URL requires a key; pass --ssh-key-file and --known-hosts-file");
         var source = InstallLabels.CreateObject(Key, "spec", spec);
         Validate(source);
         return source;
@@ -123,7 +124,7 @@ internal sealed partial record SourceRequest(
         }
 
         if (errors.Count > 0)
-            throw new CliException($"the flags describe an invalid GitSource: {string.Join("; ", errors)}");
+            throw new CommandException($"the flags describe an invalid GitSource: {string.Join("; ", errors)}");
     }
 
     /// <summary>Matches the scheme, user, host and port of every form of URL.</summary>

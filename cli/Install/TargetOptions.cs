@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Resources;
 
@@ -28,20 +29,22 @@ internal sealed partial class TargetOptions(bool hasTimeout)
         _kubernetes.AddTo(command);
     }
 
-    /// <exception cref="CliException">The name is invalid.</exception>
+    /// <exception cref="CommandException">The name is invalid.</exception>
     public string ReadNamespace(ParseResult parsed)
     {
         var name = parsed.GetValue(_namespace) ?? InstallConfig.DefaultNamespace;
         return NamespacePattern().IsMatch(name)
             ? name
-            : throw new CliException($"--namespace {name}: expected at most 63 lowercase letters, digits and hyphens");
+            : throw new CommandException(
+                $"--namespace {name}: expected at most 63 lowercase letters, digits and hyphens"
+            );
     }
 
-    /// <exception cref="CliException">The duration is invalid.</exception>
+    /// <exception cref="CommandException">The duration is invalid.</exception>
     public TimeSpan ReadTimeout(ParseResult parsed)
     {
         var text = parsed.GetValue(_timeout) ?? DefaultTimeout;
-        return GoDuration.TryParse(text) ?? throw new CliException($"--timeout {text}: {GoDuration.Hint}");
+        return GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
     }
 
     public KubernetesAccess Connect(ParseResult parsed, CliServices services) =>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -34,7 +35,7 @@ internal sealed record UninstallPlan(
 {
     public bool IsEmpty => Owned.Count + Sources.Count + Resources.Count + Crds.Count == 0 && Namespace is null;
 
-    /// <exception cref="CliException">
+    /// <exception cref="CommandException">
     /// Another tool or namespace has the installation, or the scope would delete a resource without its teardown.
     /// </exception>
     public static async Task<UninstallPlan> CreateAsync(
@@ -63,7 +64,7 @@ internal sealed record UninstallPlan(
 
         var liveNamespace = scope.DeletesNamespace ? await installation.FindNamespaceAsync(cancellationToken) : null;
         if (liveNamespace is not null && liveNamespace.Label(MetadataKeys.Operator) is null)
-            throw new CliException($"GitOpsKafka was not installed in {installation.Namespace}; check --namespace");
+            throw new CommandException($"GitOpsKafka was not installed in {installation.Namespace}; check --namespace");
         var owned = await installation.ListOwnedAsync(cancellationToken);
         var keptSecrets = kept.Where(live => live.Key.Type == ResourceKinds.Sources).SelectMany(SecretsOf).ToHashSet();
         owned.RemoveAll(live => keptSecrets.Contains(live.Key));
@@ -101,7 +102,7 @@ internal sealed record UninstallPlan(
         {
             Ownership.RequireCli(worker, "uninstall", "remove it with the tool that installed it");
             if (worker.Key.Namespace != installation.Namespace)
-                throw new CliException(
+                throw new CommandException(
                     $"GitOpsKafka is installed in the namespace {worker.Key.Namespace}; "
                         + $"pass --namespace {worker.Key.Namespace}"
                 );
@@ -119,11 +120,11 @@ internal sealed record UninstallPlan(
     )
     {
         if (deleted.Find(IsProtected) is { } protectedResource)
-            throw new CliException(
+            throw new CommandException(
                 $"{protectedResource.Key} has spec.deletionProtection; set it to false before you delete the resources"
             );
         if (deleted.Find(AllowsDeletion) is { } externalServer)
-            throw new CliException(
+            throw new CommandException(
                 $"{externalServer.Key} has spec.allowDeletion, so deleting the resources could delete objects on that "
                     + "server; set it to false first"
             );
@@ -133,11 +134,13 @@ internal sealed record UninstallPlan(
                 ResourceKinds.Get(live.Key.Type.Kind).Deletion.NeedsTeardown || TeardownFinalizer.IsSetOn(live)
             )
         )
-            throw new CliException("--delete-resources needs a running worker; run 'gitopskafka install' first");
+            throw new CommandException("--delete-resources needs a running worker; run 'gitopskafka install' first");
         if (scope.DeletesNamespace && kept.Find(live => live.Key.Namespace == installNamespace) is { } inNamespace)
-            throw new CliException($"--delete-namespace would delete {inNamespace.Key}; also pass --delete-resources");
+            throw new CommandException(
+                $"--delete-namespace would delete {inNamespace.Key}; also pass --delete-resources"
+            );
         if (scope.DeletesCrds && kept is [var first, ..])
-            throw new CliException(
+            throw new CommandException(
                 $"--delete-crds would delete {first.Key}; also pass --delete-resources and --delete-namespace"
             );
     }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -117,7 +118,7 @@ internal sealed class Uninstaller(LiveInstallation installation, CliConsole cons
     private async Task RequireNoResourcesAsync(CancellationToken cancellationToken)
     {
         if (await installation.ListResourcesAsync(null, null, cancellationToken) is [var live, ..])
-            throw new CliException($"the CRDs were kept, because {live.Key} exists; delete it, and try again");
+            throw new CommandException($"the CRDs were kept, because {live.Key} exists; delete it, and try again");
     }
 
     /// <param name="name">The word for the objects in messages.</param>

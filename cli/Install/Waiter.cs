@@ -1,4 +1,5 @@
 using System.Net;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -22,7 +23,7 @@ internal sealed class Waiter(CliConsole console, TimeProvider time, TimeSpan tim
     private readonly long _started = time.GetTimestamp();
 
     /// <param name="subject">What the command waits for, such as <c>the CRDs</c>.</param>
-    /// <exception cref="CliException">The step kept failing, or the timeout expired.</exception>
+    /// <exception cref="CommandException">The step kept failing, or the timeout expired.</exception>
     public async Task WaitAsync(string subject, Func<Task<Readiness>> probe, CancellationToken cancellationToken)
     {
         var lastMessage = "";
@@ -41,9 +42,9 @@ internal sealed class Waiter(CliConsole console, TimeProvider time, TimeSpan tim
             lastMessage = state.Message;
             failingSince = state.State == ReadinessState.Failing ? failingSince ?? time.GetTimestamp() : null;
             if (failingSince is { } since && time.GetElapsedTime(since) >= FailureLimit)
-                throw new CliException($"stopped waiting for {subject}: {state.Message}; {state.Remedy}");
+                throw new CommandException($"stopped waiting for {subject}: {state.Message}; {state.Remedy}");
             if (time.GetElapsedTime(_started) >= timeout)
-                throw new CliException(
+                throw new CommandException(
                     $"timed out after {GoDuration.Format(timeout)} waiting for {subject}: {state.Message}; "
                         + state.Remedy
                 );

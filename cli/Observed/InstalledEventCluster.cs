@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Planning;
@@ -47,7 +48,7 @@ internal static class InstalledEventCluster
 
     /// <summary>The configuration binder throws <see cref="InvalidOperationException"/> for an invalid value.</summary>
     private static bool IsUnreadable(Exception failure) =>
-        failure is KubernetesApiException or CliException or InvalidOperationException or JsonException;
+        failure is KubernetesApiException or CommandException or InvalidOperationException or JsonException;
 
     private static IEnumerable<string> FindCandidateNamespaces(Revision revision, ObservedState observed) =>
         ResourceKinds

@@ -15,12 +15,12 @@ internal sealed class KubernetesOptions
         command.Add(_context);
     }
 
-    /// <exception cref="CliException">The kubeconfig file does not exist.</exception>
+    /// <exception cref="CommandException">The kubeconfig file does not exist.</exception>
     public KubernetesTarget Read(ParseResult parsed, CliServices services)
     {
         var path = parsed.GetValue(_kubeconfig) is { } file ? services.FullPath(file) : null;
         return path is null || File.Exists(path)
             ? new KubernetesTarget(path, parsed.GetValue(_context))
-            : throw new CliException($"--kubeconfig {path}: no such file");
+            : throw new CommandException($"--kubeconfig {path}: no such file");
     }
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -13,7 +14,7 @@ internal static class PlanSource
 {
     /// <summary>Returns the source that manages the revision's resources, or null to keep the derived one.</summary>
     /// <param name="prunes">Whether the revision counts as the whole source.</param>
-    /// <exception cref="CliException">The resources belong to several sources, or to one that is unknown.</exception>
+    /// <exception cref="CommandException">The resources belong to several sources, or to one that is unknown.</exception>
     public static ResourceKey? Find(Revision revision, ObservedState observed, bool prunes)
     {
         var derived = revision.Commit.Source;
@@ -33,7 +34,7 @@ internal static class PlanSource
             return !prunes || 2 * contained >= managed.Count ? source : null;
         }
 
-        throw new CliException(
+        throw new CommandException(
             $"the live resources of these manifests are managed by {string.Join(" and ", labels.Select(ToArgument))}; "
                 + "select the source to plan with --source"
         );
@@ -42,7 +43,7 @@ internal static class PlanSource
     /// <summary>Returns the installed source that <c>--source</c> names, or null if it is not installed yet.</summary>
     /// <param name="argument">The value of <c>--source</c>.</param>
     /// <param name="prunes">Whether the revision counts as the whole source.</param>
-    /// <exception cref="CliException">The plan would miss the deletions of the real source.</exception>
+    /// <exception cref="CommandException">The plan would miss the deletions of the real source.</exception>
     public static ResourceKey? Resolve(string argument, Revision revision, ObservedState observed, bool prunes)
     {
         var named = revision.Commit.Source;
@@ -59,7 +60,7 @@ internal static class PlanSource
         var owners = labels.Select(label =>
             FindByLabel(label, sources, named) is { } owner ? ToArgument(owner, label) : ToArgument(label)
         );
-        throw new CliException(
+        throw new CommandException(
             $"--source {argument}: no such source is installed, and another source manages these resources; "
                 + $"use --source {string.Join(" or --source ", owners)}, or add --prune=false if they move to a new "
                 + "source"

@@ -75,9 +75,9 @@ internal static class ReconcileCommand
 
     private static TimeSpan ParseTimeout(string text)
     {
-        var timeout = GoDuration.TryParse(text) ?? throw new CliException($"--timeout {text}: {GoDuration.Hint}");
+        var timeout = GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
         if (timeout <= TimeSpan.Zero || timeout > MaxTimeout)
-            throw new CliException($"--timeout {text}: must be more than 0s and at most 7d");
+            throw new CommandException($"--timeout {text}: must be more than 0s and at most 7d");
         return timeout;
     }
 }

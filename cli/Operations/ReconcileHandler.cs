@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -35,7 +36,7 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
     private CliConsole Console => services.Console;
 
     /// <param name="waitsForChanges">Whether to wait until no change is pending.</param>
-    /// <exception cref="CliException">The timeout expired, or the source was deleted.</exception>
+    /// <exception cref="CommandException">The timeout expired, or the source was deleted.</exception>
     public async Task<int> RunAsync(
         LiveResource source,
         bool waitsForChanges,
@@ -57,7 +58,7 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
                 ? $"{Print.Count(pending, "change")} to be applied; run 'gitopskafka status -A' to see why"
                 : $"the reconciler to fetch {source.Key}; the request stays pending; check that the reconciler runs";
             var missing = _missing is null ? "" : $"; {_missing}";
-            throw new CliException($"timed out after {Durations.Format(timeout)} waiting for {awaited}{missing}");
+            throw new CommandException($"timed out after {Durations.Format(timeout)} waiting for {awaited}{missing}");
         }
     }
 
@@ -82,7 +83,7 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
         {
             var live = await _locator.FindAsync(source.Key, cancellationToken);
             if (live is null || live.Stored.Uid != source.Stored.Uid)
-                throw new CliException($"{source.Key} was deleted before the request was complete");
+                throw new CommandException($"{source.Key} was deleted before the request was complete");
             if (ReconcileResult.Of(live.Resource) is { } result)
             {
                 await CheckMissingAsync(live, result, cancellationToken);

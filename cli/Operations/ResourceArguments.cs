@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Resources;
@@ -46,17 +47,17 @@ internal sealed class ResourceArguments
         services.Kubernetes(_kubernetes.Read(parsed, services));
 
     /// <summary>Returns the value of <c>--namespace</c>, or null if it is not set.</summary>
-    /// <exception cref="CliException">The value cannot be a namespace.</exception>
+    /// <exception cref="CommandException">The value cannot be a namespace.</exception>
     public string? ReadNamespace(ParseResult parsed)
     {
         var value = parsed.GetValue(_namespace);
         if (value is not null && (value.Length == 0 || value.Contains('/', StringComparison.Ordinal)))
-            throw new CliException($"--namespace \"{value}\": expected the name of a namespace");
+            throw new CommandException($"--namespace \"{value}\": expected the name of a namespace");
         return value;
     }
 
     /// <returns>Null if the command line names no resource.</returns>
-    /// <exception cref="CliException">The kind is unknown, or the arguments are malformed.</exception>
+    /// <exception cref="CommandException">The kind is unknown, or the arguments are malformed.</exception>
     public ResourceKey? Read(ParseResult parsed, KubernetesAccess access)
     {
         if (parsed.GetValue(_resource) is not { } resource)
@@ -71,9 +72,9 @@ internal sealed class ResourceArguments
             _ => null,
         };
         if (key is null)
-            throw new CliException($"{text}: expected {Forms}");
+            throw new CommandException($"{text}: expected {Forms}");
         if (flag is not null && flag != key.Namespace)
-            throw new CliException($"{text} is not in namespace {flag}; remove --namespace");
+            throw new CommandException($"{text} is not in namespace {flag}; remove --namespace");
         return key;
     }
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
@@ -46,7 +47,7 @@ internal sealed class SourceSelector(CliConsole console, IKubernetesApi api)
         var names = string.Join(", ", sources.Select(source => source.Key.Name));
         return sources.Find(source => source.IsOwnRepository)
             ?? sources.Find(source => source.Key.Name == ResourceLocator.DefaultSourceName)
-            ?? throw new CliException($"namespace {@namespace} has the sources {names}; name one as source/NAME");
+            ?? throw new CommandException($"namespace {@namespace} has the sources {names}; name one as source/NAME");
     }
 
     private LiveResource? Fail(string message)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Diagnosis;
@@ -57,12 +58,14 @@ internal static class StatusCommand
                         )
                         && await new NamespaceCheck(access.Api).IsMissingAsync(@namespace, cancellationToken)
                     )
-                        throw new CliException($"namespace {@namespace} does not exist; check -n, or use -A");
+                        throw new CommandException($"namespace {@namespace} does not exist; check -n, or use -A");
                     return PrintAll(services, format, @namespace, findings);
                 }
 
                 if (isAll)
-                    throw new CliException("a resource cannot be selected across all namespaces; use -n instead of -A");
+                    throw new CommandException(
+                        "a resource cannot be selected across all namespaces; use -n instead of -A"
+                    );
                 return PrintOne(services, format, await diagnoser.DiagnoseAsync(key, cancellationToken));
             }
         );

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using Spectre.Console;
 
 namespace GitOpsKafka.Cli.Output;

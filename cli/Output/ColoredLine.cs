@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using GitOpsKafka.Adapters.Hosting;
 using Spectre.Console;
 using Spectre.Console.Rendering;
 

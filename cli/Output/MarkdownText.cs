@@ -1,3 +1,5 @@
+using GitOpsKafka.Adapters.Hosting;
+
 namespace GitOpsKafka.Cli.Output;
 
 /// <summary>

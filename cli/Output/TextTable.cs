@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Output;
 

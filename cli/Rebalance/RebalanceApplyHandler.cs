@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
@@ -18,7 +19,7 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
     /// <param name="live">
     /// The live KafkaCluster. If it already has the same request, this method only waits for it.
     /// </param>
-    /// <exception cref="CliException">The rebalance is not possible, or a different one is pending.</exception>
+    /// <exception cref="CommandException">The rebalance is not possible, or a different one is pending.</exception>
     public async Task<int> RunAsync(
         KubeObject live,
         BalanceRequest request,
@@ -36,7 +37,7 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
         if (pending != request.ToString())
         {
             if (pending.Length > 0)
-                throw new CliException(
+                throw new CommandException(
                     $"another rebalance ({pending}) is already requested; "
                         + $"wait for it to finish, or cancel it with: {cancelCommand}"
                 );

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Balancing;
@@ -45,23 +46,23 @@ internal sealed class RebalanceOptions
     public BalanceRequest ReadRequest(ParseResult parsed) =>
         new([.. parsed.GetValue(_drain) ?? []], [.. parsed.GetValue(_fill) ?? []]);
 
-    /// <exception cref="CliException">A broker does not exist, or is to be both drained and filled.</exception>
+    /// <exception cref="CommandException">A broker does not exist, or is to be both drained and filled.</exception>
     public static void CheckBrokers(BalanceRequest request, HashSet<int> brokerIds)
     {
         if (request.Drain.Union(request.Fill).Except(brokerIds) is { IsEmpty: false } unknown)
-            throw new CliException(
+            throw new CommandException(
                 $"broker {string.Join(", ", unknown)} not found; the live brokers are "
                     + $"{string.Join(", ", brokerIds.Order())}"
             );
         if (request.Drain.Intersect(request.Fill) is { IsEmpty: false } both)
-            throw new CliException($"broker {string.Join(", ", both)} cannot be both drained and filled");
+            throw new CommandException($"broker {string.Join(", ", both)} cannot be both drained and filled");
     }
 
     public KubernetesAccess ConnectToKubernetes(ParseResult parsed, CliServices services) =>
         services.Kubernetes(_kubernetes.Read(parsed, services));
 
     /// <returns>The live KafkaCluster.</returns>
-    /// <exception cref="CliException">The cluster does not exist.</exception>
+    /// <exception cref="CommandException">The cluster does not exist.</exception>
     public async Task<KubeObject> GetClusterAsync(
         ParseResult parsed,
         KubernetesAccess kubernetes,
@@ -76,9 +77,9 @@ internal sealed class RebalanceOptions
             out var parsedKey
         )
             ? parsedKey
-            : throw new CliException($"\"{name}\" is not a valid KafkaCluster name");
+            : throw new CommandException($"\"{name}\" is not a valid KafkaCluster name");
         return await kubernetes.Api.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken)
-            ?? throw new CliException($"{key} does not exist");
+            ?? throw new CommandException($"{key} does not exist");
     }
 
     private static Option<int[]> BrokerListOption(string option, string description) =>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -24,7 +25,7 @@ internal sealed class RebalanceWatcher(CliServices services, IKubernetesApi api)
     private string _resourceVersion = "";
 
     /// <param name="cluster">The live KafkaCluster that has the request annotation.</param>
-    /// <exception cref="CliException">
+    /// <exception cref="CommandException">
     /// The rebalance is not possible or was canceled, or the cluster was deleted.
     /// </exception>
     public async Task WaitAsync(KubeObject cluster, CancellationToken cancellationToken)
@@ -68,13 +69,13 @@ internal sealed class RebalanceWatcher(CliServices services, IKubernetesApi api)
         }
     }
 
-    private static CliException ClusterDeleted(ObjectKey cluster) => new($"{cluster} was deleted");
+    private static CommandException ClusterDeleted(ObjectKey cluster) => new($"{cluster} was deleted");
 
     /// <summary>Prints the status message if it has changed, and returns whether the rebalance is complete.</summary>
     private bool ReportProgress(KubeObject live)
     {
         var request = live.Annotation(MetadataKeys.Rebalance)
-            ?? throw new CliException(
+            ?? throw new CommandException(
                 "the rebalance annotation was removed: the rebalance was canceled, or it completed while the "
                     + "watch was disconnected"
             );
@@ -86,7 +87,7 @@ internal sealed class RebalanceWatcher(CliServices services, IKubernetesApi api)
 
         var state = ResourceState.Of(live);
         if (state.Reason == PartitionMovePlanning.Code)
-            throw new CliException(
+            throw new CommandException(
                 $"{state.Message}; the request stays pending until you remove the annotation {MetadataKeys.Rebalance}"
             );
         if (state.Name != "ready" && state.Message != _lastMessage)

@@ -83,7 +83,7 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
         await (_webhook?.StopAsync(CancellationToken.None) ?? Task.CompletedTask);
         await statusStore.DeleteAsync(CancellationToken.None);
         if (crash is not null)
-            throw new CliException(crash.GetBaseException().Message, crash);
+            throw new CommandException(crash.GetBaseException().Message, crash);
     }
 
     public async ValueTask DisposeAsync()
@@ -103,7 +103,7 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
         }
         catch (OptionsValidationException invalid)
         {
-            throw new CliException(string.Join("\n", invalid.Failures), invalid);
+            throw new CommandException(string.Join("\n", invalid.Failures), invalid);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Git;
@@ -35,14 +36,14 @@ internal sealed class RunSettings : IDisposable
     /// <summary>Whether the event topic is in memory, and is therefore lost when the process exits.</summary>
     public bool IsEventTopicEmbedded => _embeddedBus is not null;
 
-    /// <exception cref="CliException">An option is invalid.</exception>
+    /// <exception cref="CommandException">An option is invalid.</exception>
     public static RunSettings Read(RunOptions options, ParseResult parsed, CliServices services)
     {
         var bootstrap = parsed.GetValue(options.Bootstrap) ?? services.Variable("GITOPSKAFKA_BOOTSTRAP_SERVERS");
         var checkpointNamespace = parsed.GetValue(options.CheckpointNamespace);
         // A checkpoint would outlive the in-memory log, which then looks truncated.
         if (checkpointNamespace is not null && string.IsNullOrEmpty(bootstrap))
-            throw new CliException("--checkpoint-namespace requires --bootstrap-servers");
+            throw new CommandException("--checkpoint-namespace requires --bootstrap-servers");
         var embeddedBus = string.IsNullOrEmpty(bootstrap) ? MockBus.Start() : null;
         var topic = parsed.GetValue(options.Topic) ?? services.Variable("GITOPSKAFKA_TOPIC") ?? DefaultTopic;
         var spool = parsed.GetValue(options.Spool) is { } spoolPath
@@ -111,7 +112,7 @@ internal sealed class RunSettings : IDisposable
 
     private static string ParseInterval(string text) =>
         GoDuration.TryParseSetting(text)?.ToString()
-        ?? throw new CliException($"--poll-interval {text}: expected a duration such as 15s or 1m");
+        ?? throw new CommandException($"--poll-interval {text}: expected a duration such as 15s or 1m");
 
     private static IEnumerable<string> BuildWebhookArguments(
         RunOptions options,
@@ -127,7 +128,7 @@ internal sealed class RunSettings : IDisposable
         if (certificate is null && key is null && address is null)
             yield break;
         if (certificate is null || key is null)
-            throw new CliException("the webhook requires both --webhook-certificate-file and --webhook-key-file");
+            throw new CommandException("the webhook requires both --webhook-certificate-file and --webhook-key-file");
         yield return $"--certificate-file={services.FullPath(certificate)}";
         yield return $"--key-file={services.FullPath(key)}";
         // --urls serves the health of the whole process, and shutdown has no other webhook replica to wait for.

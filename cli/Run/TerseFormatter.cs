@@ -1,4 +1,4 @@
-using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Adapters.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;

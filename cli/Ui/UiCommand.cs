@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Net;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
@@ -71,7 +72,7 @@ internal sealed class UiCommand(CliServices services)
     {
         var port = parsed.GetValue(_port);
         if (port is < 0 or > IPEndPoint.MaxPort)
-            throw new CliException($"--port {port}: expected a number from 0 to 65535");
+            throw new CommandException($"--port {port}: expected a number from 0 to 65535");
         var addresses = _addresses.Read(parsed);
         using var kubernetes = services.Kubernetes(_kubernetes.Read(parsed, services));
         var watches = await new WatchPermissions(kubernetes).FindAsync(parsed.GetValue(_namespace), cancellationToken);
@@ -100,7 +101,7 @@ internal sealed class UiCommand(CliServices services)
         await console.WaitForShutdownAsync(cancellationToken);
         return cancellationToken.IsCancellationRequested
             ? ExitCode.Success
-            : throw new CliException("the console has stopped after the failure above");
+            : throw new CommandException("the console has stopped after the failure above");
     }
 
     private void AddKubernetes(IServiceCollection sources, IKubernetesApi api, PermittedWatches watches)
@@ -144,7 +145,7 @@ internal sealed class UiCommand(CliServices services)
         }
         catch (Exception failure) when (failure is IOException or System.Net.Sockets.SocketException)
         {
-            throw new CliException(
+            throw new CommandException(
                 $"cannot listen on port {port}: {failure.GetBaseException().Message}; choose another with --port",
                 failure
             );

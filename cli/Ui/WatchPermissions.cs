@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Objects;
@@ -20,7 +21,7 @@ internal sealed class WatchPermissions(KubernetesAccess kubernetes)
     private const int MaxListedNames = 10;
 
     /// <param name="namespaces">The value of <c>--namespace</c>; null to find the namespaces.</param>
-    /// <exception cref="CliException">The user may not read any GitOpsKafka resource.</exception>
+    /// <exception cref="CommandException">The user may not read any GitOpsKafka resource.</exception>
     public async Task<PermittedWatches> FindAsync(string? namespaces, CancellationToken cancellationToken)
     {
         var requested = namespaces?.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
@@ -52,7 +53,7 @@ internal sealed class WatchPermissions(KubernetesAccess kubernetes)
             .ToImmutableArray();
         if (!permitted.Any(scope => scope.Type.Group == ResourceKinds.Group))
         {
-            throw new CliException(
+            throw new CommandException(
                 $"you may not list and watch any GitOpsKafka resource in {NamesOf(candidates)}; select your namespace "
                     + "with --namespace, or ask for the ClusterRole view or gitopskafka-view"
             );

@@ -25,6 +25,7 @@ public sealed partial class ModuleTests
         "queries",
         "ui",
         "backup",
+        "import",
         "cli",
         "simulation",
     ];
@@ -37,8 +38,8 @@ public sealed partial class ModuleTests
         ("controllers/ControllerModules.cs", [AnyModule]),
         // The resources that GitOpsKafka creates for its own event topic.
         ("platform/EventClusters/", ["Clusters", "ExternalClusters", "Topics", "Users"]),
-        // The command that writes manifests of each kind.
-        ("cli/Import/", [AnyModule]),
+        // The importer, which writes manifests of each kind.
+        ("import/", [AnyModule]),
         // The risk that the retention of a mirror adds to a plan.
         ("cli/Commands/PlanHandler.cs", ["Mirrors"]),
         // The page of a topic shows its backups.

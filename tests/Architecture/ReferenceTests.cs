@@ -40,6 +40,7 @@ public sealed class ReferenceTests
             { "GitOpsKafka.Queries", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Ui", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
             { "GitOpsKafka.Backup", [.. Clients, "GitOpsKafka.Adapters"] },
+            { "GitOpsKafka.Import", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Simulation", ["GitOpsKafka.Platform"] },
         };
 

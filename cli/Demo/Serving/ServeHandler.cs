@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Ui.Hosting;
@@ -91,7 +92,7 @@ internal sealed class ServeHandler(CliServices services)
             if (port is null)
                 return await StartConsoleAsync(platform, port: 0, cancellationToken);
             var reason = failure.GetBaseException().Message;
-            throw new CliException($"cannot listen on port {port}: {reason}; choose another with --port", failure);
+            throw new CommandException($"cannot listen on port {port}: {reason}; choose another with --port", failure);
         }
     }
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
-using GitOpsKafka.Cli.Import;
-using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Import;
+using GitOpsKafka.Import.Live;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.TestCluster;

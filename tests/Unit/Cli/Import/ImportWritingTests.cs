@@ -2,7 +2,8 @@ using System.Text;
 using System.Text.Json.Nodes;
 using CsCheck;
 using GitOpsKafka.Cli.Import;
-using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Import;
+using GitOpsKafka.Import.Writing;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Manifests;
 

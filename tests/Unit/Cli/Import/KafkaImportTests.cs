@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Cli.Import.Live;
+using GitOpsKafka.Import.Live;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Import;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -62,7 +62,7 @@ public sealed class ServiceImportTests : IAsyncLifetime, IDisposable
                 version: 2
 
             """,
-            _cli.Read($"out/schemas/{GitOpsKafka.Cli.Import.ResourceNames.Hashed("Orders-value")}.yaml")
+            _cli.Read($"out/schemas/{GitOpsKafka.Import.ResourceNames.Hashed("Orders-value")}.yaml")
         );
         await AssertValidAndWithoutSecretAsync(result);
     }

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Cli;
-using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Import;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
@@ -97,7 +97,7 @@ public sealed class StrimziCompletenessTests
                     && (omission.Field is null || IsWithin(path, omission.Field))
                 );
         }
-        catch (CliException)
+        catch (CommandException)
         {
             // The command fails with a message, which is not silent.
             return true;

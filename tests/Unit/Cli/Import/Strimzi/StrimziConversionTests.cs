@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Cli.Import;
-using GitOpsKafka.Cli.Import.Strimzi.Converters;
+using GitOpsKafka.Import;
+using GitOpsKafka.Import.Strimzi.Converters;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 

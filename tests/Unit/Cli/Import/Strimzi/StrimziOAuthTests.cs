@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Cli.Import;
+using GitOpsKafka.Import;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Cli.Import.Writing;
+using GitOpsKafka.Import.Writing;
 
 namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 

@@ -1,0 +1,159 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Import;
+using GitOpsKafka.Import.Live;
+using GitOpsKafka.Kafka.Connections;
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Servers;
+
+namespace GitOpsKafka.Cli.Import;
+
+/// <summary>Imports the cluster, its topics and its users. It sends Kafka only describe requests.</summary>
+internal sealed class KafkaImport(CliServices services)
+{
+    private readonly Option<string?> _bootstrap = CommonOptions.Text(
+        "--bootstrap-servers",
+        "The bootstrap servers of a Kafka cluster. Pass those of the cluster to import. Defaults to bootstrap.servers "
+            + "in --kafka-config.",
+        "HOST:PORT",
+        "--bootstrap-server"
+    );
+
+    private readonly Option<string?> _config = CreateConfigOption();
+
+    private readonly Option<string?> _serverName = CommonOptions.Text(
+        "--tls-server-name",
+        "The name that the certificate of every broker must have, if it lacks the broker's own address.",
+        "NAME"
+    );
+
+    private readonly Option<string?> _provider = CommonOptions
+        .Text(
+            "--provider",
+            "The service that runs the cluster. By default, it is derived from the brokers' domain.",
+            "PROVIDER"
+        )
+        .AcceptOnlyFromAmong(Enum.GetNames<KafkaProvider>());
+
+    private readonly Option<bool> _includeInternal = CommonOptions.Flag(
+        "--include-internal",
+        "Also import the internal topics of vendors, schema registries, Kafka Connect and MirrorMaker."
+    );
+
+    public void AddTo(Command command)
+    {
+        command.Add(_bootstrap);
+        command.Add(_config);
+        command.Add(_serverName);
+        command.Add(_provider);
+        command.Add(_includeInternal);
+    }
+
+    public bool IsRequested(ParseResult parsed) =>
+        (parsed.GetValue(_bootstrap) ?? parsed.GetValue(_config)) is not null;
+
+    /// <exception cref="CommandException">An option is invalid, or Kafka did not respond.</exception>
+    public async Task AddAsync(
+        ParseResult parsed,
+        ImportScope scope,
+        TimeSpan timeout,
+        ImportResult result,
+        CancellationToken cancellationToken
+    )
+    {
+        var (connection, files) = ReadConnection(parsed);
+        var provider = parsed.GetValue(_provider) is { } name
+            ? Enum.Parse<KafkaProvider>(name)
+            : ClusterImporter.DetectProvider(connection.BootstrapServers);
+        var admin = services.UnmanagedKafka(connection, timeout);
+        using var owner = admin as IDisposable;
+        try
+        {
+            var cluster = await admin.DescribeClusterAsync(cancellationToken);
+            new ClusterImporter(scope, files, result).Add(connection, cluster.ClusterId, provider);
+
+            // The users are converted while the brokers still describe the topics, which takes much longer.
+            var topics = scope.Filter.MayInclude(ObjectType.Topic) ? admin.ListTopicsAsync(cancellationToken) : null;
+            if (scope.Filter.MayInclude(ObjectType.User))
+                await AddUsersAsync(admin, new UserImporter(scope, provider, result), cancellationToken);
+            if (topics is not null)
+                AddTopics(await topics, new TopicImporter(scope, parsed.GetValue(_includeInternal), result), result);
+        }
+        catch (KafkaAdminException failure)
+        {
+            throw new CommandException(
+                $"failed to read Kafka: {failure.Message.TrimEnd('.')}; {RemedyOf(failure)}",
+                failure
+            );
+        }
+    }
+
+    /// <summary>Adds the name that the option has in Kafka's tools.</summary>
+    private static Option<string?> CreateConfigOption()
+    {
+        var option = KafkaProperties.CreateOption();
+        option.Aliases.Add("--command-config");
+        return option;
+    }
+
+    private static async Task AddUsersAsync(IKafkaAdmin admin, UserImporter users, CancellationToken cancellationToken)
+    {
+        var listing = await admin.ListUsersAsync(name: null, cancellationToken);
+        users.Add(listing);
+        if (listing.QuotasFailure is null)
+            users.AddOtherQuotas(await admin.DescribeQuotasAsync(cancellationToken));
+    }
+
+    private static void AddTopics(TopicListing listing, TopicImporter topics, ImportResult result)
+    {
+        topics.Add(listing);
+        if (listing.Topics.IsEmpty || !listing.Unreadable.IsEmpty)
+            result.Notes.Add("Kafka hides the topics on which you lack Describe, so this report cannot list them.");
+    }
+
+    private (ResolvedConnection Connection, ClientFiles Files) ReadConnection(ParseResult parsed)
+    {
+        var path = parsed.GetValue(_config);
+        var bootstrap = parsed.GetValue(_bootstrap);
+
+        // The error for another malformed address would print the credentials.
+        if (bootstrap?.Contains('@') == true)
+            throw new CommandException("--bootstrap-servers must not contain credentials; put them in --kafka-config");
+        try
+        {
+            var properties = path is null
+                ? new Dictionary<string, string>(StringComparer.Ordinal)
+                : ClientPropertiesFile.Read(services.FullPath(path));
+            var connection = ClientPropertiesResolver.Resolve(properties, bootstrap);
+            if (parsed.GetValue(_serverName) is { } serverName)
+                connection = WithServerName(connection, serverName);
+            return (connection, ClientFiles.Of(properties, connection));
+        }
+        catch (ConnectionException invalid)
+        {
+            throw new CommandException((path is null ? "" : $"--kafka-config {path}: ") + invalid.Message, invalid);
+        }
+    }
+
+    private static ResolvedConnection WithServerName(ResolvedConnection connection, string name)
+    {
+        if (!ServerNames.IsValid(name))
+            throw new CommandException($"--tls-server-name {name}: {ServerNames.Hint}");
+        if (connection.Tls is not { CaPem: not null } tls)
+            throw new CommandException("--tls-server-name requires TLS and a truststore in --kafka-config");
+        return connection with { Tls = tls with { ServerName = name, VerifiesHostName = true } };
+    }
+
+    private static string RemedyOf(KafkaAdminException failure) =>
+        failure.ConnectionFailure switch
+        {
+            null => "run the command again, or skip that part with --exclude 'topic/*' or --exclude 'user/*'",
+            ConnectionFailure.BrokerUnreachable => "check --bootstrap-servers, or increase --timeout",
+            ConnectionFailure.CertificateUntrusted => "check the truststore in --kafka-config, and --tls-server-name",
+            ConnectionFailure.ProtocolMismatch => "check security.protocol and sasl.mechanism in --kafka-config",
+            _ => "check the credentials in --kafka-config",
+        };
+}

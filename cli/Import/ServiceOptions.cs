@@ -1,0 +1,102 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Import.Live;
+using GitOpsKafka.Platform.Connections;
+
+namespace GitOpsKafka.Cli.Import;
+
+/// <summary>
+/// The options for the connection to a REST API. Its credentials come from environment variables, because other users
+/// can read the arguments of a process.
+/// </summary>
+/// <param name="prefix">The first word of each option, such as <c>registry</c>.</param>
+/// <param name="server">What the server is called, such as "the schema registry".</param>
+internal sealed class ServiceOptions(string prefix, string server, CliServices services)
+{
+    private readonly Option<string?> _url = CommonOptions.Text(
+        $"--{prefix}-url",
+        $"The URL of {server} to import from. To authenticate, set {VariableOf(prefix, "USERNAME")} and "
+            + $"{VariableOf(prefix, "PASSWORD")}, or {VariableOf(prefix, "TOKEN")}.",
+        "URL"
+    );
+
+    private readonly Option<string?> _ca = CommonOptions.Text(
+        $"--{prefix}-ca-file",
+        $"A PEM file with the CA certificates of {server}. Defaults to the system's CAs.",
+        "FILE"
+    );
+
+    private readonly Option<string?> _certificate = CommonOptions.Text(
+        $"--{prefix}-cert-file",
+        $"A PEM file with the client certificate for {server} and its unencrypted key.",
+        "FILE"
+    );
+
+    public void AddTo(Command command)
+    {
+        command.Add(_url);
+        command.Add(_ca);
+        command.Add(_certificate);
+    }
+
+    /// <returns>Null if the server is not imported.</returns>
+    /// <exception cref="CommandException">An option, a variable or a file is invalid.</exception>
+    public ServiceAccess? Read(ParseResult parsed)
+    {
+        var hasFiles = (parsed.GetValue(_ca) ?? parsed.GetValue(_certificate)) is not null;
+        var text = parsed.GetValue(_url);
+
+        // The value is not printed, because it may contain credentials.
+        var url = text is null ? null : HttpConnectionRules.ParseUrl(text);
+        if (text is not null && url is null)
+            throw new CommandException($"{_url.Name} must be one HTTP or HTTPS URL without credentials or a query");
+        if (hasFiles && url?.Scheme != Uri.UriSchemeHttps)
+            throw new CommandException($"{_ca.Name} and {_certificate.Name} require an HTTPS URL in {_url.Name}");
+        if (url is null)
+            return null;
+        var (ca, certificate) = (FindFile(parsed, _ca), FindFile(parsed, _certificate));
+        var connection = new ResolvedHttpConnection(url, hasFiles ? ReadTls(ca, certificate) : null, ReadCredentials());
+        return new ServiceAccess(prefix, server, connection, ca, certificate);
+    }
+
+    private static string VariableOf(string prefix, string name) => $"GITOPSKAFKA_{prefix.ToUpperInvariant()}_{name}";
+
+    private PkiFile? FindFile(ParseResult parsed, Option<string?> option) =>
+        parsed.GetValue(option) is { } path
+            ? PkiFile.Find(services.FullPath(path)) ?? throw new CommandException($"{option.Name} {path}: no such file")
+            : null;
+
+    private static TlsSettings ReadTls(PkiFile? ca, PkiFile? certificate)
+    {
+        try
+        {
+            var tls = new TlsSettings
+            {
+                CaPem = ca is null ? null : PemText.Certificates(File.ReadAllText(ca.Path), ca.Path),
+            };
+            if (certificate is null)
+                return tls;
+            var pem = File.ReadAllText(certificate.Path);
+            return PemText.WithClientCertificate(tls, pem, pem, keyPassword: null, certificate.Path);
+        }
+        catch (ConnectionException invalid)
+        {
+            throw new CommandException(invalid.Message, invalid);
+        }
+    }
+
+    private HttpCredentials? ReadCredentials() =>
+        (ReadVariable("USERNAME"), ReadVariable("PASSWORD"), ReadVariable("TOKEN")) switch
+        {
+            (null, null, null) => null,
+            ({ } user, { } password, null) => new HttpCredentials.Basic(user, new SensitiveText(password)),
+            (null, null, { } token) => new HttpCredentials.Bearer(new SensitiveText(token)),
+            _ => throw new CommandException(
+                $"set either both {VariableOf(prefix, "USERNAME")} and {VariableOf(prefix, "PASSWORD")}, or only "
+                    + VariableOf(prefix, "TOKEN")
+            ),
+        };
+
+    private string? ReadVariable(string name) =>
+        services.Variable(VariableOf(prefix, name))?.TrimEnd('\r', '\n') is { Length: > 0 } value ? value : null;
+}

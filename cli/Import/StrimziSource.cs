@@ -1,0 +1,123 @@
+using System.CommandLine;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Import;
+using GitOpsKafka.Import.Strimzi;
+using GitOpsKafka.Import.Strimzi.Input;
+
+namespace GitOpsKafka.Cli.Import;
+
+/// <summary><c>import --from strimzi</c> converts Strimzi's resources from files or a Kubernetes cluster.</summary>
+internal sealed partial class StrimziSource(CliServices services) : IImportSource
+{
+    private const string NewTarget = "new";
+    private const string ExternalTarget = "external";
+
+    private readonly Option<string[]> _files = new("--file", "-f")
+    {
+        Description =
+            "With --from strimzi: a file or directory to convert, or - for standard input. Can be repeated. If "
+            + "omitted, the resources are read from the Kubernetes cluster.",
+        HelpName = "PATH",
+    };
+
+    private readonly Option<string> _target = new Option<string>("--target")
+    {
+        Description =
+            "With --from strimzi: new describes new clusters to migrate to, and external references the clusters that "
+            + "Strimzi continues to run.",
+        HelpName = $"{NewTarget}|{ExternalTarget}",
+        DefaultValueFactory = _ => NewTarget,
+    }.AcceptOnlyFromAmong(NewTarget, ExternalTarget);
+
+    private readonly Option<string> _nameSuffix = new("--name-suffix")
+    {
+        Description =
+            "With --target new: the suffix for the names and hosts of the new clusters, so that they can run next to "
+            + "Strimzi's. Set it to \"\" only for another Kubernetes cluster.",
+        HelpName = "SUFFIX",
+        DefaultValueFactory = _ => "-new",
+    };
+
+    private readonly Option<bool> _allNamespaces = CommonOptions.AllNamespaces();
+    private readonly KubernetesOptions _kubernetes = new();
+
+    public string Name => "strimzi";
+
+    public void AddTo(Command command)
+    {
+        command.Add(_files);
+        command.Add(_target);
+        command.Add(_nameSuffix);
+        command.Add(_allNamespaces);
+        _kubernetes.AddTo(command);
+    }
+
+    public async Task<ImportResult> ReadAsync(
+        ParseResult parsed,
+        string? @namespace,
+        CancellationToken cancellationToken
+    )
+    {
+        var options = ReadOptions(parsed);
+        var resources = parsed.GetValue(_files) is { Length: > 0 } paths
+            ? await ReadFilesAsync(parsed, paths, @namespace, cancellationToken)
+            : await ReadClusterAsync(parsed, @namespace, cancellationToken);
+        return StrimziConverter.Convert(resources, options);
+    }
+
+    private ConversionOptions ReadOptions(ParseResult parsed)
+    {
+        var isExternal = parsed.GetRequiredValue(_target) == ExternalTarget;
+        if (isExternal && parsed.GetResult(_nameSuffix) is { Implicit: false })
+            throw new CommandException("--name-suffix can be used only with --target new");
+        var suffix = parsed.GetRequiredValue(_nameSuffix);
+        return ValidSuffix().IsMatch(suffix)
+            ? new ConversionOptions(isExternal ? ConversionTarget.External : ConversionTarget.New, suffix)
+            : throw new CommandException(
+                $"--name-suffix {suffix}: must consist of lowercase letters, digits and '-', and must not end with '-'"
+            );
+    }
+
+    private async Task<List<StrimziResource>> ReadFilesAsync(
+        ParseResult parsed,
+        string[] paths,
+        string? @namespace,
+        CancellationToken cancellationToken
+    )
+    {
+        if (parsed.GetValue(_allNamespaces))
+            throw new CommandException(
+                "--all-namespaces cannot be used with --file, which converts all resources in the files"
+            );
+        var resources = await new StrimziFileReader(services, @namespace).ReadAsync(paths, cancellationToken);
+        return resources.Exists(resource => resource.IsStrimzi)
+            ? resources
+            : throw new CommandException(
+                $"the input has no resources of the API group {StrimziResource.Group}; check --file, or the command "
+                    + "that writes to standard input"
+            );
+    }
+
+    private async Task<List<StrimziResource>> ReadClusterAsync(
+        ParseResult parsed,
+        string? @namespace,
+        CancellationToken cancellationToken
+    )
+    {
+        using var kubernetes = services.Kubernetes(_kubernetes.Read(parsed, services));
+        var scope = parsed.GetValue(_allNamespaces) ? null : @namespace ?? kubernetes.Namespace;
+        var resources = await new StrimziServerReader(kubernetes.Api).ReadAsync(scope, cancellationToken);
+        if (resources.Count > 0)
+            return resources;
+        throw new CommandException(
+            scope is null
+                ? "the Kubernetes cluster has no resources of Strimzi; select another cluster with --context"
+                : $"the namespace {scope} has no resources of Strimzi; use --namespace or --all-namespaces"
+        );
+    }
+
+    [GeneratedRegex(@"^([-a-z0-9]*[a-z0-9])?\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex ValidSuffix();
+}

@@ -1,0 +1,121 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Connect;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Import.Live;
+
+/// <summary>Imports a schema registry and a Connect cluster. It sends only GET requests. Not thread-safe.</summary>
+internal sealed class ServiceImport(ImportScope scope, TimeSpan timeout, TimeProvider time, ImportResult result)
+{
+    private readonly SecretSteps _secrets = new(scope.Namespace, result.NextSteps);
+
+    /// <exception cref="CommandException">The registry could not be read.</exception>
+    public Task AddRegistryAsync(ServiceAccess access, CancellationToken cancellationToken) =>
+        AddAsync(ExternalSchemaRegistry.KindName, ObjectType.Subject, access, async http =>
+            AddSchemas(
+                await ExternalRegistry.ExportAsync(
+                    http,
+                    timeout,
+                    subject => scope.Filter.Includes(ObjectType.Subject, subject),
+                    cancellationToken
+                )
+            )
+        );
+
+    /// <exception cref="CommandException">The Connect cluster could not be read.</exception>
+    public Task AddConnectAsync(ServiceAccess access, CancellationToken cancellationToken) =>
+        AddAsync(ExternalKafkaConnect.KindName, ObjectType.Connector, access, async http =>
+            new ConnectorImporter(scope, result).Add(
+                await ExternalConnect.Create(http, timeout).DescribeConnectorsAsync(cancellationToken)
+            )
+        );
+
+    private async Task AddAsync(string kind, ObjectType type, ServiceAccess access, Func<ExternalHttpClient, Task> read)
+    {
+        var spec = new JsonObject
+        {
+            ["connection"] = JsonSerializer.SerializeToNode(ConvertConnection(access), ResourceJson.Options),
+            ["mode"] = Print.EnumValue(scope.Mode),
+            ["deletionDelay"] = DeletionDelays.Recommended,
+        };
+        result.Manifests.Add(new ImportedManifest(kind, scope.Namespace, scope.Name, spec));
+        if (!scope.Filter.MayInclude(type))
+            return;
+        try
+        {
+            using var http = new ExternalHttpClient(access.Connection, time);
+            await read(http);
+        }
+        catch (KafkaAdminException failure)
+        {
+            throw new CommandException(
+                $"failed to read {access.Server}: {failure.Message.TrimEnd('.')}; check --{access.Prefix}-url, the "
+                    + "certificates and the credentials",
+                failure
+            );
+        }
+    }
+
+    private HttpConnectionSpec ConvertConnection(ServiceAccess access)
+    {
+        var name = $"{scope.Name}-{access.Prefix}";
+        return new HttpConnectionSpec
+        {
+            Url = access.Connection.Url.OriginalString,
+            Tls = access.Connection.Tls is null
+                ? null
+                : new HttpTlsSpec
+                {
+                    CaSecretRef = access.Ca is null ? null : _secrets.AddCa($"{name}-ca", access.Server, access.Ca),
+                    ClientCertificateSecretRef = access.Certificate is { } file
+                        ? _secrets.AddClientCertificate($"{name}-certificate", file, file)
+                        : null,
+                },
+            Authentication = access.Connection.Credentials switch
+            {
+                HttpCredentials.Basic login => new ServiceAuthenticationSpec
+                {
+                    Type = ServiceAuthenticationType.Basic,
+                    SecretRef = _secrets.AddLogin($"{name}-credentials", login.User),
+                },
+                HttpCredentials.Bearer => new ServiceAuthenticationSpec
+                {
+                    Type = ServiceAuthenticationType.Bearer,
+                    SecretRef = _secrets.AddCredentials($"{name}-credentials", (ConnectionSecrets.TokenKey, "token")),
+                },
+                _ => null,
+            },
+        };
+    }
+
+    private void AddSchemas(IReadOnlyList<SchemaSpec> schemas)
+    {
+        var names = ResourceNames.Assign(schemas.Select(schema => schema.Subject!));
+        result.Listings.Add(
+            scope.ListingOf<Schema>(ExternalSchemaRegistry.KindName, ObjectType.Subject, names.Keys, schema =>
+                schema.SubjectName
+            )
+        );
+        foreach (var schema in schemas)
+        {
+            var name = names[schema.Subject!];
+            var spec = schema with
+            {
+                SchemaRegistryRef = new RegistryRef { Kind = ExternalSchemaRegistry.KindName, Name = scope.Name },
+                Subject = name == schema.Subject ? null : schema.Subject,
+            };
+            var json = JsonSerializer.SerializeToNode(spec, ResourceJson.Options)!.AsObject();
+            result.Manifests.Add(new ImportedManifest(Schema.KindName, scope.Namespace, name, json));
+        }
+    }
+}

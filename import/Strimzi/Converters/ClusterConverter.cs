@@ -1,0 +1,175 @@
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Import.Strimzi.Converters;
+
+/// <summary>Converts a Kafka and its node pools to a new KafkaCluster in KRaft mode.</summary>
+internal sealed partial class ClusterConverter(Conversion conversion, StrimziResource kafka)
+{
+    private InputField Spec => kafka.Spec["kafka"];
+
+    /// <summary>Also true for a listener whose settings were not converted, because the user will add them.</summary>
+    private bool HasOAuth => Spec["listeners"].Items().Any(OAuthListenerConverter.AcceptsTokens);
+
+    public void Convert()
+    {
+        var nodes = new NodeConverter(conversion, kafka);
+        if (nodes.ConvertBrokers() is not { } brokers)
+        {
+            throw new CommandException(
+                $"{kafka.LocationOf(kafka.Root)}{kafka} has no brokers; add its KafkaNodePools, which have the label "
+                    + $"strimzi.io/cluster: {kafka.Name}, to the input"
+            );
+        }
+
+        var version = ChooseVersion();
+        var listeners = ConvertListeners();
+        if (HasOAuth)
+        {
+            conversion.Note(
+                $"In the new cluster of {kafka}, a certificate and a token with the same name are the same user. Make "
+                    + "sure that the identity provider issues no token with the name of a KafkaUser of the type tls."
+            );
+        }
+
+        var spec = Json.Object(
+            ("version", version.Text == Spec["version"].Text ? Spec["version"].Copy() : version.Text),
+            ("deletionDelay", DeletionDelays.Recommended),
+            ("controllers", nodes.ConvertControllers()),
+            ("brokers", brokers),
+            ("rack", ConvertRack(Spec["rack"])),
+            // Strimzi encrypts and authenticates the traffic between nodes by default.
+            ("internalTls", true),
+            // Otherwise a token whose subject is the name of an internal user would be a super user.
+            ("isolateInternalPrincipals", HasOAuth ? true : null),
+            ("listeners", listeners),
+            ("authorization", ConvertAuthorization(Spec["authorization"])),
+            ("config", ConvertConfig(version)),
+            ("metrics", PodConverter.ConvertMetrics(Spec["metricsConfig"]))
+        );
+        kafka.Spec["entityOperator"].Drop("the worker manages topics and users, so no other operator is needed");
+        conversion.Add(KafkaCluster.KindName, kafka.Namespace, conversion.NameOf(kafka.Name), spec, kafka);
+    }
+
+    private KafkaVersion ChooseVersion()
+    {
+        var text = Spec["version"].Or(kafka.Status["kafkaVersion"]).Text;
+        if (KafkaVersions.Find(text) is { } supported)
+            return supported;
+
+        // The oldest catalog accepts the old clients and configuration keys that Kafka 4 no longer supports.
+        var version = text is null && !kafka.Spec["zookeeper"].Exists ? KafkaVersions.Newest : KafkaVersions.All[0];
+        Spec["version"].Drop($"GitOpsKafka runs Kafka {KafkaVersions.Oldest} or later");
+        conversion.Note($"{kafka} has no supported Kafka version, so the new cluster runs {version.Text}.");
+        return version;
+    }
+
+    private JsonArray ConvertListeners() =>
+        Json.List(
+            Spec["listeners"].Items().Select(listener => new ListenerConverter(conversion, kafka, listener).Convert())
+        )
+        ?? throw new CommandException(
+            $"{kafka.LocationOf(kafka.Root)}{kafka} has no list in spec.kafka.listeners; add its listeners"
+        );
+
+    private static JsonObject? ConvertRack(InputField rack)
+    {
+        var json = Json.Object(("topologyKey", rack["topologyKey"].Copy()));
+        return rack["type"].CarryTo(json);
+    }
+
+    /// <summary>
+    /// Any authorizer becomes Kafka's own, so that the new cluster is never more open than the old one.
+    /// </summary>
+    private JsonObject? ConvertAuthorization(InputField authorization)
+    {
+        if (!authorization.Exists)
+            return null;
+        var type = authorization["type"];
+        authorization.Drop("the new cluster uses Kafka's ACLs, and denies every operation that no KafkaUser allows");
+        return Json.Object(
+            ("type", type.Text == "simple" ? type.Copy() : "simple"),
+            ("superUsers", Json.List(authorization["superUsers"].Items().Select(ConvertSuperUser)))
+        );
+    }
+
+    /// <summary>Strimzi names a certificate's principal by its subject, and GitOpsKafka by its common name.</summary>
+    private JsonNode? ConvertSuperUser(InputField entry)
+    {
+        var subject = CommonNameOnly().Match(entry.Text ?? "");
+        var name = subject.Success ? subject.Groups["name"].Value : entry.Text;
+        if (name?.Contains('=') == true)
+            return entry.Drop(
+                "GitOpsKafka identifies a certificate only by its common name; add that name if it is unique"
+            );
+        if (subject.Success && HasOAuth)
+            return entry.Drop(
+                "a token with this name would also be a super user; reserve the name in the identity provider, and "
+                    + "then add it"
+            );
+        var namesake = conversion
+            .All(StrimziKinds.User)
+            .FirstOrDefault(user => user.Name == name && ClusterReferences.KafkaOf(conversion, user) == kafka);
+        if (namesake is not null && UserConverter.HasCertificate(namesake) != subject.Success)
+            return entry.Drop(
+                $"it would make {namesake} a super user, although Strimzi gives that user another principal"
+            );
+        return entry.As(name);
+    }
+
+    private JsonObject? ConvertConfig(KafkaVersion version)
+    {
+        var settings = Spec["config"].Entries().Select(entry => (entry.Name, ConvertSetting(version, entry)));
+        return Json.Object([.. settings, .. ConvertTieredStorage(Spec["tieredStorage"])]);
+    }
+
+    private static JsonNode? ConvertSetting(KafkaVersion version, InputField entry)
+    {
+        if (
+            entry.Name is "inter.broker.protocol.version" or "log.message.format.version"
+            || entry.Name.StartsWith("zookeeper.", StringComparison.Ordinal)
+        )
+            return entry.Drop("the key applies only to clusters that use ZooKeeper");
+        if (ConfigConverter.NeedsStrimziLibrary(entry))
+            return entry.Drop(ConfigConverter.StrimziLibraryReason);
+        var setting = ClassifiedSetting.Classify(version, entry.Name, entry.Text ?? "");
+        return setting.Class switch
+        {
+            SettingClass.Managed => entry.Drop(ConfigConverter.ManagedReason),
+            SettingClass.Removed => entry.Drop($"Kafka {version.Minor} no longer has this key"),
+            _ when SecretSettings.ContainsLiteralSecret(entry.Name, setting.Definition, setting.Text) => entry.Drop(
+                InputField.SecretReason
+            ),
+            _ => ConfigConverter.ConvertValue(entry),
+        };
+    }
+
+    private List<(string, JsonNode?)> ConvertTieredStorage(InputField tieredStorage)
+    {
+        if (!tieredStorage.Exists)
+            return [];
+        conversion.Note(
+            $"{kafka} uses tiered storage. Set spec.image of the new cluster to an image that contains the plugin, and "
+                + "change the rsm.config keys so that the two clusters do not share a location."
+        );
+        var manager = tieredStorage["remoteStorageManager"];
+        return
+        [
+            ("remote.log.storage.system.enable", tieredStorage["type"].CarryTo<JsonNode>(true)),
+            ("remote.log.storage.manager.class.name", manager["className"].Copy()),
+            ("remote.log.storage.manager.class.path", manager["classPath"].Copy()),
+            .. manager["config"]
+                .Entries()
+                .Select(entry => ($"rsm.config.{entry.Name}", ConfigConverter.ConvertValue(entry))),
+        ];
+    }
+
+    [GeneratedRegex(@"^CN=(?<name>[^,=+\\]+)\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex CommonNameOnly();
+}

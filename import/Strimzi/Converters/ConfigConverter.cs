@@ -1,0 +1,39 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Import.Strimzi.Input;
+
+namespace GitOpsKafka.Import.Strimzi.Converters;
+
+/// <summary>Converts the entries of <c>config</c> maps.</summary>
+internal static class ConfigConverter
+{
+    public const string ManagedReason = "GitOpsKafka manages this key";
+
+    public const string StrimziLibraryReason = "it requires a library of Strimzi, which the apache/kafka image lacks";
+
+    /// <summary>Copies a value. Strimzi also accepts a list, whose items it joins with commas.</summary>
+    public static JsonNode? ConvertValue(InputField entry)
+    {
+        if (entry.Text is not null)
+            return entry.Copy();
+        var items = entry.Items();
+        if (items.IsEmpty || items.Any(item => item.Text is null))
+            return entry.Drop("a configuration value must be a string, number or boolean");
+        var text = string.Join(',', items.Select(item => item.Text));
+        if (SuspectedSecrets.Contain(entry.Name, text))
+            return entry.Drop(InputField.SecretReason);
+        JsonNode joined = text;
+        foreach (var item in items)
+            item.CarryTo(joined);
+        return joined;
+    }
+
+    /// <summary>Returns whether the entry may contain a secret instead of a reference to one.</summary>
+    public static bool IsSecret(InputField entry) =>
+        entry.Text is { } text && SuspectedSecrets.Contain(entry.Name, text);
+
+    /// <summary>Returns whether an entry configures or names a class that only Strimzi's images contain.</summary>
+    public static bool NeedsStrimziLibrary(InputField entry) =>
+        entry.Name.StartsWith("strimzi.", StringComparison.Ordinal)
+        || entry.Text?.Contains("io.strimzi.", StringComparison.Ordinal) == true
+        || entry.Text?.Contains("${strimzi", StringComparison.Ordinal) == true;
+}

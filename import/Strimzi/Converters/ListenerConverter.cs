@@ -1,0 +1,61 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Import.Strimzi.Input;
+
+namespace GitOpsKafka.Import.Strimzi.Converters;
+
+/// <summary>
+/// Converts a listener. If a part of it is not supported, the new listener accepts fewer clients and never more.
+/// </summary>
+internal sealed class ListenerConverter(Conversion conversion, StrimziResource kafka, InputField listener)
+{
+    public JsonObject? Convert()
+    {
+        var (type, external) = ConvertType();
+        return Json.Object(
+            ("name", listener["name"].Copy()),
+            ("port", listener["port"].Copy()),
+            ("type", type),
+            ("tls", listener["tls"].Copy()),
+            ("authentication", ConvertAuthentication(listener["authentication"])),
+            ("external", external),
+            ("networkPolicyPeers", listener["networkPolicyPeers"].Copy())
+        );
+    }
+
+    private (JsonNode? Type, JsonObject? External) ConvertType()
+    {
+        var type = listener["type"];
+        var access = new ExternalAccessConverter(conversion.Options, listener["configuration"]);
+        switch (type.Text)
+        {
+            case "internal":
+                return (type.Copy(), null);
+            case "nodeport" or "loadbalancer":
+                return (type.Copy(), access.Convert(isIngress: false));
+            case "ingress" when access.HasIngressHosts:
+                return (type.Copy(), access.Convert(isIngress: true));
+            case "ingress":
+                type.Drop("the broker hosts must differ only in the broker ID, so the new listener is internal");
+                return (null, null);
+            default:
+                type.Drop("the new listener is internal; to expose it, use nodeport, loadbalancer or ingress");
+                return (null, null);
+        }
+    }
+
+    private JsonObject? ConvertAuthentication(InputField authentication)
+    {
+        if (!authentication.Exists)
+            return null;
+        var type = authentication["type"];
+        if (type.Text is "tls" or "scram-sha-512")
+            return Json.Object(("type", type.Text == "tls" ? type.As("mtls") : type.Copy()));
+        if (new OAuthListenerConverter(conversion, kafka, listener).Convert() is { } oauth)
+            return Json.Object(("type", type.As("oauth")), ("oauth", oauth));
+        authentication.Drop(
+            "GitOpsKafka supports mtls, scram-sha-512 and oauth with a JWKS endpoint; the new listener requires "
+                + "scram-sha-512, so that it is not anonymous"
+        );
+        return Json.Object(("type", "scram-sha-512"));
+    }
+}

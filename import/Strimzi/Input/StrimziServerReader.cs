@@ -1,0 +1,66 @@
+using System.Net;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Import.Strimzi.Input;
+
+/// <summary>Lists Strimzi's resources on a Kubernetes API server. It reads no Secrets.</summary>
+internal sealed class StrimziServerReader(IKubernetesApi kubernetes)
+{
+    /// <param name="namespace">The namespace to read, or null for all namespaces.</param>
+    /// <exception cref="CommandException">Strimzi is not installed, or the user cannot list one of its kinds.</exception>
+    public async Task<List<StrimziResource>> ReadAsync(string? @namespace, CancellationToken cancellationToken)
+    {
+        var resources = new List<StrimziResource>();
+        var servedKinds = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var type in StrimziKinds.Types)
+        {
+            if (servedKinds.Contains(type.Kind))
+                continue;
+            if (await ListAsync(type, @namespace, cancellationToken) is not { } list)
+                continue;
+            servedKinds.Add(type.Kind);
+            resources.AddRange(list.Items.Select(ToResource));
+        }
+
+        return servedKinds.Count > 0
+            ? resources
+            : throw new CommandException(
+                $"the Kubernetes cluster does not serve {StrimziResource.Group} in version v1beta2 or v1; "
+                    + "select another cluster with --context, or pass the manifests with --file"
+            );
+    }
+
+    private static StrimziResource ToResource(KubeObject live)
+    {
+        var roots = JsonComposer.TryCompose(live.Json.GetRawText(), ManifestLimits.Default)
+            ?? throw new CommandException($"{live.Key} is too large or too deeply nested to be converted");
+        return new StrimziResource(null, roots[0], null);
+    }
+
+    /// <returns>Null if the server does not serve the type.</returns>
+    private async Task<ObjectList?> ListAsync(
+        ResourceType type,
+        string? @namespace,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await kubernetes.ListAsync(type, @namespace, null, cancellationToken);
+        }
+        catch (KubernetesApiException error) when (error.Status == HttpStatusCode.NotFound)
+        {
+            return null;
+        }
+        catch (KubernetesApiException error) when (error.Status == HttpStatusCode.Forbidden)
+        {
+            throw new CommandException(
+                $"cannot list {type}: {error.Message}; request the list permission for all resources of the API group "
+                    + $"{type.Group}, or export the resources with kubectl and pass them with --file"
+            );
+        }
+    }
+}
