@@ -1,0 +1,39 @@
+using k8s;
+using k8s.KubeConfigModels;
+using k8s.Models;
+using LibGit2Sharp;
+
+namespace GitOpsKafka.Tests.Unit.Adapters;
+
+/// <summary>Checks the reasons of decision 0071. If one fails after an update, the library may now serve.</summary>
+public sealed class LibraryLimitTests
+{
+    [Fact]
+    public void KubernetesClient_drops_the_fields_of_a_newer_server()
+    {
+        var pod = KubernetesJson.Deserialize<V1Pod>("""{"spec":{"nodeName":"a","futureField":true}}""");
+
+        Assert.Equal("""{"spec":{"nodeName":"a"}}""", KubernetesJson.Serialize(pod));
+    }
+
+    [Fact]
+    public void KubernetesClient_ignores_the_proxy_of_a_kubeconfig()
+    {
+        var cluster = KubernetesYaml.Deserialize<ClusterEndpoint>(
+            "{server: 'https://api.test', proxy-url: 'socks5://proxy.test'}"
+        );
+
+        Assert.Equal("https://api.test", cluster.Server);
+        Assert.DoesNotContain("proxy.test", KubernetesYaml.Serialize(cluster), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void LibGit2Sharp_accepts_no_SSH_key() =>
+        Assert.Equal(
+            ["DefaultCredentials", "SecureUsernamePasswordCredentials", "UsernamePasswordCredentials"],
+            typeof(Credentials)
+                .Assembly.ExportedTypes.Where(type => type.IsSubclassOf(typeof(Credentials)))
+                .Select(type => type.Name)
+                .Order()
+        );
+}
