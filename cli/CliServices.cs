@@ -7,7 +7,7 @@ using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Kafka;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
 

@@ -1,7 +1,7 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Retention;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -6,7 +6,7 @@ using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Backup.Capture;

@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Capture;

@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Retention;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -2,7 +2,7 @@ using Confluent.Kafka;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Backup.Comparison;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Format;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Format;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Backup.Kafka.Compression;
+using GitOpsKafka.Backup.Kafka.Codecs;
 using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Format;

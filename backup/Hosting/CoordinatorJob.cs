@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Hosting;
 

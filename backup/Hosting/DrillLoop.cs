@@ -2,7 +2,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Drills;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Hosting;
 

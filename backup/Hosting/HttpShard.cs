@@ -3,7 +3,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Hosting;
 

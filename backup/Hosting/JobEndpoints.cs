@@ -1,6 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Hosting;
 

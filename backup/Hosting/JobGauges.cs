@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Hosting;
 

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Hosting;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Kafka;
 

@@ -1,6 +1,6 @@
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 

@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Backup.Kafka.Compression;
+using GitOpsKafka.Backup.Kafka.Codecs;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Restore;

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Rules;
 

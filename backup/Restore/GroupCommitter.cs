@@ -4,7 +4,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore;

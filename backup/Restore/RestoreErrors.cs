@@ -1,7 +1,7 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 

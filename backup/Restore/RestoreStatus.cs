@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Restore.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore;
 

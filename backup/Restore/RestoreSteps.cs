@@ -5,7 +5,7 @@ using GitOpsKafka.Backup.Restore.Losses;
 using GitOpsKafka.Backup.Restore.Records;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore;

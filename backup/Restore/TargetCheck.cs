@@ -6,7 +6,7 @@ using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Schemas;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Security.Authentication;
 using Amazon.Runtime;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Storage;
 

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Storage;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Backup.Verification;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Backups;

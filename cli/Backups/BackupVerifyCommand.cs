@@ -5,7 +5,7 @@ using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Verification;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

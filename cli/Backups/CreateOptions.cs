@@ -1,6 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Backups;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Queries;
 

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Backups;

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Losses;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Rules;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

@@ -2,7 +2,7 @@ using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Cli.Audit;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Cli.Backups;
 

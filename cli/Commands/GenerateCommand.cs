@@ -1,6 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Platform.CrdSchemas;
 
 namespace GitOpsKafka.Cli.Commands;
 

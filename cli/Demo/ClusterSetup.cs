@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Cli.Demo;
 

@@ -1,6 +1,6 @@
 using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Controllers.Observation;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Platform.CrdSchemas;
 
 namespace GitOpsKafka.Cli.Usage;
 

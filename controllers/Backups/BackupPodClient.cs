@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Objects;

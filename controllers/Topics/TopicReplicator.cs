@@ -10,7 +10,6 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Scaling;
 
 namespace GitOpsKafka.Controllers.Topics;
 

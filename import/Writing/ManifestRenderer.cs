@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Import.Writing;
 

@@ -3,8 +3,8 @@ using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Import.Writing;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 

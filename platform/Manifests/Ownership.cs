@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 

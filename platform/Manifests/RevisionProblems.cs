@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Manifests;
 

@@ -1,6 +1,6 @@
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Planning;
 

@@ -1,11 +1,6 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Scaling;
 
 namespace GitOpsKafka.Platform.Planning;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Incremental;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 

@@ -3,6 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Incremental;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Tenancy;
 

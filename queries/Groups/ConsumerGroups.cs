@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Resources;

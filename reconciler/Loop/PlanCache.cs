@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Incremental;
 
 namespace GitOpsKafka.Reconciler.Loop;
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;

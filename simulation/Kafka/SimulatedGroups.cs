@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Simulation.Kafka;

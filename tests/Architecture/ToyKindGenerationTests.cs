@@ -1,5 +1,5 @@
 using GitOpsKafka.Cli.Commands;
-using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Tests.Architecture.ToyKind;
 using GitOpsKafka.Tests.Unit.Install;
 using GitOpsKafka.Webhook.Admission;

@@ -3,7 +3,7 @@ using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Lag;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.TestCluster;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Balancing;
 using static GitOpsKafka.Backup.Restore.Expiration.CleanupSettings;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Backup.Kafka.Compression;
+using GitOpsKafka.Backup.Kafka.Codecs;
 using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Backup.Restore.Records;

@@ -3,7 +3,7 @@ using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Losses;
 using GitOpsKafka.Backup.Restore.Records;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Backup.Restore.Schemas;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Simulation.Kafka;
 
 namespace GitOpsKafka.Cli.Demo.Serving;

@@ -5,10 +5,8 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Scaling;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Clusters.Scaling;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Rules;
-using static GitOpsKafka.Platform.Scaling.ScalingText;
+using static GitOpsKafka.Platform.Balancing.ScalingText;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 

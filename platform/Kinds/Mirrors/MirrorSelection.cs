@@ -1,5 +1,5 @@
 using System.Text;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
 

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Scaling;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 

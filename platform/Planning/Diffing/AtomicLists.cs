@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Planning.Diffing;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Platform.CrdSchemas;
 
 namespace GitOpsKafka.Platform.Rules.General;
 

@@ -1,6 +1,6 @@
 using Confluent.Kafka;
 using GitOpsKafka.Benchmarks.Commits;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
 

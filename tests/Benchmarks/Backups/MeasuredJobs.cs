@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Backups;
 
 namespace GitOpsKafka.Benchmarks.Backups;

@@ -2,10 +2,10 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 using Xunit.Sdk;
 
 namespace GitOpsKafka.Tests.Integration.Applying;

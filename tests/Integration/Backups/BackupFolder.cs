@@ -1,7 +1,7 @@
 using System.Text;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -1,7 +1,7 @@
 using System.Net;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

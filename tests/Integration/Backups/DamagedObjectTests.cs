@@ -1,7 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 using Xunit.Abstractions;

@@ -5,7 +5,7 @@ using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 

@@ -2,7 +2,7 @@ using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 using static GitOpsKafka.Tests.Integration.Backups.RestoreScenario;
 

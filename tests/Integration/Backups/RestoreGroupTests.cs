@@ -1,7 +1,7 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Backups.Format;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -7,7 +7,7 @@ using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 

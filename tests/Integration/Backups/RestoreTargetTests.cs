@@ -1,7 +1,6 @@
 using GitOpsKafka.Backup.Drills;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Platform.Backups;
-using GitOpsKafka.TestCluster;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Microsoft.Extensions.Logging.Abstractions;
 

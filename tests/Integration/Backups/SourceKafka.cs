@@ -3,7 +3,7 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

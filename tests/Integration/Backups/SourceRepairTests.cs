@@ -3,7 +3,7 @@ using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Drills;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Microsoft.Extensions.Logging.Abstractions;
 

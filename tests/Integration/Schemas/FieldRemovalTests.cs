@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Applying;

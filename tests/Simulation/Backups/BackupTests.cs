@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Objects;

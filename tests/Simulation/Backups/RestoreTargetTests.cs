@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Simulation.Backups.BackupPlatform;

@@ -2,7 +2,7 @@ using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 using LibGit2Sharp;

@@ -3,7 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Queries;
 using k8s.Exceptions;
 

@@ -3,7 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Backup.Verification;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 

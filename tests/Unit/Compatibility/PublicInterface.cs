@@ -2,10 +2,10 @@ using System.CommandLine;
 using System.Text.Json;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Usage;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 using GitOpsKafka.Tests.Unit.Docs;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;

@@ -6,7 +6,7 @@ using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Cli.Run;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Observation;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connectors;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Cli;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Platform.Manifests;
 using GitOpsKafka.Tests.Unit.Platform.Schemas;

@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Schemas;
 using GitOpsKafka.TestCluster;
 using Json.Schema;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Scaling;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 

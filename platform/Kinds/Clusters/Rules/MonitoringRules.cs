@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;

@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Scaling;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 

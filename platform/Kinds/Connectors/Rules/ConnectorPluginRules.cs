@@ -1,5 +1,5 @@
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors.Rules;
 

@@ -1,10 +1,10 @@
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Backups;
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Ports;

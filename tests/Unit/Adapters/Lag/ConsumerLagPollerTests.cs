@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Capture;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;

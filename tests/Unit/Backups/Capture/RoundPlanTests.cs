@@ -5,7 +5,7 @@ using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;

@@ -1,7 +1,7 @@
 using System.Text;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 

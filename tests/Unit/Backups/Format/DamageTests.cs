@@ -3,7 +3,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Verification;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using static GitOpsKafka.Tests.Unit.Backups.Format.SampleDamage;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;

@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 

@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Storage;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;

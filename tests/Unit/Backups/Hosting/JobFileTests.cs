@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Hosting;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using Microsoft.Extensions.Options;
 

@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using GitOpsKafka.Backup.Kafka.Compression;
+using GitOpsKafka.Backup.Kafka.Codecs;
 using GitOpsKafka.Kafka.Records;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Kafka;

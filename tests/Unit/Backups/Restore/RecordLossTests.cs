@@ -1,7 +1,7 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Expiration;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;

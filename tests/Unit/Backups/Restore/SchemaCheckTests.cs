@@ -3,7 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Restore.Schemas;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Backups;
+using GitOpsKafka.Platform.BackupProtocol;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
@@ -7,7 +8,6 @@ using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 using GitOpsKafka.Tests.Unit.Platform.Schemas;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;

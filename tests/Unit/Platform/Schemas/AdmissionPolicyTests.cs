@@ -1,6 +1,6 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Schemas;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Schemas;

@@ -1,5 +1,5 @@
 using System.Text;
-using GitOpsKafka.Platform.Schemas;
+using GitOpsKafka.Platform.CrdSchemas;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
 

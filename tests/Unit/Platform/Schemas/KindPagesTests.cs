@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
 

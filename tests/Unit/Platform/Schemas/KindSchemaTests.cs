@@ -1,10 +1,10 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Schemas;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
 

@@ -1,0 +1,6 @@
+namespace GitOpsKafka.Platform.BackupProtocol;
+
+/// <summary>A failure of a backup, a restore or a drill. Immutable.</summary>
+/// <param name="Reason">One of <see cref="BackupReasons"/>.</param>
+/// <param name="Message">The object, what is wrong with it, and the remedy.</param>
+public sealed record JobFault(string Reason, string Message);

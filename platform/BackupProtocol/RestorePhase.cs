@@ -1,0 +1,12 @@
+namespace GitOpsKafka.Platform.BackupProtocol;
+
+/// <summary>The steps of a restore, in order. A restore ends in one of the last two.</summary>
+public enum RestorePhase
+{
+    Pending,
+    Restoring,
+    Verifying,
+    Committing,
+    Completed,
+    Failed,
+}

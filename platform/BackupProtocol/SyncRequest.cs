@@ -1,0 +1,26 @@
+namespace GitOpsKafka.Platform.BackupProtocol;
+
+/// <summary>What the worker sends to a pod each time it requests the <see cref="JobReport"/>. Immutable.</summary>
+public sealed record SyncRequest
+{
+    /// <summary>The Git commit that is active. Null if it is unknown, in which case the pod keeps the last one.</summary>
+    public string? Commit { get; init; }
+
+    /// <summary>
+    /// Requests a checkpoint now. The pod takes one for each new value, and reports the value in
+    /// <see cref="BackupReport.CompletedRequests"/> when a complete checkpoint that began afterward is stored.
+    /// </summary>
+    public string? CheckpointRequest { get; init; }
+
+    /// <summary>
+    /// The topics that <see cref="CheckpointRequest"/> waits for. Null for all, which is also what a pod of an earlier
+    /// release assumes.
+    /// </summary>
+    public IReadOnlyList<string>? CheckpointTopics { get; init; }
+
+    /// <summary>Stops a restore and removes its fence, because its resource is being deleted.</summary>
+    public bool Cancel { get; init; }
+
+    /// <summary>The KafkaTopics that wait for a restore. Null after the restore has stored its plan.</summary>
+    public IReadOnlyList<DeclaredTopic>? DeclaredTopics { get; init; }
+}

@@ -1,6 +1,0 @@
-namespace GitOpsKafka.Platform.Backups;
-
-/// <summary>A failure of a backup, a restore or a drill. Immutable.</summary>
-/// <param name="Reason">One of <see cref="BackupReasons"/>.</param>
-/// <param name="Message">The object, what is wrong with it, and the remedy.</param>
-public sealed record JobFault(string Reason, string Message);

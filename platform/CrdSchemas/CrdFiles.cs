@@ -1,0 +1,25 @@
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.CrdSchemas;
+
+/// <summary>
+/// The generated files: the CRDs for all Kubernetes versions in <c>manifests/crds</c>, the CRDs with CEL rules and the
+/// admission policies in <c>manifests/cel</c>, and the API reference and the JSON Schema in <c>docs/spec</c>.
+/// </summary>
+public static class CrdFiles
+{
+    /// <summary>
+    /// Returns the content of each file and its path relative to the repository, with forward slashes. Each folder has
+    /// one file per kind, in apply order. The index of the reference precedes its pages.
+    /// </summary>
+    public static IEnumerable<(string Path, string Text)> All() =>
+        [
+            .. ResourceKinds.All.Select(kind => ($"manifests/crds/{FileName(kind)}", CrdWriter.Write(kind))),
+            .. ResourceKinds.All.Select(kind => ($"manifests/cel/{FileName(kind)}", CrdWriter.WriteWithRules(kind))),
+            ("manifests/cel/policies.yaml", AdmissionPolicies.Write()),
+            .. KindPages.All(),
+            (EditorSchema.Path, EditorSchema.Write()),
+        ];
+
+    private static string FileName(ResourceKind kind) => $"{kind.Type.Group}_{kind.Type.Plural}.yaml";
+}
