@@ -83,12 +83,7 @@ internal sealed record Component(string Name, ResourceType Type)
         var name = workload.Key.Name;
         // A Deployment copies the failure from its ReplicaSet.
         if (workload.Key.Type == InstallTypes.Deployments)
-            return workload
-                .At("status", "conditions")
-                ?.EnumerateArray()
-                .Where(condition => condition.GetProperty("type").ValueEquals("ReplicaFailure"))
-                .Select(condition => Failing(condition.GetProperty("message").ToString()))
-                .FirstOrDefault();
+            return workload.FindCondition("ReplicaFailure") is { } failed ? Failing(failed.Message) : null;
 
         // An event lasts for an hour. A pod that was created later shows that the cause is gone.
         var lastCreation = pods.Max(pod => ParseTime(pod.At("metadata", "creationTimestamp")));

@@ -168,7 +168,7 @@ public sealed class Handovers
     /// </summary>
     private static bool IsOnlyObserved(Resource successor, KubeObject live) =>
         successor.TryParentKey() is { } parent
-        && ReconcileProgress.FindTrueCondition(live, "Stalled")?.GetProperty("reason").GetString() is { } reason
+        && live.FindTrueCondition("Stalled")?.Reason is { } reason
         && ResourceKinds.Get(parent.Kind).ReadOnlyReasons.Contains(reason);
 
     private static string NameOf(Resource resource) => Print.Value(ResourceKinds.Of(resource).GuardedNameOf(resource)!);

@@ -84,31 +84,33 @@ public sealed class KubeObject
 
     public bool HasFinalizer(string finalizer) => Finalizers.Any(name => name.ValueEquals(finalizer));
 
+    public LiveCondition? FindCondition(string type)
+    {
+        if (At("status", "conditions") is not { ValueKind: JsonValueKind.Array } conditions)
+            return null;
+        foreach (var json in conditions.EnumerateArray())
+        {
+            if (new LiveCondition(json) is var condition && condition.HasType(type))
+                return condition;
+        }
+        return null;
+    }
+
+    public LiveCondition? FindTrueCondition(string type) =>
+        FindCondition(type) is { } condition && condition.HasStatus("True") ? condition : null;
+
     /// <summary>Returns whether the condition in <c>status.conditions</c> is True.</summary>
     public bool IsConditionTrue(string type) => IsCondition(type, "True");
 
     /// <summary>
     /// Returns whether the condition exists in <c>status.conditions</c> and has the status: True, False or Unknown.
     /// </summary>
-    public bool IsCondition(string type, string status) =>
-        At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
-        && conditions
-            .EnumerateArray()
-            .Any(condition =>
-                condition.GetProperty("type").ValueEquals(type) && condition.GetProperty("status").ValueEquals(status)
-            );
+    public bool IsCondition(string type, string status) => FindCondition(type)?.HasStatus(status) == true;
 
     /// <summary>
     /// Returns the last transition time of a condition, or null if the condition or its time is missing.
     /// </summary>
-    public DateTimeOffset? ConditionSince(string type) =>
-        At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
-        && conditions.EnumerateArray().FirstOrDefault(condition => condition.GetProperty("type").ValueEquals(type))
-            is { ValueKind: JsonValueKind.Object } found
-        && found.TryGetProperty("lastTransitionTime", out var since)
-        && since.ValueKind == JsonValueKind.String
-            ? since.GetDateTimeOffset()
-            : null;
+    public DateTimeOffset? ConditionSince(string type) => FindCondition(type)?.Since;
 
     /// <summary>
     /// Returns a partial object for server-side apply, with one field and the identity of this object. The identity

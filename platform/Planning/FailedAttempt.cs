@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -26,23 +25,20 @@ public sealed record FailedAttempt(string Reason, bool IsRetryPending, DateTimeO
         // The reconciler itself retries the repository of a GitSource.
         if (live.IsTerminating || ResourceKinds.Get(live.Key.Type.Kind).Category == KindCategory.Source)
             return null;
-        if (ReconcileProgress.FindTrueCondition(live, ConditionType) is { } pending)
-            return new FailedAttempt(ReasonOf(pending), IsRetryPending: true, live.ConditionSince(ConditionType));
+        if (live.FindTrueCondition(ConditionType) is { } pending)
+            return new FailedAttempt(pending.Reason, IsRetryPending: true, live.ConditionSince(ConditionType));
 
         // Kinds that run pods report a failure that is retried as Stalled.
-        if (ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled && IsRetried(ReasonOf(stalled)))
-            return new FailedAttempt(ReasonOf(stalled), IsRetryPending: true, live.ConditionSince("Stalled"));
+        if (live.FindTrueCondition("Stalled") is { } stalled && IsRetried(stalled.Reason))
+            return new FailedAttempt(stalled.Reason, IsRetryPending: true, live.ConditionSince("Stalled"));
 
         var isFailing = live.IsCondition("Ready", "False") && ReconcileProgress.IsReconciling(live);
-        return isFailing && ReconcileProgress.FindTrueCondition(live, "Reconciling") is { } reconciling
-            ? new FailedAttempt(ReasonOf(reconciling), IsRetryPending: false, live.ConditionSince("Ready"))
+        return isFailing && live.FindTrueCondition("Reconciling") is { } reconciling
+            ? new FailedAttempt(reconciling.Reason, IsRetryPending: false, live.ConditionSince("Ready"))
             : null;
     }
 
     private static bool IsRetried(string reason) =>
         reason is ReconcileProgress.DeadlineExceeded or UpdateUnconfirmed
         || reason.EndsWith("Unreachable", StringComparison.Ordinal);
-
-    private static string ReasonOf(JsonElement condition) =>
-        condition.TryGetProperty("reason", out var reason) ? reason.GetString() ?? "" : "";
 }

@@ -28,9 +28,5 @@ public sealed record Hold(ResourceKey Holder, string Message)
 
     /// <summary>Returns the message of the hold that the status reports, or null if it reports none.</summary>
     public static string? ReportedBy(KubeObject? live) =>
-        live is not null
-        && ReconcileProgress.FindTrueCondition(live, "Reconciling") is { } condition
-        && condition.GetProperty("reason").ValueEquals(WaitingForRestore)
-            ? condition.GetProperty("message").GetString()
-            : null;
+        live?.FindTrueCondition("Reconciling") is { Reason: WaitingForRestore } condition ? condition.Message : null;
 }

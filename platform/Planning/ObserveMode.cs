@@ -38,9 +38,8 @@ public sealed class ObserveMode(Revision revision, ObservedState observed)
         var reasons = ResourceKinds.Get(server.Kind).ReadOnlyReasons;
         if (reasons.IsEmpty)
             return false;
-        var condition = ReconcileProgress.FindTrueCondition(live, "Stalled")
-            ?? ReconcileProgress.FindTrueCondition(live, "Ready");
-        return condition?.GetProperty("reason").GetString() is { } reason
+        var condition = live.FindTrueCondition("Stalled") ?? live.FindTrueCondition("Ready");
+        return condition?.Reason is { } reason
             && reasons.Contains(reason)
             && revision.Resources.ContainsKey(ResourceKinds.ResourceOf(live.Key))
             && FindDesired(server) is { } desired

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -63,13 +62,12 @@ public sealed record OutstandingWork(
 
     private static OutstandingWork Of(KubeObject live, OutstandingState state, List<Change> planned)
     {
-        var condition = ReconcileProgress.FindTrueCondition(live, "Stalled")
-            ?? ReconcileProgress.FindTrueCondition(live, "Reconciling");
+        var condition = live.FindTrueCondition("Stalled") ?? live.FindTrueCondition("Reconciling");
         return new OutstandingWork(
             ResourceKinds.ResourceOf(live.Key),
             state,
-            Text(condition, "reason"),
-            Text(condition, "message"),
+            condition?.Reason,
+            condition?.Message,
             [.. planned.SelectMany(change => change.Effects)]
         );
     }
@@ -86,9 +84,6 @@ public sealed record OutstandingWork(
             return OutstandingState.Progressing;
         return live.IsConditionTrue("Stalled") ? OutstandingState.Stalled : null;
     }
-
-    private static string? Text(JsonElement? condition, string field) =>
-        condition is { } found && found.TryGetProperty(field, out var text) ? text.GetString() : null;
 }
 
 /// <summary>Why an accepted change is not complete.</summary>

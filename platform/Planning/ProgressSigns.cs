@@ -30,12 +30,12 @@ public sealed class ProgressSigns(ObservedState observed)
     private static ProgressSign OwnSignOf(KubeObject live)
     {
         var isCurrent = (live.ObservedGeneration ?? 0) == live.Generation;
-        if (!isCurrent || ReconcileProgress.FindTrueCondition(live, "Reconciling") is not { } reconciling)
+        if (!isCurrent || live.FindTrueCondition("Reconciling") is not { } reconciling)
             return ProgressSign.None;
 
         var step = ReconcileProgress.CurrentStep(live) ?? "";
         // A job reports its progress in the fields of the status, and keeps its message.
-        if (reconciling.GetProperty("reason").ValueEquals(ReconcileProgress.JobRunning))
+        if (reconciling.Reason == ReconcileProgress.JobRunning)
             return new ProgressSign(step, live.ResourceVersion) { IsLongRunning = true };
         if (!ReconcileProgress.IsReconciling(live) || live.IsCondition("Ready", "False"))
             return new ProgressSign(step, step);

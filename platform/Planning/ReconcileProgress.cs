@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -71,34 +70,14 @@ internal static class ReconcileProgress
     /// not report that.
     /// </summary>
     public static string? ClusterMissingSince(KubeObject live) =>
-        FindTrueCondition(live, Reconciling) is { } condition
-        && condition.GetProperty("reason").ValueEquals(ClusterNotFound)
-            ? condition.GetProperty("lastTransitionTime").GetString()
-            : null;
+        live.FindTrueCondition(Reconciling) is { Reason: ClusterNotFound } condition ? condition.SinceText : null;
 
     /// <summary>Returns the message of the Reconciling condition, or null if the resource is not reconciling.</summary>
-    public static string? CurrentStep(KubeObject live) =>
-        FindTrueCondition(live, Reconciling) is { } condition && condition.TryGetProperty("message", out var message)
-            ? message.GetString()
-            : null;
-
-    /// <summary>Returns the condition of the given type if its status is True, and otherwise null.</summary>
-    public static JsonElement? FindTrueCondition(KubeObject live, string type)
-    {
-        if (live.At("status", "conditions") is not { } conditions)
-            return null;
-        foreach (var condition in conditions.EnumerateArray())
-        {
-            if (condition.GetProperty("type").ValueEquals(type) && condition.GetProperty("status").ValueEquals("True"))
-                return condition;
-        }
-
-        return null;
-    }
+    public static string? CurrentStep(KubeObject live) => live.FindTrueCondition(Reconciling)?.Message;
 
     private static bool IsWorkerActive(KubeObject live) =>
-        FindTrueCondition(live, Reconciling) is { } condition
-        && condition.GetProperty("reason").GetString()
+        live.FindTrueCondition(Reconciling) is { } condition
+        && condition.Reason
             is not (
                 NodesNotReady
                 or TasksNotReady

@@ -22,14 +22,11 @@ public sealed record ReportedBlock(ResourceKey Key, BlockReason Reason, DateTime
 
     /// <returns>Null if the status reports no block.</returns>
     public static ReportedBlock? Of(KubeObject live) =>
-        ReconcileProgress.FindTrueCondition(live, ConditionType) is { } condition
+        live.FindTrueCondition(ConditionType) is { } condition
             ? new ReportedBlock(
                 ResourceKinds.ResourceOf(live.Key),
-                new BlockReason(
-                    condition.GetProperty("reason").GetString()!,
-                    condition.GetProperty("message").GetString()!
-                ),
-                condition.TryGetProperty("lastTransitionTime", out var since) ? since.GetDateTimeOffset() : default
+                new BlockReason(condition.Reason, condition.Message),
+                condition.Since ?? default
             )
             : null;
 }

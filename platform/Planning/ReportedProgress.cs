@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -20,13 +19,12 @@ public sealed record ReportedProgress(ProgressState State, BlockReason? Problem 
         // The conditions of an earlier generation say nothing about the current manifest.
         if ((live.ObservedGeneration ?? 0) != live.Generation)
             return new ReportedProgress(ProgressState.Applying);
-        var failure = ReconcileProgress.FindTrueCondition(live, "Stalled")
-            ?? ReconcileProgress.FindTrueCondition(live, FailedAttempt.ConditionType);
+        var failure = live.FindTrueCondition("Stalled") ?? live.FindTrueCondition(FailedAttempt.ConditionType);
         if (failure is { } failed)
             return new ReportedProgress(ProgressState.Failed, ProblemOf(failed));
         if (live.IsTerminating || ReconcileProgress.IsReconciling(live))
             return new ReportedProgress(ProgressState.Applying);
-        if (ReconcileProgress.FindTrueCondition(live, "Reconciling") is not { } reconciling)
+        if (live.FindTrueCondition("Reconciling") is not { } reconciling)
             return Done;
         var problem = ProblemOf(reconciling);
         return problem.Code == ReconcileProgress.ClusterNotFound
@@ -34,11 +32,7 @@ public sealed record ReportedProgress(ProgressState State, BlockReason? Problem 
             : new ReportedProgress(ProgressState.Settling);
     }
 
-    private static BlockReason ProblemOf(JsonElement condition) =>
-        new(Text(condition, "reason"), Text(condition, "message"));
-
-    private static string Text(JsonElement condition, string field) =>
-        condition.TryGetProperty(field, out var text) ? text.GetString() ?? "" : "";
+    private static BlockReason ProblemOf(LiveCondition condition) => new(condition.Reason, condition.Message);
 }
 
 public enum ProgressState

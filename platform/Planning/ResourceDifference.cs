@@ -89,9 +89,7 @@ internal sealed record ResourceDifference(
     /// its cause has been fixed. Only the next change clears the failure from the status.
     /// </summary>
     public bool WasRejected =>
-        Live is not null
-        && ReconcileProgress.FindTrueCondition(Live, "Stalled") is { } stalled
-        && !stalled.GetProperty("reason").ValueEquals(ReconcileProgress.DeadlineExceeded);
+        Live?.FindTrueCondition("Stalled") is { } stalled && stalled.Reason != ReconcileProgress.DeadlineExceeded;
 
     /// <summary>
     /// The time since which the status reports that the cluster of this topic does not exist; null if it does not

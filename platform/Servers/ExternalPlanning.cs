@@ -150,10 +150,7 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalPo
     private bool WasRejected(Comparison comparison) =>
         difference.WasRejected && ReasonOf("Stalled") != comparison.AccurateStall;
 
-    private string? ReasonOf(string condition) =>
-        difference.Live is { } live
-            ? ReconcileProgress.FindTrueCondition(live, condition)?.GetProperty("reason").GetString()
-            : null;
+    private string? ReasonOf(string condition) => difference.Live?.FindTrueCondition(condition)?.Reason;
 
     /// <summary>The change gets another id than the request that failed, so that the block is reported promptly.</summary>
     private static Change Blocked(ResourceDifference difference, Comparison comparison, BlockReason block) =>

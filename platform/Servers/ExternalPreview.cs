@@ -112,8 +112,8 @@ public static class ExternalPreview
     {
         if (!server.IsConditionTrue("Ready") || ReconcileProgress.IsReconciling(live))
             return true;
-        if (ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled)
-            return !stalled.GetProperty("reason").ValueEquals(ExternalReasons.TopicNotFound);
+        if (live.FindTrueCondition("Stalled") is { } stalled)
+            return stalled.Reason != ExternalReasons.TopicNotFound;
         return !live.IsConditionTrue("Ready") || ReportedBlock.Of(live) is not null;
     }
 

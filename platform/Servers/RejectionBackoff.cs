@@ -41,13 +41,10 @@ public static class RejectionBackoff
     }
 
     /// <summary>Returns the rejection that the status reports for the current spec, or null.</summary>
-    internal static BlockReason? ReportedRejection(KubeObject live)
-    {
-        if (ReconcileProgress.FindTrueCondition(live, "Stalled") is not { } stalled)
-            return null;
-        var reason = stalled.GetProperty("reason").GetString();
-        return ExternalReasons.IsRejection(reason) && !ReconcileProgress.IsReconciling(live)
-            ? new BlockReason(reason!, stalled.GetProperty("message").GetString() ?? "")
+    internal static BlockReason? ReportedRejection(KubeObject live) =>
+        live.FindTrueCondition("Stalled") is { } stalled
+        && ExternalReasons.IsRejection(stalled.Reason)
+        && !ReconcileProgress.IsReconciling(live)
+            ? new BlockReason(stalled.Reason, stalled.Message)
             : null;
-    }
 }

@@ -19,18 +19,11 @@ public static class ApplyRejection
 
     /// <summary>Returns whether <c>Ready</c> reports the rejection, as it does for the kinds without the condition.</summary>
     public static bool IsReportedInReady(KubeObject? live) =>
-        live?.At("status", "conditions") is { } conditions
-        && conditions
-            .EnumerateArray()
-            .Any(condition =>
-                condition.GetProperty("type").ValueEquals("Ready")
-                && condition.TryGetProperty("reason", out var reason)
-                && reason.GetString()
-                    is "Invalid"
-                        or nameof(HttpStatusCode.UnprocessableEntity)
-                        or nameof(HttpStatusCode.Forbidden)
-                        or nameof(HttpStatusCode.BadRequest)
-            );
+        live?.FindCondition("Ready")?.Reason
+            is "Invalid"
+                or nameof(HttpStatusCode.UnprocessableEntity)
+                or nameof(HttpStatusCode.Forbidden)
+                or nameof(HttpStatusCode.BadRequest);
 
     /// <summary>
     /// Returns whether a status would report the resource as ready although its manifest is rejected. The previous spec

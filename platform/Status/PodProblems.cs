@@ -197,10 +197,7 @@ public static partial class PodProblems
 
     /// <returns>Null unless the scheduler has found no machine for the pod.</returns>
     private static string? SchedulerMessageOf(KubeObject pod) =>
-        Items(pod.At("status", "conditions"))
-            .Where(condition => Text(condition, "type") == "PodScheduled" && Text(condition, "status") == "False")
-            .Select(condition => Text(condition, "message") ?? "")
-            .FirstOrDefault();
+        pod.FindCondition("PodScheduled") is { Status: "False" } condition ? condition.Message : null;
 
     private static string ToLine(string message)
     {

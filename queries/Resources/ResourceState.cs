@@ -1,4 +1,3 @@
-using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -27,13 +26,13 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
 
     private static ResourceState OfConditions(KubeObject live)
     {
-        if (FindCondition(live, "Ready") is not { } ready)
+        if (live.FindCondition("Ready") is not { } ready)
             return new ResourceState("unknown", StatusLevel.Warning, "", "no status has been reported yet");
         var (name, level) = Classify(live, ready);
         // The resource is ready with its last applied spec, but a newer change is blocked.
         return name == "ready" && ReportedBlock.Of(live) is { Reason: var reason }
             ? new ResourceState("blocked", LevelOfBlock(reason.Code), reason.Code, reason.Explanation)
-            : new ResourceState(name, level, StringProperty(ready, "reason"), StringProperty(ready, "message"));
+            : new ResourceState(name, level, ready.Reason, ready.Message);
     }
 
     /// <summary>
@@ -41,24 +40,23 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
     /// before the deletion are ignored.
     /// </summary>
     private static ResourceState OfTerminating(KubeObject live) =>
-        FindCondition(live, "Ready") is { } ready
-        && StringProperty(ready, "reason") is "Deleting" or "DeletionProtected"
+        live.FindCondition("Ready") is { } ready && ready.Reason is "Deleting" or "DeletionProtected"
             ? new ResourceState(
                 "terminating",
-                IsTrue(live, "Stalled") ? StatusLevel.Error : StatusLevel.Warning,
-                StringProperty(ready, "reason"),
-                StringProperty(ready, "message")
+                live.IsConditionTrue("Stalled") ? StatusLevel.Error : StatusLevel.Warning,
+                ready.Reason,
+                ready.Message
             )
             : new ResourceState("terminating", StatusLevel.Warning, "Deleting", "");
 
-    private static (string Name, StatusLevel Level) Classify(KubeObject live, JsonElement ready)
+    private static (string Name, StatusLevel Level) Classify(KubeObject live, LiveCondition ready)
     {
         // The conditions describe an older generation.
         if ((live.ObservedGeneration ?? 0) != live.Generation)
             return ("waiting", StatusLevel.Warning);
-        if (IsTrue(live, "Stalled"))
+        if (live.IsConditionTrue("Stalled"))
             return ("stalled", StatusLevel.Error);
-        return (StringProperty(ready, "status"), IsTrue(live, "Reconciling")) switch
+        return (ready.Status, live.IsConditionTrue("Reconciling")) switch
         {
             ("False", true) => ("retrying", StatusLevel.Error),
             (_, true) => ("reconciling", StatusLevel.Warning),
@@ -67,27 +65,4 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
             _ => ("unknown", StatusLevel.Warning),
         };
     }
-
-    private static bool IsTrue(KubeObject live, string type) =>
-        FindCondition(live, type) is { } condition && StringProperty(condition, "status") == "True";
-
-    private static JsonElement? FindCondition(KubeObject live, string type)
-    {
-        if (live.At("status", "conditions") is not { ValueKind: JsonValueKind.Array } conditions)
-            return null;
-        foreach (var condition in conditions.EnumerateArray())
-        {
-            if (StringProperty(condition, "type") == type)
-                return condition;
-        }
-
-        return null;
-    }
-
-    private static string StringProperty(JsonElement json, string name) =>
-        json.ValueKind == JsonValueKind.Object
-        && json.TryGetProperty(name, out var value)
-        && value.ValueKind == JsonValueKind.String
-            ? value.GetString()!
-            : "";
 }

@@ -12,15 +12,7 @@ internal static class Pods
 {
     public const string RevisionLabel = "controller-revision-hash";
 
-    public static bool IsReady(KubeObject pod) =>
-        !pod.IsTerminating
-        && pod.At("status", "conditions") is { ValueKind: JsonValueKind.Array } conditions
-        && conditions
-            .EnumerateArray()
-            .Any(condition =>
-                condition.GetProperty("type").GetString() == "Ready"
-                && condition.GetProperty("status").GetString() == "True"
-            );
+    public static bool IsReady(KubeObject pod) => !pod.IsTerminating && pod.IsConditionTrue("Ready");
 
     /// <summary>Returns the ordinal at the end of a pod name, or null if the name has none.</summary>
     public static int? OrdinalOf(string pod) =>

@@ -89,10 +89,7 @@ public static class ConnectStatus
         live.IsStatusCurrent
         && (
             live.IsConditionTrue("Ready")
-            || (
-                ReconcileProgress.FindTrueCondition(live, "Reconciling") is { } entry
-                && entry.GetProperty("reason").ValueEquals(ReconcileProgress.NodesNotReady)
-            )
+            || (live.FindTrueCondition("Reconciling") is { Reason: ReconcileProgress.NodesNotReady })
         );
 
     /// <summary>Reads a count from the status of the workload. The API server omits a count of zero.</summary>

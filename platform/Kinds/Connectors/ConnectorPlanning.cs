@@ -143,8 +143,7 @@ internal static class ConnectorPlanning
 
     /// <summary>Returns whether Kafka Connect rejected the last configuration and kept the previous one.</summary>
     private static bool IsRejected(KubeObject live) =>
-        ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled
-        && stalled.GetProperty("reason").ValueEquals("RefusedByKafka");
+        live.FindTrueCondition("Stalled") is { Reason: "RefusedByKafka" };
 
     /// <summary>Returns the differences that an effect removes, without values that may be secrets.</summary>
     public static IEnumerable<FieldDelta> DeltasOf(Effect effect, KafkaConnector connector, ConnectorView? view) =>

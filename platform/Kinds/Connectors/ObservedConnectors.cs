@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
@@ -44,9 +43,7 @@ public static class ObservedConnectors
     }
 
     internal static bool ReportsFailure(KubeObject? live) =>
-        live is not null
-        && ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled
-        && stalled.GetProperty("reason").ValueEquals(ExternalReasons.ObservedFailure);
+        live?.FindTrueCondition("Stalled") is { Reason: ExternalReasons.ObservedFailure };
 
     private static Health HealthOf(KafkaConnector connector, ConnectorView? view)
     {

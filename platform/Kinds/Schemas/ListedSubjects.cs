@@ -135,9 +135,8 @@ internal static class ListedSubjects
     /// </summary>
     public static BlockReason? ReportedRejection(ResourceDifference difference) =>
         difference is { IsManifestApplied: true, HasUnfinishedWork: false, Live: { } live }
-        && ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled
-        && stalled.GetProperty("reason").ValueEquals(SchemaPlanning.RefusedByRegistry)
-            ? new BlockReason(SchemaPlanning.RefusedByRegistry, stalled.GetProperty("message").GetString()!)
+        && live.FindTrueCondition("Stalled") is { Reason: SchemaPlanning.RefusedByRegistry } stalled
+            ? new BlockReason(SchemaPlanning.RefusedByRegistry, stalled.Message)
             : null;
 
     /// <summary>

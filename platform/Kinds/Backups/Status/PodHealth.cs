@@ -29,11 +29,7 @@ internal static class PodHealth
 
     /// <summary>Returns the message of the rejection that the status reports, or null if there is none.</summary>
     public static string? FindRejection(KubeObject? live) =>
-        live is not null
-        && ReconcileProgress.FindTrueCondition(live, "Stalled") is { } stalled
-        && stalled.GetProperty("reason").ValueEquals(UpdateRejected)
-            ? stalled.GetProperty("message").GetString()
-            : null;
+        live?.FindTrueCondition("Stalled") is { Reason: UpdateRejected } stalled ? stalled.Message : null;
 
     /// <summary>
     /// Returns what keeps the pods from working, or null if nothing does. Only a change in progress yields a reason
