@@ -16,7 +16,7 @@ parts=$(tests/cluster/parts)
 while IFS= read -r line; do
   if [ -n "$line" ]; then export "${line?}"; fi
 done <<< "$parts"
-if [[ $1 = commit || $1 = admission || $1 = backup || $1 = console || $1 = import ]] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
+if [[ $1 =~ ^(commit|fleet|footprint|admission|backup|console|import)$ ]] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
   # Measure the programs as the Dockerfile publishes them. Publishing for one runtime would change the lock files.
   export GITOPSKAFKA_PUBLISHED=$PWD/artifacts/bench/published
   "$dotnet" publish cli --configuration Release --output "$GITOPSKAFKA_PUBLISHED" --use-current-runtime \

@@ -2,6 +2,7 @@ using GitOpsKafka.Benchmarks.Admission;
 using GitOpsKafka.Benchmarks.Backups;
 using GitOpsKafka.Benchmarks.Commits;
 using GitOpsKafka.Benchmarks.Consoles;
+using GitOpsKafka.Benchmarks.Fleets;
 using GitOpsKafka.Benchmarks.Imports;
 
 namespace GitOpsKafka.Benchmarks;
@@ -14,6 +15,8 @@ internal static class Program
         new NoOpBenchmark(),
         new PlanBenchmark(),
         new CommitBenchmark(),
+        new FleetBenchmark(),
+        new FootprintBenchmark(),
         new BalanceBenchmark(),
         new RollingRestartBenchmark(),
         new AdmissionBenchmark(),

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>Accepts TCP connections and passes each one to a handler, until it is disposed. Thread-safe.</summary>
-internal sealed class TcpServer : IAsyncDisposable
+public sealed class TcpServer : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop = new();
     private readonly TcpListener _listener;

@@ -31,7 +31,7 @@ internal sealed class AdmissionBenchmark : Benchmark
         var scenarios = isScale ? [AdmissionScenario.TopicCreate(options.Count)] : AdmissionScenario.All(options.Count);
         foreach (var scenario in scenarios)
             await MeasureAsync(platform, scenario, report, cancellationToken);
-        report.Add("webhook: peak memory", platform.Webhook.PeakMemoryMiB, "MiB", "resident");
+        report.Add("webhook: peak memory", platform.Webhook.Figures.PeakMemoryMiB, "MiB", "resident");
     }
 
     private static async Task MeasureAsync(
@@ -46,11 +46,11 @@ internal sealed class AdmissionBenchmark : Benchmark
             await SendPairAsync(platform, scenario, number, cancellationToken);
 
         var reviewsBefore = await platform.Webhook.CountValidationsAsync(cancellationToken);
-        var cpuBefore = platform.Webhook.CpuTime;
+        var cpuBefore = platform.Webhook.Figures.CpuTime;
         var pairs = new List<(TimeSpan With, TimeSpan Without)>();
         for (var number = 0; number < scenario.Pairs; number++)
             pairs.Add(await SendPairAsync(platform, scenario, warmUpPairs + number, cancellationToken));
-        var cpuMs = (platform.Webhook.CpuTime - cpuBefore).TotalMilliseconds / pairs.Count;
+        var cpuMs = (platform.Webhook.Figures.CpuTime - cpuBefore).TotalMilliseconds / pairs.Count;
         var reviews = await platform.Webhook.CountValidationsAsync(cancellationToken) - reviewsBefore;
         if (reviews < pairs.Count || reviews >= 2 * pairs.Count)
         {

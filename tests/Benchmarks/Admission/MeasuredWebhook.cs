@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.RegularExpressions;
 using GitOpsKafka.TestCluster;
 
@@ -7,20 +6,18 @@ namespace GitOpsKafka.Benchmarks.Admission;
 /// <summary>Runs the webhook on loopback and reports the CPU time and memory that it uses.</summary>
 internal sealed partial class MeasuredWebhook : IAsyncDisposable
 {
-    /// <summary>The heap limit that .NET derives from the container's limit of 384 MiB in manifests/install.</summary>
-    private static readonly Dictionary<string, string?> Limits = new() { ["DOTNET_GCHeapHardLimit"] = "0x12000000" };
-
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
     private readonly CertificateAuthority _ca;
     private readonly HttpClient _http;
     private readonly ChildProcess _process;
 
-    public MeasuredWebhook(ControlPlane plane)
+    /// <param name="memoryLimitMiB">The default is the limit in manifests/install.</param>
+    public MeasuredWebhook(ControlPlane plane, int memoryLimitMiB = 384)
     {
         _ca = plane.Ca;
         _http = _ca.CreateHttpClient();
-        var certificate = Path.Combine(plane.Folder, "webhook.crt");
-        var key = Path.Combine(plane.Folder, "webhook.key");
+        var certificate = Path.Combine(plane.Folder, $"webhook-{_port}.crt");
+        var key = Path.Combine(plane.Folder, $"webhook-{_port}.key");
         _ca.WriteServerCertificate(certificate, key, "127.0.0.1");
         _process = ChildProcess.Start(
             "webhook",
@@ -34,14 +31,12 @@ internal sealed partial class MeasuredWebhook : IAsyncDisposable
                 $"--key-file={key}",
                 $"--Kubernetes:Kubeconfig={plane.KubeconfigPath}",
             ],
-            Path.Combine(plane.Folder, "webhook.log"),
-            Limits
+            Path.Combine(plane.Folder, $"webhook-{_port}.log"),
+            ProcessFigures.EnvironmentFor(memoryLimitMiB)
         );
     }
 
-    public TimeSpan CpuTime => Read(process => process.TotalProcessorTime);
-
-    public double PeakMemoryMiB => Read(process => process.PeakWorkingSet64) / (1024.0 * 1024);
+    public ProcessFigures Figures => new(_process);
 
     public Task WaitUntilReadyAsync(CancellationToken cancellationToken) =>
         _process.WaitUntilAsync(IsReadyAsync, TimeSpan.FromSeconds(120), cancellationToken);
@@ -89,12 +84,6 @@ internal sealed partial class MeasuredWebhook : IAsyncDisposable
             return false;
         using var response = await _http.GetAsync(new Uri($"https://{_port.Address}/readyz"), cancellationToken);
         return response.IsSuccessStatusCode;
-    }
-
-    private T Read<T>(Func<Process, T> figure)
-    {
-        using var process = Process.GetProcessById(_process.Id);
-        return figure(process);
     }
 
     [GeneratedRegex(

@@ -1,5 +1,3 @@
-using GitOpsKafka.TestCluster;
-
 namespace GitOpsKafka.Benchmarks.Commits;
 
 /// <summary>
@@ -17,10 +15,7 @@ internal sealed class CommitBenchmark : Benchmark
     public override string Purpose =>
         "topics and users from git commit to applied, against kubectl and batched admin calls";
 
-    public override string? GetSkipReason(BenchmarkOptions options) =>
-        TestDependencies.Current.Modern.ControllersSkipReason
-        ?? TestDependencies.Current.KafkaSkipReason
-        ?? TestDependencies.Current.GitHttpsSkipReason;
+    public override string? GetSkipReason(BenchmarkOptions options) => CommitPlatform.SkipReason;
 
     public override async Task RunAsync(BenchmarkOptions options, Report report, CancellationToken cancellationToken)
     {
@@ -45,13 +40,15 @@ internal sealed class CommitBenchmark : Benchmark
         {
             var names = Names($"orders-{run}", run == 0 ? WarmUpCount : options.Count);
             var createFloor = await floor.CreateTopicsAsync(names, cancellationToken);
+            var createStatus = await floor.WriteStatusesAsync("KafkaTopic", names, generation: 1, cancellationToken);
             var create = await platform.CommitAsync(TopicFiles(names, CommitManifests.OneWeekMs), cancellationToken);
             var alterFloor = await floor.AlterTopicsAsync(names, cancellationToken);
+            var alterStatus = await floor.WriteStatusesAsync("KafkaTopic", names, generation: 2, cancellationToken);
             var alter = await platform.CommitAsync(TopicFiles(names, CommitManifests.OneDayMs), cancellationToken);
             if (run == 0)
                 continue;
-            created.Add(create, createFloor);
-            altered.Add(alter, alterFloor);
+            created.Add(create, createFloor, createStatus);
+            altered.Add(alter, alterFloor, alterStatus);
         }
 
         created.AddTo(report, "topics created");
@@ -71,13 +68,14 @@ internal sealed class CommitBenchmark : Benchmark
         {
             var names = Names($"service-{run}", run == 0 ? WarmUpCount : options.Count);
             var createFloor = await floor.CreateUsersAsync(names, cancellationToken);
+            var createStatus = await floor.WriteStatusesAsync("KafkaUser", names, generation: 1, cancellationToken);
             var files = names.ToDictionary(
                 name => $"users/{name}.yaml",
                 name => (string?)CommitManifests.User(name, Workload.Namespace)
             );
             var create = await platform.CommitAsync(files, cancellationToken);
             if (run > 0)
-                created.Add(create, createFloor);
+                created.Add(create, createFloor, createStatus);
         }
 
         created.AddTo(report, "users created");
@@ -126,8 +124,8 @@ internal sealed class CommitBenchmark : Benchmark
             "ms",
             $"median of {SingleChanges}; slowest {latencies.Max():0}"
         );
-        report.Add("reconciler: peak memory", platform.Reconciler.PeakMemoryMiB, "MiB", "resident");
-        report.Add("worker: peak memory", platform.Worker.PeakMemoryMiB, "MiB", "resident");
+        report.Add("reconciler: peak memory", platform.Reconciler.Figures.PeakMemoryMiB, "MiB", "resident");
+        report.Add("worker: peak memory", platform.Worker.Figures.PeakMemoryMiB, "MiB", "resident");
     }
 
     private static List<string> Names(string prefix, int count) =>

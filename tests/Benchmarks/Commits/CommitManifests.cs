@@ -66,4 +66,21 @@ internal static class CommitManifests
             stringData: {password: {{password}}}
 
             """;
+
+    public static string Status(string kind, string name, string @namespace, int generation) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: {{kind}}
+            metadata: {name: {{name}}, namespace: {{@namespace}}}
+            status:
+              observedGeneration: {{generation}}
+              conditions:
+                - type: Ready
+                  status: "True"
+                  reason: Applied
+                  message: Applied
+                  observedGeneration: {{generation}}
+                  lastTransitionTime: "2026-01-01T00:00:00Z"
+
+            """;
 }

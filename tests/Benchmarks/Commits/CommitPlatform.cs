@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
+using GitOpsKafka.Benchmarks.Admission;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Benchmarks.Commits;
@@ -9,7 +10,7 @@ namespace GitOpsKafka.Benchmarks.Commits;
 /// A control plane, a broker, a Git server, a reconciler and a worker. The broker holds the event topic and stands in
 /// for the one KafkaCluster, whose pods do not run.
 /// </summary>
-internal sealed class CommitPlatform : IAsyncDisposable
+internal sealed class CommitPlatform(PlatformSetup setup) : IAsyncDisposable
 {
     private static readonly TimeSpan QuietInterval = TimeSpan.FromMilliseconds(500);
 
@@ -17,6 +18,10 @@ internal sealed class CommitPlatform : IAsyncDisposable
     private readonly Stack<IAsyncDisposable> _started = new();
     private readonly HttpClient _http = new();
     private readonly byte[] _hookSecret = Encoding.ASCII.GetBytes(RandomNumberGenerator.GetHexString(32));
+    private readonly List<MeasuredProcess> _processes = [];
+    private readonly List<MeasuredWebhook> _webhooks = [];
+    private ControlPlane _plane = null!;
+    private string[] _gitArguments = [];
     private WorkingCopy _workingCopy = null!;
     private OutcomeWatcher? _outcomes;
 
@@ -24,13 +29,24 @@ internal sealed class CommitPlatform : IAsyncDisposable
 
     public string BootstrapServers { get; private set; } = "";
 
-    public MeasuredProcess Reconciler { get; private set; } = null!;
+    public MeasuredProcess Reconciler => _processes[0];
 
-    public MeasuredProcess Worker { get; private set; } = null!;
+    public MeasuredProcess Worker => _processes[1];
 
-    public static async Task<CommitPlatform> StartAsync(CancellationToken cancellationToken)
+    public IEnumerable<ProcessFigures> Processes =>
+        [.. _processes.Select(process => process.Figures), .. _webhooks.Select(webhook => webhook.Figures)];
+
+    public static string? SkipReason =>
+        TestDependencies.Current.Modern.ControllersSkipReason
+        ?? TestDependencies.Current.KafkaSkipReason
+        ?? TestDependencies.Current.GitHttpsSkipReason;
+
+    public static async Task<CommitPlatform> StartAsync(
+        CancellationToken cancellationToken,
+        PlatformSetup? setup = null
+    )
     {
-        var platform = new CommitPlatform();
+        var platform = new CommitPlatform(setup ?? new PlatformSetup());
         try
         {
             await platform.StartKubernetesAsync(cancellationToken);
@@ -60,16 +76,18 @@ internal sealed class CommitPlatform : IAsyncDisposable
             await File.WriteAllTextAsync(file.FullName, text, cancellationToken);
         }
 
-        await _workingCopy.GitAsync(cancellationToken, "add", "--all");
+        await _workingCopy.GitAsync(cancellationToken, "add", files.Count == 1 ? files.Keys.Single() : "--all");
         var requests = await Worker.CountRequestsAsync(cancellationToken);
-        var (reconcilerCpu, workerCpu) = (Reconciler.CpuTime, Worker.CpuTime);
+        var (reconcilerCpu, workerCpu) = (Reconciler.Figures.CpuTime, Worker.Figures.CpuTime);
         var applied = Task.Run(() => _outcomes!.WaitForApplied(files.Count, cancellationToken), cancellationToken);
         var committed = Stopwatch.GetTimestamp();
-        await _workingCopy.CommitAndPushAsync(
+        await _workingCopy.CommitAsync(
             new Dictionary<string, string?>(),
             $"Change {files.Count} resources",
             cancellationToken
         );
+        var pushed = Stopwatch.GetTimestamp();
+        await _workingCopy.PushAsync(cancellationToken);
         var hooked = Stopwatch.GetTimestamp();
         await SendHookAsync(cancellationToken);
         var finished = await applied;
@@ -78,9 +96,10 @@ internal sealed class CommitPlatform : IAsyncDisposable
         await WaitUntilQuietAsync(cancellationToken);
         var result = new CommitResult(
             Stopwatch.GetElapsedTime(committed, finished),
+            Stopwatch.GetElapsedTime(pushed, finished),
             Stopwatch.GetElapsedTime(hooked, finished),
-            Reconciler.CpuTime - reconcilerCpu,
-            Worker.CpuTime - workerCpu,
+            Reconciler.Figures.CpuTime - reconcilerCpu,
+            Worker.Figures.CpuTime - workerCpu,
             await Worker.CountRequestsAsync(cancellationToken) - requests
         );
         if (files.Count > 1)
@@ -88,9 +107,26 @@ internal sealed class CommitPlatform : IAsyncDisposable
         return result;
     }
 
+    /// <summary>Stops all processes, pushes a commit, and starts them again with their volumes.</summary>
+    /// <returns>The time from their start until the commit is applied.</returns>
+    public async Task<TimeSpan> RestartAsync(
+        IReadOnlyDictionary<string, string?> files,
+        CancellationToken cancellationToken
+    )
+    {
+        await Task.WhenAll(_processes.Select(process => process.StopAsync(cancellationToken)));
+        await DisposeProcessesAsync();
+        await _workingCopy.CommitAndPushAsync(files, "Change resources during a restart", cancellationToken);
+        var started = Stopwatch.GetTimestamp();
+        var applied = Task.Run(() => _outcomes!.WaitForApplied(files.Count, cancellationToken), cancellationToken);
+        await StartProcessesAsync(cancellationToken);
+        return Stopwatch.GetElapsedTime(started, await applied);
+    }
+
     public async ValueTask DisposeAsync()
     {
         _outcomes?.Dispose();
+        await DisposeProcessesAsync();
         while (_started.TryPop(out var part))
             await part.DisposeAsync();
         _http.Dispose();
@@ -106,9 +142,9 @@ internal sealed class CommitPlatform : IAsyncDisposable
 
     private async Task StartKubernetesAsync(CancellationToken cancellationToken)
     {
-        var plane = Own(await ControlPlane.StartAsync(cancellationToken, TestDependencies.Current.Modern));
-        Own(FakeKubelet.Start(plane.KubeconfigPath));
-        Kubectl = plane.Kubectl;
+        _plane = Own(await ControlPlane.StartAsync(cancellationToken, TestDependencies.Current.Modern));
+        Own(FakeKubelet.Start(_plane.KubeconfigPath));
+        Kubectl = _plane.Kubectl;
         (
             await Kubectl.RunAsync(
                 cancellationToken,
@@ -119,8 +155,10 @@ internal sealed class CommitPlatform : IAsyncDisposable
             )
         ).EnsureSuccess();
         await Kubectl.WaitForCrdsAsync(cancellationToken);
-        foreach (var name in new[] { Workload.Namespace, Floor.Namespace })
-            (await Kubectl.RunAsync(cancellationToken, "create", "namespace", name)).EnsureSuccess();
+        var namespaces = (setup.Clusters?.Keys ?? [])
+            .Union([Workload.Namespace, Floor.Namespace])
+            .Select(name => $"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {name}}}\n");
+        (await Kubectl.ApplyAsync(string.Join("---\n", namespaces), cancellationToken)).EnsureSuccess();
     }
 
     private async Task StartKafkaAsync(CancellationToken cancellationToken)
@@ -144,56 +182,68 @@ internal sealed class CommitPlatform : IAsyncDisposable
         var repository = await git.CreateRepositoryAsync("platform", cancellationToken);
         _workingCopy = await repository.CloneAsync(cancellationToken);
         await _workingCopy.CommitAndPushAsync(
-            new Dictionary<string, string?> { ["cluster.yaml"] = CommitManifests.Cluster },
+            new Dictionary<string, string?> { ["cluster.yaml"] = setup.Cluster },
             "Add the cluster",
             cancellationToken
         );
         await File.WriteAllBytesAsync(_folder.File("hook-secret"), _hookSecret, cancellationToken);
-        string[] common =
+        await _workingCopy.GitAsync(cancellationToken, "config", "gc.auto", "0");
+        _gitArguments =
         [
-            "--kubeconfig",
-            Kubectl.KubeconfigPath,
-            "--namespace",
-            Workload.Namespace,
-            "--bootstrap-servers",
-            BootstrapServers,
-            $"--Kafka:Bootstrap:KafkaCluster/{Workload.Namespace}/orders",
-            BootstrapServers,
-            "--LeaderElection:Enabled=true",
-            $"--LeaderElection:Namespace={Workload.Namespace}",
+            $"--Git:MaxFiles={setup.MaxFiles}",
+            $"--repository={repository.HttpsUrl}",
+            $"--ca-file={git.CaFile}",
+            $"--hook-secret-file={_folder.File("hook-secret")}",
         ];
-        Worker = Own(
-            new MeasuredProcess(
-                "worker",
-                _folder.File("worker.log"),
-                [.. common, "--spool-directory", _folder.CreateFolder("worker-spool")]
-            )
-        );
-        Reconciler = Own(
-            new MeasuredProcess(
-                "reconciler",
-                _folder.File("reconciler.log"),
-                [
-                    .. common,
-                    "--repository",
-                    repository.HttpsUrl,
-                    "--ca-file",
-                    git.CaFile,
-                    "--hook-secret-file",
-                    _folder.File("hook-secret"),
-                    "--spool-directory",
-                    _folder.CreateFolder("reconciler-spool"),
-                    "--cache-directory",
-                    _folder.CreateFolder("git-cache"),
-                ]
-            )
-        );
-        await Task.WhenAll(
-            Worker.WaitUntilReadyAsync(cancellationToken),
-            Reconciler.WaitUntilReadyAsync(cancellationToken)
-        );
+        await StartProcessesAsync(cancellationToken);
         _outcomes = new OutcomeWatcher(BootstrapServers);
         await Task.Run(() => _outcomes.WaitForApplied(1, cancellationToken), cancellationToken);
+    }
+
+    /// <summary>Starts the replicas in turn, so that the first reconciler is the leader.</summary>
+    private async Task StartProcessesAsync(CancellationToken cancellationToken)
+    {
+        while (_webhooks.Count < setup.Webhooks)
+            _webhooks.Add(new MeasuredWebhook(_plane, setup.MemoryLimitMiB));
+        for (var replica = 0; replica < setup.Replicas; replica++)
+        {
+            var cache = _folder.CreateFolder($"git-cache-{replica}");
+            _processes.Add(Start("reconciler", replica, [.. _gitArguments, $"--cache-directory={cache}"]));
+            _processes.Add(Start("worker", replica, []));
+            await Task.WhenAll(_processes.Select(process => process.WaitUntilReadyAsync(cancellationToken)));
+        }
+        await Task.WhenAll(_webhooks.Select(webhook => webhook.WaitUntilReadyAsync(cancellationToken)));
+    }
+
+    private MeasuredProcess Start(string program, int replica, string[] arguments)
+    {
+        var name = $"{program}-{replica}";
+        var clusters = setup.Clusters ?? new Dictionary<string, string> { [Workload.Namespace] = BootstrapServers };
+        string[] common =
+        [
+            $"--kubeconfig={Kubectl.KubeconfigPath}",
+            .. setup.Clusters is null ? [$"--namespace={Workload.Namespace}"] : Array.Empty<string>(),
+            $"--bootstrap-servers={BootstrapServers}",
+            .. clusters.Select(cluster => $"--Kafka:Bootstrap:KafkaCluster/{cluster.Key}/orders={cluster.Value}"),
+            "--LeaderElection:Enabled=true",
+            $"--LeaderElection:Namespace={Workload.Namespace}",
+            $"--LeaderElection:Identity={name}",
+            $"--spool-directory={_folder.CreateFolder($"{name}-spool")}",
+        ];
+        return new MeasuredProcess(
+            program,
+            _folder.File($"{name}.log"),
+            [.. common, .. arguments],
+            setup.MemoryLimitMiB
+        );
+    }
+
+    private async Task DisposeProcessesAsync()
+    {
+        foreach (var process in _processes.Concat<IAsyncDisposable>(_webhooks))
+            await process.DisposeAsync();
+        _processes.Clear();
+        _webhooks.Clear();
     }
 
     private async Task SendHookAsync(CancellationToken cancellationToken)
@@ -219,9 +269,9 @@ internal sealed class CommitPlatform : IAsyncDisposable
     {
         for (var attempt = 0; attempt < 20; attempt++)
         {
-            var before = Reconciler.CpuTime + Worker.CpuTime;
+            var before = Reconciler.Figures.CpuTime + Worker.Figures.CpuTime;
             await Task.Delay(QuietInterval, cancellationToken);
-            if (Reconciler.CpuTime + Worker.CpuTime - before < QuietInterval / 10)
+            if (Reconciler.Figures.CpuTime + Worker.Figures.CpuTime - before < QuietInterval / 10)
                 return;
         }
     }

@@ -4,7 +4,7 @@ namespace GitOpsKafka.Benchmarks.Commits;
 /// <param name="count">The number of changes in each commit.</param>
 internal sealed class Comparison(int count)
 {
-    private readonly List<(CommitResult Commit, TimeSpan Floor)> _runs = [];
+    private readonly List<(CommitResult Commit, TimeSpan Floor, TimeSpan Statuses)> _runs = [];
 
     public static double Median(IEnumerable<double> values)
     {
@@ -12,7 +12,7 @@ internal sealed class Comparison(int count)
         return sorted[(sorted.Count - 1) / 2];
     }
 
-    public void Add(CommitResult commit, TimeSpan floor) => _runs.Add((commit, floor));
+    public void Add(CommitResult commit, TimeSpan floor, TimeSpan statuses) => _runs.Add((commit, floor, statuses));
 
     public void AddTo(Report report, string what)
     {
@@ -25,6 +25,12 @@ internal sealed class Comparison(int count)
             Median(_runs.Select(run => run.Floor / run.Commit.Elapsed)),
             "times",
             $"median of {_runs.Count}"
+        );
+        report.Add(
+            $"{what}: ratio with statuses",
+            Median(_runs.Select(run => (run.Floor + run.Statuses) / run.Commit.Elapsed)),
+            "times",
+            "to a floor that also writes each status"
         );
         report.Add(
             $"{what}: CPU",

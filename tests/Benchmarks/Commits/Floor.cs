@@ -9,7 +9,7 @@ namespace GitOpsKafka.Benchmarks.Commits;
 
 /// <summary>
 /// Does the least that any tool must do for a commit: <c>kubectl apply --server-side</c> of the manifests, followed by
-/// batched admin calls. It writes no status, events or audit log. GitOpsKafka does not watch its namespace.
+/// batched admin calls. It writes no events or audit log. GitOpsKafka does not watch its namespace.
 /// </summary>
 internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposable
 {
@@ -123,6 +123,20 @@ internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposa
         return Stopwatch.GetElapsedTime(started);
     }
 
+    /// <summary>Reports each resource as Ready, which an operator must do in addition to the other work.</summary>
+    public async Task<TimeSpan> WriteStatusesAsync(
+        string kind,
+        IReadOnlyList<string> names,
+        int generation,
+        CancellationToken cancellationToken
+    )
+    {
+        var started = Stopwatch.GetTimestamp();
+        var statuses = names.Select(name => CommitManifests.Status(kind, name, Namespace, generation));
+        await ApplyAsync(statuses, cancellationToken, "--subresource=status");
+        return Stopwatch.GetElapsedTime(started);
+    }
+
     public void Dispose() => _admin.Dispose();
 
     private static string KafkaName(string name) => $"floor-{name}";
@@ -190,11 +204,15 @@ internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposa
             .ToHashSet()
             .IsSupersetOf(names.Select(KafkaName));
 
-    private async Task ApplyAsync(IEnumerable<string> manifests, CancellationToken cancellationToken)
+    private async Task ApplyAsync(
+        IEnumerable<string> manifests,
+        CancellationToken cancellationToken,
+        params string[] flags
+    )
     {
         // With validation, kubectl 1.34 spends about 20 ms of its own CPU time on each object, which would make the
         // floor several times slower than it has to be.
-        string[] arguments = ["apply", "--server-side", "--validate=false", "-f", "-"];
+        string[] arguments = ["apply", "--server-side", "--validate=false", .. flags, "-f", "-"];
         var run = await kubectl.RunAsync(string.Join("---\n", manifests), cancellationToken, arguments);
         Console.WriteLine($"  kubectl apply took {run.EnsureSuccess().Duration.TotalSeconds:0.0} s");
     }

@@ -8,7 +8,7 @@ namespace GitOpsKafka.Benchmarks.Commits;
 internal sealed class OutcomeWatcher : IDisposable
 {
     private const string Topic = "gitopskafka.changes";
-    private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromMinutes(5);
     private readonly IConsumer<Ignore, byte[]> _consumer;
 
     public OutcomeWatcher(string bootstrapServers)
