@@ -6,7 +6,7 @@ namespace GitOpsKafka.Backup.Restore;
 /// <summary>Computes the configuration of a target topic during and after a restore. Pure.</summary>
 internal static class TopicConfigs
 {
-    /// <summary>The values of <see cref="Platform.Backups.RestoreSettings.Compression"/>.</summary>
+    /// <summary>The values of <see cref="Platform.BackupProtocol.RestoreSettings.Compression"/>.</summary>
     public static readonly string[] Codecs = ["gzip", "snappy", "lz4", "zstd"];
 
     /// <summary>The limits on timestamps from Kafka 3.6 on (KIP-937).</summary>

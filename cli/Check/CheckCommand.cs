@@ -1,6 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Install;
 
 namespace GitOpsKafka.Cli.Check;
 

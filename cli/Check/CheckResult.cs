@@ -1,5 +1,5 @@
 using System.Net;
-using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Cli.Check;

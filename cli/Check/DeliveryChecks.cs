@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;

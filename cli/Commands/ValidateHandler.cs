@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
 

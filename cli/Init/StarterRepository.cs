@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.CrdSchemas;
 
 namespace GitOpsKafka.Cli.Init;

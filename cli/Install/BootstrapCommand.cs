@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Install;
 
 namespace GitOpsKafka.Cli.Install;
 
@@ -38,8 +39,15 @@ internal static class BootstrapCommand
                 var sourceRequest = sourceOptions.Read(parsed, services, request.Namespace);
                 var timeout = installOptions.Target.ReadTimeout(parsed);
                 using var access = installOptions.Target.Connect(parsed, services);
-                var installer = new Installer(services, access, request, timeout);
-                if (!await installer.CheckPrerequisitesAsync(cancellationToken))
+                var installer = new Installer(access.Api, services.Console, services.Time, request, timeout);
+                if (
+                    !await InstallCommand.CheckPrerequisitesAsync(
+                        services,
+                        access,
+                        installer.Installation,
+                        cancellationToken
+                    )
+                )
                     return ExitCode.Findings;
 
                 var source = await SourceInstaller.PrepareAsync(installer, sourceRequest, cancellationToken);

@@ -1,6 +1,9 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Check;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 
@@ -51,8 +54,8 @@ internal static class InstallCommand
                     return Export(request, services);
 
                 using var access = options.Target.Connect(parsed, services);
-                var installer = new Installer(services, access, request, timeout);
-                if (!await installer.CheckPrerequisitesAsync(cancellationToken))
+                var installer = new Installer(access.Api, services.Console, services.Time, request, timeout);
+                if (!await CheckPrerequisitesAsync(services, access, installer.Installation, cancellationToken))
                     return ExitCode.Findings;
                 var config = await installer.InstallAsync(cancellationToken);
                 await installer.WaitForEventClusterAsync(config, cancellationToken);
@@ -88,5 +91,21 @@ internal static class InstallCommand
         annotations["kustomize.toolkit.fluxcd.io/prune"] = "disabled";
         annotations["argocd.argoproj.io/sync-options"] = "Prune=false,Delete=false";
         return KubeObject.Of(item.Key.Type, json);
+    }
+
+    /// <summary>Prints the prerequisites, and returns whether all of them are met. It writes nothing.</summary>
+    public static async Task<bool> CheckPrerequisitesAsync(
+        CliServices services,
+        KubernetesAccess access,
+        LiveInstallation installation,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = await new PrerequisiteChecks(installation, access.Diagnostics).RunAsync(cancellationToken);
+        services.Console.Write(results.SelectMany(CheckLines.Of));
+        if (!results.Exists(result => result.Status == CheckStatus.Failed))
+            return true;
+        services.Console.Note("Nothing was changed, because a prerequisite is not met.");
+        return false;
     }
 }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Cli.Install;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Kinds.Sources.Rules;
 using GitOpsKafka.Platform.Objects;

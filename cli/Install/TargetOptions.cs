@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Install;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Install;
 
 namespace GitOpsKafka.Cli.Install;
 

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Install;
 using Spectre.Console;
 
 namespace GitOpsKafka.Cli.Output;
@@ -13,7 +14,7 @@ internal sealed class CliConsole(
     TextWriter error,
     bool isOutputColored = false,
     bool isErrorColored = false
-)
+) : IInstallReporter
 {
     private readonly IAnsiConsole? _output = isOutputColored ? CreateAnsiConsole(output) : null;
     private readonly IAnsiConsole? _error = isErrorColored ? CreateAnsiConsole(error) : null;
@@ -52,6 +53,10 @@ internal sealed class CliConsole(
     public void Note(string text) => Note(StyledLine.Plain(text));
 
     public void NoteError(string text) => Note(StyledLine.Of(("error: ", Tone.Error), (text, Tone.Plain)));
+
+    void IInstallReporter.Report(string text) => Write(StyledLine.Plain(text));
+
+    void IInstallReporter.ReportSuccess(string text) => Write(StyledLine.Of((text, Tone.Success)));
 
     public void Warn(string text) => Note(StyledLine.Of(("warning: ", Tone.Warning), (text, Tone.Plain)));
 

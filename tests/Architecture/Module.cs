@@ -19,8 +19,9 @@ internal sealed record Module(string Name, params string[] Uses)
                 "reconciler/Git/",
                 "reconciler/Rendering/",
                 "worker/Setup/",
-                "cli/Install/",
+                "install/",
                 "cli/Check/",
+                "cli/Install/",
             ],
         },
         new("Clusters", "Sources")

@@ -26,6 +26,7 @@ public sealed partial class ModuleTests
         "ui",
         "backup",
         "import",
+        "install",
         "cli",
         "simulation",
     ];

@@ -41,6 +41,10 @@ public sealed class ReferenceTests
             { "GitOpsKafka.Ui", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
             { "GitOpsKafka.Backup", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Import", [.. Clients, "GitOpsKafka.Adapters"] },
+            {
+                "GitOpsKafka.Install",
+                [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries", "GitOpsKafka.Reconciler"]
+            },
             { "GitOpsKafka.Simulation", ["GitOpsKafka.Platform"] },
         };
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Cli;
-using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Cli;
-using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Cli.Install;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 

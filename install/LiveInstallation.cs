@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>Reads the installation in one namespace, and the resources that it manages.</summary>
 internal sealed class LiveInstallation(IKubernetesApi api, string installNamespace)

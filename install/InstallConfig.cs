@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>
 /// The values from which the manifests are rendered. A ConfigMap records them, so that an upgrade can keep the values

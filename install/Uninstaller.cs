@@ -1,17 +1,16 @@
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>
 /// Deletes the objects of an <see cref="UninstallPlan"/>. A command that was interrupted can be run again. Each
 /// instance is used once.
 /// </summary>
-internal sealed class Uninstaller(LiveInstallation installation, CliConsole console, Waiter waiter)
+internal sealed class Uninstaller(LiveInstallation installation, IInstallReporter console, Waiter waiter)
 {
     private readonly ObjectWriter _writer = new(installation.Api, console);
 
@@ -40,7 +39,7 @@ internal sealed class Uninstaller(LiveInstallation installation, CliConsole cons
             await DeleteAndWaitAsync("CRDs", plan.Crds, cancellationToken);
         }
 
-        console.Write(StyledLine.Plain("GitOpsKafka is uninstalled."));
+        console.Report("GitOpsKafka is uninstalled.");
     }
 
     private async Task DeleteAsync(IEnumerable<KubeObject> objects, CancellationToken cancellationToken)

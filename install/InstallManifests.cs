@@ -6,7 +6,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>
 /// Renders the objects of an installation. The program embeds <c>manifests/crds</c> and <c>installation.yaml</c>, which

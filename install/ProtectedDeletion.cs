@@ -1,8 +1,7 @@
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
-namespace GitOpsKafka.Cli;
+namespace GitOpsKafka.Install;
 
 /// <summary>
 /// Recognizes a protected resource whose delete request bypassed the webhook. Only the finalizer keeps such a resource,
@@ -13,7 +12,7 @@ internal static class ProtectedDeletion
     public static bool IsPending(KubeObject live) => live.IsTerminating && DeletionProtection.IsEnabled(live);
 
     /// <summary>Warns that the resource keeps its finalizer.</summary>
-    public static void Warn(CliConsole console, KubeObject live) =>
+    public static void Warn(IInstallReporter console, KubeObject live) =>
         console.Warn(
             $"{live.Key} keeps its finalizer, because it is terminating and has spec.deletionProtection; "
                 + $"to delete all such resources, run 'gitopskafka remove-finalizers -n {live.Key.Namespace}'"

@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Queries.Resources;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>Derives the readiness of GitOpsKafka resources from their status. Pure.</summary>
 internal static class ResourceReadiness

@@ -1,13 +1,12 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>Applies and deletes objects, and prints the name of each object that changed. Not thread-safe.</summary>
-internal sealed class ObjectWriter(IKubernetesApi api, CliConsole console)
+internal sealed class ObjectWriter(IKubernetesApi api, IInstallReporter console)
 {
     private static readonly ApplyOptions Apply = new(MetadataKeys.InstallManager);
 
@@ -55,6 +54,6 @@ internal sealed class ObjectWriter(IKubernetesApi api, CliConsole console)
     private void Report(ObjectKey key, string action)
     {
         ChangeCount++;
-        console.Write(StyledLine.Plain($"{NameOf(key)} {action}"));
+        console.Report($"{NameOf(key)} {action}");
     }
 }

@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>Observes the Kafka cluster that an installation provisions for its own event topic.</summary>
 internal static class ManagedEventCluster

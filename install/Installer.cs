@@ -1,38 +1,31 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Check;
-using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>
 /// Installs or upgrades the CRDs and the three processes. Every step is idempotent, so a command that was interrupted
 /// can be run again. Each instance is used once.
 /// </summary>
-internal sealed class Installer(CliServices services, KubernetesAccess access, InstallRequest request, TimeSpan timeout)
+internal sealed class Installer(
+    IKubernetesApi api,
+    IInstallReporter console,
+    TimeProvider time,
+    InstallRequest request,
+    TimeSpan timeout
+)
 {
     /// <summary>The smallest volume that GKE's Hyperdisk provides.</summary>
     private const string NewSpoolSize = "4Gi";
 
-    public LiveInstallation Installation { get; } = new(access.Api, request.Namespace);
+    public LiveInstallation Installation { get; } = new(api, request.Namespace);
 
-    public ObjectWriter Writer { get; } = new(access.Api, services.Console);
+    public ObjectWriter Writer { get; } = new(api, console);
 
-    public Waiter Waiter { get; } = new(services.Console, services.Time, timeout);
-
-    /// <summary>Prints the prerequisites, and returns whether all of them are met. It writes nothing.</summary>
-    public async Task<bool> CheckPrerequisitesAsync(CancellationToken cancellationToken)
-    {
-        var results = await new PrerequisiteChecks(Installation, access.Diagnostics).RunAsync(cancellationToken);
-        services.Console.Write(results.SelectMany(CheckLines.Of));
-        if (!results.Exists(result => result.Status == CheckStatus.Failed))
-            return true;
-        services.Console.Note("Nothing was changed, because a prerequisite is not met.");
-        return false;
-    }
+    public Waiter Waiter { get; } = new(console, time, timeout);
 
     /// <summary>Applies all objects, and waits until the processes are ready.</summary>
     /// <returns>The installed values.</returns>
@@ -41,14 +34,14 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
     /// </exception>
     public async Task<InstallConfig> InstallAsync(CancellationToken cancellationToken)
     {
-        var started = services.Time.GetUtcNow();
+        var started = time.GetUtcNow();
         await Ownership.RequireNoOtherInstallationAsync(Installation, cancellationToken);
         var installed = await Installation.FindConfigAsync(cancellationToken);
         var config = request.ApplyTo(installed, ProductVersion.Number);
         if (installed is null && request.HasArbitraryUserId is null && await IsNewOnOpenShiftAsync(cancellationToken))
             config = config with { HasArbitraryUserId = true };
         if (installed is not null && installed.HasExternalKafka != config.HasExternalKafka)
-            services.Console.Warn("the event topic moves to another Kafka cluster; earlier events are not copied");
+            console.Warn("the event topic moves to another Kafka cluster; earlier events are not copied");
 
         await ApplyNamespaceAsync(config, cancellationToken);
         await ApplyCrdsAsync(cancellationToken);
@@ -82,12 +75,10 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
     }
 
     public void PrintSummary() =>
-        services.Console.Write(
-            StyledLine.Plain(
-                Writer.ChangeCount == 0
-                    ? $"GitOpsKafka {ProductVersion.Number} is up to date. Nothing was changed."
-                    : $"GitOpsKafka {ProductVersion.Number} is installed in the namespace {request.Namespace}."
-            )
+        console.Report(
+            Writer.ChangeCount == 0
+                ? $"GitOpsKafka {ProductVersion.Number} is up to date. Nothing was changed."
+                : $"GitOpsKafka {ProductVersion.Number} is installed in the namespace {request.Namespace}."
         );
 
     /// <summary>
@@ -98,8 +89,8 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
     {
         var constraints = new ObjectKey(InstallTypes.Crds, "", "securitycontextconstraints.security.openshift.io");
         var spool = new ObjectKey(ResourceType.PersistentVolumeClaims, request.Namespace, "data-gitopskafka-worker-0");
-        return await access.Api.GetAsync(constraints, cancellationToken) is not null
-            && await access.Api.GetAsync(spool, cancellationToken) is null;
+        return await api.GetAsync(constraints, cancellationToken) is not null
+            && await api.GetAsync(spool, cancellationToken) is null;
     }
 
     /// <summary>Sets the size of a StatefulSet's PVCs. The size is immutable, so a live one is kept.</summary>
@@ -107,7 +98,7 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
     {
         if (item.Key.Type != ResourceType.StatefulSets)
             return item;
-        var live = await access.Api.GetAsync(item.Key, cancellationToken);
+        var live = await api.GetAsync(item.Key, cancellationToken);
         var json = item.ToNode();
         RequestsOf(json)["storage"] = live is null ? NewSpoolSize : RequestsOf(live.ToNode())["storage"]!.ToString();
         return KubeObject.Of(item.Key.Type, json);
@@ -139,7 +130,7 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
     {
         foreach (var key in InstallManifests.Crds.Select(crd => crd.Key))
         {
-            var live = await access.Api.GetAsync(key, cancellationToken);
+            var live = await api.GetAsync(key, cancellationToken);
             if (live is null || live.IsTerminating || !live.IsConditionTrue("Established"))
                 return Readiness.Pending($"{key.Name} is not established", $"run 'kubectl describe crd {key.Name}'");
         }
@@ -153,7 +144,7 @@ internal sealed class Installer(CliServices services, KubernetesAccess access, I
         if (request.EventTopicSecret is { } desired)
             await Writer.ApplyAsync(desired, cancellationToken);
         var key = new ObjectKey(ResourceType.Secrets, config.Namespace, InstallSecrets.EventTopic);
-        if (await access.Api.GetAsync(key, cancellationToken) is not { } live)
+        if (await api.GetAsync(key, cancellationToken) is not { } live)
             return "";
         if (config.HasExternalKafka || !InstallLabels.IsManagedByCli(live))
             return live.ResourceVersion;

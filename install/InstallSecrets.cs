@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>Creates the Secrets that hold the credentials from the command line. They are never exported.</summary>
 internal static class InstallSecrets

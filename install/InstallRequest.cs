@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>The values that the user passed. A value that is null keeps its installed value. Immutable.</summary>
 /// <param name="Settings">The configuration keys to change, in order. An empty value removes a key.</param>

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>What an uninstall deletes in addition to GitOpsKafka itself. Immutable.</summary>
 internal sealed record UninstallScope(bool DeletesResources, bool DeletesNamespace, bool DeletesCrds)

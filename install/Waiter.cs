@@ -1,16 +1,15 @@
 using System.Net;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>
 /// Polls until a step is ready, and prints each change of its state. All steps share one timeout, which starts when the
 /// instance is created. Not thread-safe.
 /// </summary>
-internal sealed class Waiter(CliConsole console, TimeProvider time, TimeSpan timeout)
+internal sealed class Waiter(IInstallReporter console, TimeProvider time, TimeSpan timeout)
 {
     /// <summary>
     /// How long a step may fail before the command gives up. A failure from before this command, such as a wrong token,
@@ -33,7 +32,7 @@ internal sealed class Waiter(CliConsole console, TimeProvider time, TimeSpan tim
             var state = await ProbeAsync(probe);
             if (state.IsReady)
             {
-                console.Write(StyledLine.Of((state.Message, Tone.Success)));
+                console.ReportSuccess(state.Message);
                 return;
             }
 

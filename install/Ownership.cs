@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>
 /// Keeps the CLI from changing an installation that another tool manages. The CLI does not know the configuration of

@@ -9,7 +9,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Reconciler.Git;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>
 /// The repository that the user passed. An optional value that is null keeps its installed value, and an empty string

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>The Kubernetes types of which an installation consists.</summary>
 internal static class InstallTypes

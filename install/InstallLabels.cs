@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>The labels that identify the objects of an installation.</summary>
 internal static class InstallLabels

@@ -2,7 +2,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Resources;
 
-namespace GitOpsKafka.Cli.Install;
+namespace GitOpsKafka.Install;
 
 /// <summary>Derives from the status of a GitSource whether the reconciler can use its repository. Pure.</summary>
 internal static class SourceReadiness
