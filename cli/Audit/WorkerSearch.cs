@@ -13,7 +13,9 @@ internal static class WorkerSearch
 
     /// <param name="namespace">Null to search the default namespace, and then all namespaces.</param>
     /// <returns>Null if there is no installation.</returns>
-    /// <exception cref="CommandException">There are several installations, or the user may not search for them.</exception>
+    /// <exception cref="CommandException">
+    /// There are several installations, or the user may not search for them.
+    /// </exception>
     public static async Task<KubeObject?> FindAsync(
         IKubernetesApi kubernetes,
         string? @namespace,

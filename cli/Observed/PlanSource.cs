@@ -14,7 +14,9 @@ internal static class PlanSource
 {
     /// <summary>Returns the source that manages the revision's resources, or null to keep the derived one.</summary>
     /// <param name="prunes">Whether the revision counts as the whole source.</param>
-    /// <exception cref="CommandException">The resources belong to several sources, or to one that is unknown.</exception>
+    /// <exception cref="CommandException">
+    /// The resources belong to several sources, or to one that is unknown.
+    /// </exception>
     public static ResourceKey? Find(Revision revision, ObservedState observed, bool prunes)
     {
         var derived = revision.Commit.Source;

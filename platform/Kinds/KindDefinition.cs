@@ -199,6 +199,8 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>Makes a change more precise for a reviewer. By default, it is unchanged.</summary>
     internal virtual Change RefinePreview(Change change, ObservedState observed) => change;
 
-    /// <summary>Returns what this kind must do before the object of another resource is deleted. Default none.</summary>
+    /// <summary>
+    /// Returns what this kind must do before the object of another resource is deleted. Default none.
+    /// </summary>
     internal virtual IEnumerable<Effect> PlanBeforeDeletionOf(Resource other, ObservedState observed) => [];
 }

@@ -3,7 +3,9 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Manifests;
 
-/// <summary>A file in a <see cref="DocumentIndex"/>, with the results of its last validation. Not thread-safe.</summary>
+/// <summary>
+/// A file in a <see cref="DocumentIndex"/>, with the results of its last validation. Not thread-safe.
+/// </summary>
 internal sealed class IndexedFile
 {
     public IndexedFile(ManifestFile content)

@@ -2,7 +2,7 @@ namespace GitOpsKafka.Platform.Manifests;
 
 /// <summary>
 /// Reads the resources of a YAML or JSON file as kubectl does, and skips the documents that belong to other tools.
-/// It reports every error in the text (<see cref="YamlRules"/>) and the structure (<see cref="CrdSchemas.SchemaRules"/>)
+/// It lists every error in the text (<see cref="YamlRules"/>) and the structure (<see cref="CrdSchemas.SchemaRules"/>)
 /// with its position. An error in one document leaves the others readable. Pure; thread-safe.
 /// </summary>
 public static class ManifestParser

@@ -10,7 +10,9 @@ namespace GitOpsKafka.Import.Strimzi.Input;
 internal sealed class StrimziServerReader(IKubernetesApi kubernetes)
 {
     /// <param name="namespace">The namespace to read, or null for all namespaces.</param>
-    /// <exception cref="CommandException">Strimzi is not installed, or the user cannot list one of its kinds.</exception>
+    /// <exception cref="CommandException">
+    /// Strimzi is not installed, or the user cannot list one of its kinds.
+    /// </exception>
     public async Task<List<StrimziResource>> ReadAsync(string? @namespace, CancellationToken cancellationToken)
     {
         var resources = new List<StrimziResource>();

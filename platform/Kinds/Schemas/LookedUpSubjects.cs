@@ -8,7 +8,9 @@ using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Schemas;
 
-/// <summary>Compares a schema with the result of its lookup. Only what the manifest declares is compared. Pure.</summary>
+/// <summary>
+/// Compares a schema with the result of its lookup. Only what the manifest declares is compared. Pure.
+/// </summary>
 internal static class LookedUpSubjects
 {
     /// <param name="view">Null if the subject was not observed.</param>

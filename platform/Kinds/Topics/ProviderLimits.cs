@@ -6,8 +6,8 @@ using GitOpsKafka.Platform.Servers;
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
 /// <summary>
-/// Blocks the topic writes that a managed service does not support through the Kafka protocol. A topic setting is checked only
-/// if it would be written, so a manifest can declare any value that the topic already has. Pure. Sources:
+/// Blocks the topic writes that a managed service does not support through the Kafka protocol. A topic setting is
+/// checked only if it would be written, so a manifest can declare any value that the topic already has. Pure. Sources:
 /// https://docs.aws.amazon.com/msk/latest/developerguide/serverless-config.html and
 /// https://docs.confluent.io/cloud/current/topics/manage.html.
 /// </summary>

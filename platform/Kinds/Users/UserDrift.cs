@@ -5,7 +5,9 @@ using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
-/// <summary>Finds the drift of a user, which is everything that differs although the manifest was applied. Pure.</summary>
+/// <summary>
+/// Finds the drift of a user, which is everything that differs although the manifest was applied. Pure.
+/// </summary>
 internal sealed class UserDrift(ResourceDifference difference, KafkaUser user, ServerPolicy policy, bool isRotating)
 {
     /// <summary>Returns the drift that the effects correct. A user of others can drift before it is adopted.</summary>

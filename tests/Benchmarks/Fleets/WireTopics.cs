@@ -10,7 +10,9 @@ namespace GitOpsKafka.Benchmarks.Fleets;
 /// </summary>
 internal sealed class WireTopics
 {
-    /// <summary>Kafka returns about this many defaults with the overrides of a topic, which a client must skip.</summary>
+    /// <summary>
+    /// Kafka returns about this many defaults with the overrides of a topic, which a client must skip.
+    /// </summary>
     private const int DefaultSettings = 35;
 
     private readonly Dictionary<string, Dictionary<string, string?>> _configs = [];
