@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Storage;
@@ -98,7 +99,8 @@ public sealed class FullDiskTests
             origin.Commit("main", ("orders.yaml", "orders"));
             await source.ReadAsync();
             await File.WriteAllBytesAsync(Path.Combine(disk, "others"), new byte[new DriveInfo(disk).TotalFreeSpace]);
-            origin.Commit("main", ("invoices.yaml", "invoices"));
+            // The source makes room by discarding its copy, so the commit must be too large for that room.
+            origin.Commit("main", ("invoices.yaml", RandomNumberGenerator.GetHexString(32 * 1024)));
             await source.AssertReadFailsAsync();
 
             Free(disk);
