@@ -44,8 +44,8 @@ public sealed class ChartRenderingTests : IDisposable
 
         var workloads = chart.OfKind("StatefulSet").Concat(chart.OfKind("Deployment"));
         Assert.Equal(["1", "1", "1"], workloads.Select(workload => workload["spec"]!["replicas"]!.ToString()));
-        Assert.Equal("1", chart.Variable("worker", "EventCluster__Replicas"));
-        Assert.All(chart.OfKind("PodDisruptionBudget"), budget => Assert.Null(budget["spec"]!["minAvailable"]));
+        AssertIs("'1'", chart.Settings["EventCluster__Replicas"]);
+        Assert.Empty(chart.OfKind("PodDisruptionBudget"));
     }
 
     [SkippableFact]
