@@ -138,7 +138,7 @@ fi
 # CPU time between sessions first (sched(7), "The autogroup feature"), so nice alone would not yield to servers and pods.
 in_background() {
   if [ ! -w /proc/self/autogroup ] || ! command -v setsid > /dev/null; then exec nice -n 10 "$@"; fi
-  exec setsid sh -c 'echo 10 2> /dev/null > /proc/self/autogroup; exec nice -n 10 "$@"' sh "$@"
+  exec setsid sh -c 'echo 15 2> /dev/null > /proc/self/autogroup; exec nice -n 10 "$@"' sh "$@"
 }
 
 # The tests start the programs many times, and ReadyToRun code saves most of the JIT compilation at each start.
