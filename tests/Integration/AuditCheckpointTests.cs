@@ -36,6 +36,7 @@ public sealed class AuditCheckpointTests(OldServerPlatform platform)
         };
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Verify_finds_a_removed_and_a_rewritten_tail_from_the_checkpoint()
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);

@@ -14,6 +14,7 @@ public sealed class CommitStatusTests(OldServerPlatform platform, ITestOutputHel
     private const string Name = "ratings";
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Gitea_shows_pending_then_success_and_the_rule_of_a_rejected_commit() =>
         RunOnPlatformAsync(async () =>
         {

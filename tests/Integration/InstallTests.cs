@@ -87,6 +87,7 @@ public sealed class ModernServerInstallTests(ModernServerPlatform platform, ITes
     : InstallTests(platform, output)
 {
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Cel_overlay_is_accepted_by_a_modern_server() =>
         RunOnPlatformAsync(async () =>
         {

@@ -89,6 +89,7 @@ public sealed class BackupProcessTests(SharedCaptureBrokers brokers) : IDisposab
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Retention_expires_checkpoints_and_keeps_the_records_that_Kafka_has()
     {
         var kafka = (await brokers.GetAsync()).Kafka;

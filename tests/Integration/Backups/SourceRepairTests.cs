@@ -81,6 +81,7 @@ public sealed class SourceRepairTests(SharedCaptureBrokers brokers) : IDisposabl
     }
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Drill_fails_on_a_hole_and_records_it()
     {
         var kafka = (await brokers.GetAsync()).Kafka;

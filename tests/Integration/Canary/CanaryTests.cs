@@ -32,6 +32,7 @@ public sealed class CanaryTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Frozen_broker_is_blamed_and_a_controlled_shutdown_fails_no_probe(string version)
     {
         // A healthy broker is blamed if it stalls for half of the timeout. The frozen one must stay in the ISR.

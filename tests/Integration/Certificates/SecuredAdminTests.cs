@@ -22,6 +22,7 @@ public sealed class SecuredAdminTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Internal_listener_accepts_only_the_operator_and_allows_it_every_operation(string version)
     {
         Skip.If(

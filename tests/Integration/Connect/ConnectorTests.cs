@@ -187,6 +187,7 @@ public sealed class ConnectorTests(SharedConnect sharedConnect) : IClassFixture<
     [InlineData("shop/orders")]
     [InlineData("100%")]
     [InlineData(@"shop\orders")]
+    [Trait("Category", "Soak")]
     public async Task Name_that_Connect_rejects_in_a_URL_is_reported_as_the_cause(string name)
     {
         var skipReason = TestDependencies.Current.KafkaVersionSkipReason("4.3.1");

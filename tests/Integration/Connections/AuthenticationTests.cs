@@ -22,6 +22,7 @@ public sealed class AuthenticationTests(ITestOutputHelper output)
 
     [SkippableTheory]
     [MemberData(nameof(Versions))]
+    [Trait("Category", "Soak")]
     public async Task Both_clients_authenticate_on_every_listener_and_failures_name_their_cause(string version)
     {
         // Every client trusts only the issuing CA. All other tests use a root CA.

@@ -13,6 +13,7 @@ public sealed class KeyStoreTests
     [SkippableTheory]
     [InlineData("JKS", "crayon")]
     [InlineData("PKCS12", "pencil")]
+    [Trait("Category", "Soak")]
     public async Task Stores_of_keytool_are_read_with_the_correct_passwords(string type, string keyPassword)
     {
         Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);

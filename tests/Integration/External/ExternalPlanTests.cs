@@ -16,6 +16,7 @@ public sealed class ExternalPlanTests(OldServerPlatform platform, ITestOutputHel
     private const string Archive = "archive";
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public Task Switch_to_Manage_shows_its_reverts_the_records_at_risk_and_what_Kafka_rejects() =>
         RunOnPlatformAsync(async () =>
         {

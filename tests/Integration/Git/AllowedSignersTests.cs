@@ -94,6 +94,7 @@ public sealed class AllowedSignersTests : IDisposable
     [InlineData("ecdsa", "384")]
     [InlineData("ecdsa", "521")]
     [InlineData("rsa", "2048")]
+    [Trait("Category", "Soak")]
     public async Task Key_type_is_verified_as_a_signer_and_as_a_ca(string type, string bits)
     {
         var key = await CreateKeyAsync("ada", type, bits);

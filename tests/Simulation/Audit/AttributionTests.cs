@@ -62,6 +62,7 @@ public sealed class AttributionTests : AuditScenario
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Blocked_deletion_is_not_attributed_to_a_later_commit() =>
         Platform.Run(async () =>
         {

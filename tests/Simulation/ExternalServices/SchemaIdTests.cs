@@ -80,6 +80,7 @@ public sealed class SchemaIdTests : ServiceScenario
     [Theory]
     [InlineData(Own)]
     [InlineData(External)]
+    [Trait("Category", "Soak")]
     public void Reassigned_id_of_an_earlier_version_is_a_loss(string kind) => Run(kind, async () =>
         {
             await CommitSchemasAsync(Subject(Orders, "a2"), Subject(Loans, "b"));

@@ -35,6 +35,7 @@ public sealed class GracefulRotationTests
     private readonly BackupPlatform _platform = new();
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Rotations_from_Git_and_kubectl_survive_kills_of_the_worker_and_are_never_drift() =>
         _platform.Run(async () =>
         {

@@ -51,6 +51,7 @@ public sealed class SweepDetectionTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Hidden_events_reveal_a_deletion_that_depends_on_a_watch_event()
     {
         var causes = Sweep<Fault.HiddenEvents>(ports =>
@@ -64,6 +65,7 @@ public sealed class SweepDetectionTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Fault_whose_write_does_not_occur_fails()
     {
         var sweep = new WorkloadSweep(WrittenWorkloads.TopicRecreation);

@@ -90,6 +90,7 @@ public sealed class EventPumpHandoverTests(MockBusFixture bus) : IClassFixture<M
 
     /// <summary>The Kafka client keeps such partitions paused across the revocation.</summary>
     [Fact]
+    [Trait("Category", "Soak")]
     public async Task Partitions_revoked_while_the_pump_was_paused_are_read_after_reassignment()
     {
         static TaskCompletionSource Signal() => new(TaskCreationOptions.RunContinuationsAsynchronously);

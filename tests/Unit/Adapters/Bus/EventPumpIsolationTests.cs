@@ -40,6 +40,7 @@ public sealed class EventPumpIsolationTests(MockBusFixture bus) : IClassFixture<
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public async Task Pump_stops_reading_at_its_memory_limit_and_continues_after_the_recovery()
     {
         const int Count = 200;

@@ -28,6 +28,7 @@ public sealed class ReassignmentAuditTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Progress_is_published_at_least_every_five_seconds_while_replicas_are_copied() =>
         _cluster.Run(4, async () =>
         {

@@ -286,6 +286,7 @@ public sealed class ScalingTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Status_reports_reassignment_progress_while_a_broker_is_down() => _cluster.Run(5, async () =>
         {
             var change = _cluster.ScaleAsync(3, """{"throttleBytesPerSecond": "2Mi"}""");

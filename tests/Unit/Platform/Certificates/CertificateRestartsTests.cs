@@ -33,6 +33,7 @@ public sealed class CertificateRestartsTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Every_node_restarts_once_for_each_renewal()
     {
         var restarts = 0;
@@ -79,6 +80,7 @@ public sealed class CertificateRestartsTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void New_names_do_not_cause_a_restart()
     {
         AddNodeName("kafka-1.example.com");

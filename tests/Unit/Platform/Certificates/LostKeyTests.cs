@@ -102,6 +102,7 @@ public sealed class LostKeyTests
     }
 
     [Fact]
+    [Trait("Category", "Soak")]
     public async Task Both_keys_can_be_deleted_at_the_same_time()
     {
         var handshakes = new HandshakeChecker(_harness);
