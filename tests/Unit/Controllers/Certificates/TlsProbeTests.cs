@@ -31,8 +31,10 @@ public sealed class TlsProbeTests : IDisposable
             now
         );
         var serving = ServeAsync(node, protocol);
+        // The first handshake of a process can take longer than a second on a busy machine.
+        var probe = new TlsProbe(TimeProvider.System, TimeSpan.FromMinutes(1));
 
-        Assert.Equal(node.Certificate.Thumbprint, await ProbeAsync());
+        Assert.Equal(node.Certificate.Thumbprint, await ProbeAsync(probe));
 
         await serving;
     }
@@ -74,8 +76,8 @@ public sealed class TlsProbeTests : IDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => probing);
     }
 
-    private Task<string?> ProbeAsync() =>
-        _probe.ThumbprintAsync("127.0.0.1", ((IPEndPoint)_listener.LocalEndpoint).Port, default);
+    private Task<string?> ProbeAsync(TlsProbe? probe = null) =>
+        (probe ?? _probe).ThumbprintAsync("127.0.0.1", ((IPEndPoint)_listener.LocalEndpoint).Port, default);
 
     private async Task ServeAsync(IssuedCertificate node, SslProtocols protocol)
     {
