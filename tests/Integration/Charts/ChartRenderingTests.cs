@@ -40,7 +40,7 @@ public sealed class ChartRenderingTests : IDisposable
     {
         var values = Path.Combine(Checkout.Root, "manifests", "chart", "values-small.yaml");
 
-        var chart = await _chart.RenderAsync(await File.ReadAllTextAsync(values));
+        var chart = await _chart.RenderAsync(await File.ReadAllTextAsync(values), "--set=events.bootstrapServers=");
 
         var workloads = chart.OfKind("StatefulSet").Concat(chart.OfKind("Deployment"));
         Assert.Equal(["1", "1", "1"], workloads.Select(workload => workload["spec"]!["replicas"]!.ToString()));
