@@ -20,6 +20,7 @@ public sealed class VolumeTests(RealPlatform platform, ITestOutputHelper output)
         : null!;
 
     [SkippableFact]
+    [Trait("Category", "Soak")]
     public async Task Commit_expands_volumes_without_restarting_pods()
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);

@@ -22,6 +22,7 @@ public sealed class MirrorTests
 
     [SkippableTheory]
     [MemberData(nameof(TestedVersions.All), MemberType = typeof(TestedVersions))]
+    [Trait("Category", "Soak")]
     public async Task Mirror_copies_records_and_group_offsets_and_follows_a_rotated_credential(string version)
     {
         var kafka = MirrorEnvironment.RequireKafka(version);
