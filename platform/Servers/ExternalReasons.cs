@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Servers;
@@ -47,4 +48,14 @@ public static class ExternalReasons
     /// <summary>Returns whether the resource is Ready with the reason Observed, or was before an outage.</summary>
     public static bool IsOnlyObserved(KubeObject? live) =>
         (UnconfirmedStatus.LastKnownReason(live) ?? live?.FindTrueCondition("Ready")?.Reason) is Observed;
+
+    /// <summary>Returns whether a worker last compared the resource with its object in the mode Observe.</summary>
+    internal static bool IsFromObserveMode(ResourceStatus status) =>
+        status.Conditions.Any(condition =>
+            UnconfirmedStatus.ReasonBeforeOutage(condition)
+                is Observed
+                    or ObservedFailure
+                    or TopicNotFound
+                    or ServiceReasons.ConnectorNotFound
+        );
 }

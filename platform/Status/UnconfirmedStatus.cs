@@ -29,6 +29,9 @@ public static class UnconfirmedStatus
     public static string? LastKnownReason(KubeObject? live) =>
         live is not null && IsReportedBy(live) ? Parse(Conditions.Of(live).Find(IsUnconfirmed)!).Reason : null;
 
+    internal static string ReasonBeforeOutage(Condition condition) =>
+        IsUnconfirmed(condition) ? Parse(condition).Reason : condition.Reason;
+
     /// <summary>Returns the status during an outage, or null if the status makes no claim that needs one.</summary>
     public static JsonNode? Begin(KubeObject live, ResourceKey cluster, DateTimeOffset now)
     {

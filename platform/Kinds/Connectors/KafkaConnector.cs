@@ -27,7 +27,8 @@ public sealed record KafkaConnector : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
-    string? IServerObject.AdoptedName => Status?.State is null ? null : ConnectorName;
+    string? IServerObject.AdoptedName =>
+        Status?.State is null || ExternalReasons.IsFromObserveMode(Status) ? null : ConnectorName;
 
     /// <summary>The name in Kafka Connect: <c>spec.connectorName</c>, or <c>metadata.name</c> by default.</summary>
     public string ConnectorName => Spec.ConnectorName ?? Metadata.Name;

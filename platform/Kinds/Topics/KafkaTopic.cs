@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
@@ -20,7 +21,8 @@ public sealed record KafkaTopic : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
-    string? IServerObject.AdoptedName => Status?.Partitions is null ? null : TopicName;
+    string? IServerObject.AdoptedName =>
+        Status?.Partitions is null || ExternalReasons.IsFromObserveMode(Status) ? null : TopicName;
 
     /// <summary>The name in Kafka: <c>spec.topicName</c>, or <c>metadata.name</c> by default.</summary>
     public string TopicName => Spec.TopicName ?? Metadata.Name;

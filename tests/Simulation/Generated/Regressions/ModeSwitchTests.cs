@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
@@ -57,5 +58,20 @@ public sealed class ModeSwitchTests
         Assert.Contains("is only observed", ConditionsAfter(3));
         Assert.Contains("\"Blocked\"", ConditionsAfter(3));
         Assert.DoesNotContain("\"Blocked\"", ConditionsAfter(4));
+    }
+
+    [Fact]
+    public void Commit_that_sets_Manage_keeps_a_removed_topic_that_was_only_observed()
+    {
+        var history = new WrittenHistory("external-observe");
+        var topic = history.Manifests.Keys.First(key => key.Kind == "KafkaTopic");
+        var cluster = history.Manifests.Get(history.Manifests.Keys.First(key => key.Kind == "ExternalKafkaCluster"));
+        cluster["spec"]!["mode"] = "Manage";
+        cluster["spec"]!["allowDeletion"] = true;
+
+        var steps = history.Commit(history.Manifests.With(cluster).Without(topic)).Run();
+
+        var deletion = steps[1].Events.OfType<PlatformEvent.ChangeRequested>().Last(found => found.Resource == topic);
+        Assert.Contains(deletion.Effects, effect => effect.Describes(new ExternalEffect.KeepTopic(topic.Name)));
     }
 }
