@@ -105,7 +105,7 @@ spec:
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: is immutable; delete and recreate [GEN-02]
+                      message: is immutable; restore the value, and declare a second resource for the other server [GEN-02]
                       reason: FieldValueForbidden
                 required:
                 - name

@@ -147,7 +147,7 @@ spec:
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: is immutable; delete and recreate [GEN-02]
+                      message: is immutable; restore the value, and declare a second resource for the other server [GEN-02]
                       reason: FieldValueForbidden
                   namespace:
                     description: Namespace of the registry. Defaults to the namespace of this resource. Only an ExternalSchemaRegistry can be in another namespace, and it must list this namespace in spec.tenants.
@@ -159,11 +159,11 @@ spec:
                 - name
                 x-kubernetes-validations:
                 - rule: "(has(self.kind) ? self.kind : 'SchemaRegistry') == (has(oldSelf.kind) ? oldSelf.kind : 'SchemaRegistry')"
-                  message: is immutable; delete and recreate [GEN-02]
+                  message: is immutable; restore the value, and declare a second resource for the other server [GEN-02]
                   reason: FieldValueForbidden
                   fieldPath: .kind
                 - rule: "(has(self.__namespace__) ? self.__namespace__ : '') == (has(oldSelf.__namespace__) ? oldSelf.__namespace__ : '')"
-                  message: is immutable; delete and recreate [GEN-02]
+                  message: is immutable; restore the value, and declare a second resource for the other server [GEN-02]
                   reason: FieldValueForbidden
                   fieldPath: .namespace
               subject:

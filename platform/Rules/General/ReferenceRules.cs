@@ -9,7 +9,8 @@ namespace GitOpsKafka.Platform.Rules.General;
 /// </summary>
 internal static class ReferenceRules
 {
-    private const string Immutable = "is immutable; delete and recreate";
+    private const string Immutable =
+        "is immutable; restore the value, and declare a second resource for the other server";
 
     public static IEnumerable<Rule> All { get; } =
     [

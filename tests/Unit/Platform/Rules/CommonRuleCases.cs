@@ -17,7 +17,8 @@ namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 /// </summary>
 internal static class CommonRuleCases
 {
-    private const string Immutable = "Forbidden: is immutable; delete and recreate";
+    private const string Immutable =
+        "Forbidden: is immutable; restore the value, and declare a second resource for the other server";
 
     private const string Remedy = "delete them first or set annotation gitopskafka.io/cascade: \"true\"";
 

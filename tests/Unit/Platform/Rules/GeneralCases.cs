@@ -39,7 +39,7 @@ internal static class GeneralCases
         Denies(
             "GEN-02",
             Update(Orders, Orders.InCluster("staging")),
-            "spec.clusterRef.name: Forbidden: is immutable; delete and recreate",
+            "spec.clusterRef.name: Forbidden: is immutable; restore the value, and declare a second resource for the other server",
             Update(Orders, Orders)
         ),
         Warns(

@@ -13,7 +13,7 @@ internal static class TenantCases
         Denies(
             "GEN-02",
             Update(Carts, Carts with { Spec = Carts.Spec with { ClusterRef = Orders.Spec.ClusterRef } }),
-            "spec.clusterRef.namespace: Forbidden: is immutable; delete and recreate",
+            "spec.clusterRef.namespace: Forbidden: is immutable; restore the value, and declare a second resource for the other server",
             Update(
                 Carts,
                 Carts with

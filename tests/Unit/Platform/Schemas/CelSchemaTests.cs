@@ -61,7 +61,7 @@ public sealed class CelSchemaTests
     [Fact]
     public void Constraint_is_attached_to_its_field_with_the_message_of_the_rule() =>
         Assert.Equal(
-            """[{"rule":"self == oldSelf","message":"is immutable; delete and recreate [GEN-02]","reason":"FieldValueForbidden"}]""",
+            """[{"rule":"self == oldSelf","message":"is immutable; restore the value, and declare a second resource for the other server [GEN-02]","reason":"FieldValueForbidden"}]""",
             Root(KafkaTopic.KindName)["properties"]!["spec"]!["properties"]!["clusterRef"]!["properties"]!["name"]![
                 "x-kubernetes-validations"
             ]!.ToJsonString()
