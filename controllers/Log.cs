@@ -207,13 +207,13 @@ internal static partial class Log
     [LoggerMessage(
         2032,
         LogLevel.Information,
-        "Updated PodDisruptionBudget {Budget} of {ResourceKey} to maxUnavailable {MaxUnavailable}"
+        "Set the limit of the PodDisruptionBudget {Budget} of {ResourceKey} to {Limit}"
     )]
     public static partial void DisruptionBudgetUpdated(
         this ILogger logger,
         string budget,
         ResourceKey resourceKey,
-        int maxUnavailable
+        string limit
     );
 
     [LoggerMessage(

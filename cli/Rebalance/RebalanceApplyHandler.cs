@@ -27,10 +27,7 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
         CancellationToken cancellationToken
     )
     {
-        RebalanceOptions.CheckBrokers(
-            request,
-            [.. Enumerable.Range(0, ResourceJson.Read<KafkaCluster>(live.Json).Spec.Brokers.Replicas)]
-        );
+        RebalanceOptions.CheckBrokers(request, [.. ResourceJson.Read<KafkaCluster>(live.Json).BrokerIds()]);
         var cancelCommand =
             $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {MetadataKeys.Rebalance}-";
         var pending = live.Annotation(MetadataKeys.Rebalance) ?? "";

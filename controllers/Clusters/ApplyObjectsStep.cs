@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
@@ -13,6 +14,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// </summary>
 internal sealed class ApplyObjectsStep(
     ObjectWriter writer,
+    PodOwnerWriter podOwners,
     CertificateReconciler certificates,
     KubernetesEventRecorder events
 ) : IClusterStep
@@ -36,6 +38,8 @@ internal sealed class ApplyObjectsStep(
                 { } waitingFor
             )
                 return new ClusterStepResult.Wait(waitingFor);
+            if (!await podOwners.TryDetachAsync(writes, snapshot.Observed, cancellationToken))
+                return new ClusterStepResult.Wait("a deleted StatefulSet to release its pods");
             await WriteAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), writes, cancellationToken);
             return run.DetectRevertedWrites(writes) is { } wait
                 ? new ClusterStepResult.Wait(wait)

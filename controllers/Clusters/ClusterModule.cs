@@ -61,10 +61,12 @@ internal static class ClusterModule
             .AddSingleton<TeardownProgress>()
             .AddSingleton<TeardownReporter>()
             .AddSingleton<NodeFactsWriter>()
+            .AddSingleton<PodOwnerWriter>()
             .AddLoop<ClusterStatusLoop>()
             .AddLoop<ClusterIdLoop>()
             .AddLoop<QuorumLoop>()
             .AddLoop<TeardownLoop>()
             .AddLoop<ThrottleLoop>()
+            .AddLoop<PodSupervisionLoop>()
             .AddLoop<NodeFactsLoop>();
 }

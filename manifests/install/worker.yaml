@@ -36,7 +36,7 @@ rules:
   # reclaimPolicy is Delete.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [patch, delete]
+    verbs: [create, patch, delete]
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]
@@ -46,10 +46,11 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch, delete]
-  # The worker annotates pods, and deletes them in a rolling restart.
+  # The worker annotates pods, and deletes them in a rolling restart. It creates the pods and PVCs that a StatefulSet
+  # cannot create, such as those after a retired broker.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [patch, delete]
+    verbs: [create, patch, delete]
   # The worker reads the rack label and the external address of the node that each broker runs on.
   - apiGroups: [""]
     resources: [nodes]

@@ -43,6 +43,9 @@ public static class PlacementReader
         );
     }
 
+    /// <summary>Returns the bytes that a plan may fill on an empty disk of the given size.</summary>
+    public static long UsableBytesOf(double size) => (long)(size * (1 - ReservedDiskFraction));
+
     /// <summary>Returns the brokers that did not report their disks, with the reason, ordered by ID.</summary>
     public static IEnumerable<(int Broker, string Reason)> BrokersWithUnknownDisks(KafkaPlacementView view) =>
         from logDirs in view.LogDirs

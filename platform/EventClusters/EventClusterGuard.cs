@@ -45,6 +45,8 @@ internal static class EventClusterGuard
             yield return "spec.authorization.type to simple";
         if (spec.Brokers.Storage is not { ReclaimPolicy: ReclaimPolicy.Retain })
             yield return "spec.brokers.storage to volumes with the reclaimPolicy Retain";
+        if (spec.BrokerPools?.Any(pool => pool.Storage is not { ReclaimPolicy: ReclaimPolicy.Retain }) == true)
+            yield return "the storage of each broker pool to volumes with the reclaimPolicy Retain";
     }
 
     private static bool IsEventListener(Listener listener) =>

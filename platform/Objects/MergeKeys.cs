@@ -24,6 +24,7 @@ public static class MergeKeys
         .. CommonLists,
         new("volumes", "id"),
         new("listeners", "name"),
+        new("brokerPools", "name"),
         new("extraEnv", "name"),
         new("secrets", "name"),
         new("imagePullSecrets", "name"),

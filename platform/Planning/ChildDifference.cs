@@ -55,7 +55,10 @@ internal sealed record ChildDifference(KubeObject Desired, KubeObject? Live, Imm
 
     /// <summary>Whether an immutable field differs, so that the object must be recreated.</summary>
     public bool RequiresReplacement =>
-        Desired.Key.Type == ResourceType.StatefulSets && Deltas.Any(IsInVolumeClaimTemplates);
+        MustBeRecreated || (Desired.Key.Type == ResourceType.StatefulSets && Deltas.Any(IsInVolumeClaimTemplates));
+
+    /// <summary>Whether an update in place would be unsafe, although Kubernetes would accept it.</summary>
+    public bool MustBeRecreated { get; init; }
 
     public static bool IsInVolumeClaimTemplates(FieldDelta delta) =>
         delta.Path.StartsWith("spec.volumeClaimTemplates", StringComparison.Ordinal);

@@ -58,6 +58,7 @@ public static class MutatedResource
             ["metadata", "labels" or "annotations", _] => !ProtectedFields.Contain(path),
             ["spec", "image" or "template" or "resources", ..] => true,
             ["spec", "brokers" or "controllers" or "zookeeper", "template" or "resources", ..] => true,
+            ["spec", "brokerPools", _, "template" or "resources", ..] => true,
             _ => false,
         };
     }

@@ -47,6 +47,9 @@ public sealed record ObservedState(
     /// </exception>
     public KubeObject? Find(ObjectKey key) => OfType(key.Type).GetValueOrDefault(key);
 
+    /// <summary>Also returns null if the type was not observed, as in a view that only displays pods.</summary>
+    internal KubeObject? FindIfObserved(ObjectKey key) => Objects.GetValueOrDefault(key.Type)?.GetValueOrDefault(key);
+
     /// <summary>Returns all live objects of the type.</summary>
     /// <exception cref="InvalidOperationException">The type was not observed.</exception>
     public ImmutableDictionary<ObjectKey, KubeObject> OfType(ResourceType type) =>

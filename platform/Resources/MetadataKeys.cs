@@ -26,6 +26,9 @@ public static class MetadataKeys
     /// </summary>
     public const string NodeManager = "gitopskafka-node";
 
+    /// <summary>The field manager of the owner of a pod that its StatefulSet does not control.</summary>
+    public const string PodOwnerManager = "gitopskafka-pod-owner";
+
     /// <summary>The field manager of the certificate annotations on pods.</summary>
     public const string CertificateManager = "gitopskafka-certificates";
 
@@ -76,6 +79,7 @@ public static class MetadataKeys
         BlockManager,
         RejectionManager,
         NodeManager,
+        PodOwnerManager,
         CertificateManager,
         ScalingManager,
         EvictionManager,
@@ -230,6 +234,9 @@ public static class MetadataKeys
     /// The label with the role of a node: <c>broker</c>, <c>controller</c>, <c>combined</c> or <c>zookeeper</c>.
     /// </summary>
     public const string Role = Prefix + "role";
+
+    /// <summary>The label with the name of a broker's entry in <c>spec.brokerPools</c>.</summary>
+    public const string Pool = Prefix + "pool";
 
     private const int MaxLabelValueLength = 63;
 

@@ -104,7 +104,7 @@ internal static class ClusterProgressReader
         return
         [
             .. restarts
-                .OrderBy(restart => StatefulSetOf(restart.Pod) == brokers)
+                .OrderBy(restart => restart.Pod.StartsWith(brokers, StringComparison.Ordinal))
                 .ThenBy(restart => restart.Pod.Length)
                 .ThenBy(restart => restart.Pod, StringComparer.Ordinal),
         ];

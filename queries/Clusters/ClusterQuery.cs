@@ -57,8 +57,8 @@ public sealed class ClusterQuery(
             .Select(node => new NodeRow(node.Id, node.Pod, node.Role, node.State, node.Version, node.Rack, node.Node))
             .ToList();
         var present = nodes.Where(node => node.IsBroker).Select(node => node.Id).ToList();
-        foreach (var id in Enumerable.Range(0, cluster.Spec.Brokers.Replicas).Except(present))
-            nodes.Add(new NodeRow(id, $"{cluster.Metadata.Name}-brokers-{id}", "broker", "Missing", null, null, null));
+        foreach (var id in cluster.BrokerIds().Except(present))
+            nodes.Add(new NodeRow(id, cluster.PodOf(id), "broker", "Missing", null, null, null));
         return
         [
             .. from node in nodes orderby node.IsBroker, node.Id select node.IsBroker ? WithLoad(node, state) : node,
@@ -133,7 +133,7 @@ public sealed class ClusterQuery(
             .Items.FirstOrDefault(change => change.StartedAt is not null);
         return new ClusterDetails(
             cluster.Status?.Version ?? cluster.Spec.Version,
-            cluster.Spec.Brokers.Replicas,
+            cluster.BrokerCount(),
             cluster.Status?.ReadyBrokers ?? 0,
             NodesOf(cluster, state)
         )

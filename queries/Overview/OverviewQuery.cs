@@ -98,7 +98,7 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
             entry.State,
             status.Version,
             status.ReadyBrokers,
-            cluster?.Spec.Brokers.Replicas ?? external?.Status?.Brokers ?? 0,
+            cluster?.BrokerCount() ?? external?.Status?.Brokers ?? 0,
             [.. nodes],
             hasAllTopics ? topicsByCluster.GetValueOrDefault(entry.Key) : null,
             attention,

@@ -90,11 +90,11 @@ internal static class Pods
     }
 
     /// <summary>
-    /// Returns whether the pod has no owner and matches the name and the selector of the StatefulSet.
+    /// Returns whether the pod has no controller and matches the name and the selector of the StatefulSet.
     /// </summary>
     public static bool IsAdoptable(KubeObject pod, KubeObject statefulSet) =>
         !pod.IsTerminating
-        && Owners.Of(pod).Count == 0
+        && !pod.At("metadata", "ownerReferences").Items().Any(owner => owner.At("controller")?.GetBoolean() == true)
         && OrdinalOf(pod.Key.Name) is { } ordinal
         && pod.Key.Name == $"{statefulSet.Key.Name}-{ordinal}"
         && statefulSet.At("spec", "selector", "matchLabels") is { } labels

@@ -57,7 +57,9 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
         )
             ConcurrentDeletion.Ignore(() =>
                 api.Verbs.Update(pod.Key, ControllerRequest, json =>
-                    json.GetOrAddObject("metadata")["ownerReferences"] = new JsonArray(Pods.OwnerReference(statefulSet))
+                    (json.GetOrAddObject("metadata")["ownerReferences"] ??= new JsonArray())
+                        .AsArray()
+                        .Add(Pods.OwnerReference(statefulSet))
                 )
             );
     }

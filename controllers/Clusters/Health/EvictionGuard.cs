@@ -45,11 +45,7 @@ internal sealed class EvictionGuard(
         {
             var written = await writer.ApplyAsync(budget, cancellationToken);
             _failures.Clear(written);
-            logger.DisruptionBudgetUpdated(
-                written.Key.Name,
-                cluster,
-                written.At("spec", "maxUnavailable")!.Value.GetInt32()
-            );
+            logger.DisruptionBudgetUpdated(written.Key.Name, cluster, budget.Desired.At("spec")!.Value.GetRawText());
         }
         catch (KubernetesApiException failure)
         {

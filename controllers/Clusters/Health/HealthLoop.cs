@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -40,7 +41,7 @@ internal sealed class HealthLoop(
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var (live, observed) = (item.Live, item.Observed);
-        var cluster = ReadableClusters.Read(live);
+        var cluster = ClusterLayout.AddTo(ReadableClusters.Read(live), observed);
         var nodes = ClusterNodes.Of(cluster, observed);
         var view = nodes.Roles[^1].Ready == 0 ? null : await QueryHealthAsync(cluster, cancellationToken);
         if (view is not null)

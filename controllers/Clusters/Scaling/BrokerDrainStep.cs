@@ -74,7 +74,7 @@ internal sealed class BrokerDrainStep(
         CancellationToken cancellationToken
     )
     {
-        if (snapshot.FindEffect<ClusterEffect.EndBrokers>() is { } removal)
+        if (snapshot.Change!.Effects.OfType<ClusterEffect.EndBrokers>().FirstOrDefault() is { } removal)
         {
             await RemoveThrottleAsync(
                 run,
@@ -96,7 +96,7 @@ internal sealed class BrokerDrainStep(
         await cleaner.CleanUpAsync(run.Cluster, scaling.Leaving, snapshot.Observed, cancellationToken);
         await annotations.WriteAsync(
             snapshot.Observed.Find(run.Desired.Manifest.Key)!,
-            scaling.Joining.IsEmpty ? null : $"{scaling.Min}-{scaling.Desired}",
+            scaling.RecordAfterRemoval?.ToString(),
             cancellationToken
         );
         return new ClusterStepResult.Replan();

@@ -19,7 +19,7 @@ internal sealed class ScalingAnnotationStep(ScalingAnnotationWriter annotations)
             return new ClusterStepResult.Continue(snapshot);
         await annotations.WriteAsync(
             snapshot.Observed.Find(run.Desired.Manifest.Key)!,
-            scaling.AnnotationValue,
+            scaling.Record.ToString(),
             cancellationToken
         );
         return new ClusterStepResult.Replan();

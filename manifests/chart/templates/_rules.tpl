@@ -79,9 +79,9 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   resources: [persistentvolumeclaims, pods]
   verbs: [list, watch]
 # END generated
-- {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [patch, delete]}
+- {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [create, patch, delete]}
 - {apiGroups: [""], resources: [secrets], verbs: [get, create, patch, delete]}
-- {apiGroups: [""], resources: [pods], verbs: [patch, delete]}
+- {apiGroups: [""], resources: [pods], verbs: [create, patch, delete]}
 - {apiGroups: [""], resources: [events], verbs: [list, create]}
 {{- end }}
 

@@ -80,7 +80,7 @@ internal sealed record BackupObjects(
     /// </summary>
     private static bool WaitsForBrokers(BackupIdentity identity, KafkaCluster cluster, ObservedState observed) =>
         identity is { Resource: KafkaRestore, Uid.Length: > 0 }
-        && (cluster.Status?.ReadyBrokers ?? 0) < cluster.Spec.Brokers.Replicas
+        && (cluster.Status?.ReadyBrokers ?? 0) < cluster.BrokerCount()
         && observed.Find(BackupRenderer.StatefulSetKeyOf(identity.Key)) is null;
 
     private static BackupObjects Stalled(string reason, string message) =>

@@ -26,8 +26,8 @@ internal static class AdvertisedAddresses
 
     private static string? AddressOf(ListenerView listener, PodView pod, ObservedState observed)
     {
-        var service = observed.Find(listener.Identity.Key(ResourceType.Services, listener.BrokerName(pod.Ordinal)));
-        var host = listener.BrokerHost(listener.Identity.Brokers.IdOffset + pod.Ordinal);
+        var service = observed.Find(listener.Identity.Key(ResourceType.Services, listener.BrokerName(pod.NodeId)));
+        var host = listener.BrokerHost(pod.NodeId);
         // The internal address is not used as a temporary value, because the broker would have to restart for the final
         // one.
         var nodeAddress = pod.AnnotatedHostAddresses is null

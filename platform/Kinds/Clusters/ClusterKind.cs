@@ -90,6 +90,7 @@ public sealed class ClusterKind
                 cluster => cluster.Spec.Config.Keys
             ),
             .. QuorumRules.All,
+            .. PoolRules.All,
             .. ReplicationRules.All,
             .. VersionRules.All,
             .. ImageRules.All,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -7,7 +8,9 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 
 /// <summary>The nodes of a cluster as Kubernetes reports them, together with the desired counts. Immutable.</summary>
 /// <param name="Nodes">The controllers or ZooKeeper servers and then the brokers, each sorted by ordinal.</param>
-/// <param name="Roles">One entry for each role. Brokers that are being removed are not counted.</param>
+/// <param name="Roles">
+/// One entry for each role. The last one covers all pools of brokers. Brokers that are being removed are not counted.
+/// </param>
 public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableArray<RoleNodes> Roles)
 {
     /// <summary>Whether every desired node exists, is ready and was created from the newest template.</summary>
@@ -26,31 +29,41 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
     {
         var nodes = ImmutableArray.CreateBuilder<ClusterNode>();
         var roles = ImmutableArray.CreateBuilder<RoleNodes>();
-        foreach (var role in new ClusterIdentity(cluster, "").Roles)
+        foreach (var role in new ClusterIdentity(ClusterLayout.AddTo(cluster, observed), "").Roles)
         {
-            var statefulSet = observed.Find(
-                new ObjectKey(ResourceType.StatefulSets, cluster.Metadata.Namespace, role.Name)
+            var statefulSet = observed.Find(role.StatefulSetKey);
+            var ofRole = statefulSet is null ? [] : NodesOf(role, statefulSet, observed);
+            nodes.AddRange(ofRole);
+            var state = RoleNodes.Of(
+                role,
+                statefulSet,
+                [.. ofRole.Where(node => !node.IsBeingRemoved).Select(node => node.Pod)]
             );
-            ImmutableArray<PodView> pods = statefulSet is null ? [] : [.. PodView.Of(statefulSet, observed)];
-            // The limit applies only to brokers, because the step that removes brokers waits for them to terminate.
-            var replicaLimit = role.IsBroker
-                ? Math.Max(role.Spec.Replicas, statefulSet?.At("spec", "replicas")?.GetInt32() ?? 0)
-                : int.MaxValue;
-            nodes.AddRange(
-                pods.Select(pod => new ClusterNode(pod, role.IdOffset + pod.Ordinal, role.IsBroker)
-                {
-                    IsVoter = role.IsVoter,
-                    IsBeingRemoved = IsBeingRemoved(pod, replicaLimit),
-                })
-            );
-            roles.Add(RoleNodes.Of(role, statefulSet, [.. pods.Where(pod => !IsBeingRemoved(pod, replicaLimit))]));
+            // Kubernetes 1.20 writes no status while its controller is stuck. The worker then creates the pods.
+            if (!state.IsObserved && statefulSet is not null && PodSupervision.IsControllerStuck(statefulSet, observed))
+                state = state with { IsObserved = true };
+            if (role.Pool is null)
+                roles.Add(state);
+            else
+                roles[^1] = roles[^1].Add(state);
         }
 
         return new ClusterNodes(nodes.ToImmutable(), roles.ToImmutable());
     }
 
-    private static bool IsBeingRemoved(PodView pod, int replicaLimit) =>
-        pod.IsTerminating && pod.Ordinal >= replicaLimit;
+    private static List<ClusterNode> NodesOf(NodeRoleView role, KubeObject statefulSet, ObservedState observed) =>
+        [
+            .. from pod in PodView.Of(statefulSet, observed)
+            select new ClusterNode(pod, role.IdOffset + pod.Ordinal, role.IsBroker)
+            {
+                IsVoter = role.IsVoter,
+                // This applies only to brokers, because the step that removes brokers waits for them to terminate.
+                IsBeingRemoved =
+                    role.IsBroker
+                    && pod.IsTerminating
+                    && !DetachedPods.MembersOf(statefulSet).Union(role.Ordinals).Contains(pod.Ordinal),
+            },
+        ];
 }
 
 /// <summary>The state of the nodes of one role. Immutable.</summary>
@@ -71,7 +84,18 @@ public sealed record RoleNodes(
     ImmutableArray<string> Unready
 )
 {
-    public bool IsSettled => IsCurrent && Existing == Desired && Ready == Desired;
+    public bool IsSettled => IsCurrent && Existing == Desired && Ready == Desired && Unready.IsEmpty;
+
+    internal RoleNodes Add(RoleNodes pool) =>
+        new(
+            IsBroker,
+            Desired + pool.Desired,
+            Existing + pool.Existing,
+            Ready + pool.Ready,
+            IsObserved && pool.IsObserved,
+            IsCurrent && pool.IsCurrent,
+            Unready.AddRange(pool.Unready)
+        );
 
     internal static RoleNodes Of(NodeRoleView role, KubeObject? statefulSet, ImmutableArray<PodView> pods) =>
         new(
@@ -82,9 +106,8 @@ public sealed record RoleNodes(
             IsGenerationObserved(statefulSet),
             IsGenerationObserved(statefulSet) && pods.All(pod => pod.IsCurrent(statefulSet!)),
             [
-                .. Enumerable
-                    .Range(0, role.Spec.Replicas)
-                    .Select(ordinal => $"{role.Name}-{ordinal}")
+                .. role
+                    .DesiredOrdinals.Select(role.PodName)
                     .Where(name => !pods.Any(pod => pod.Name == name && IsReady(pod))),
             ]
         );

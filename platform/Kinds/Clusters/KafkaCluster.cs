@@ -3,6 +3,7 @@ using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -24,6 +25,9 @@ public sealed record KafkaCluster : Resource, IMonitoredCluster, IServerResource
     public KafkaClusterSpec Spec { get; init; } = new();
 
     public KafkaClusterStatus? Status { get; init; }
+
+    /// <summary>What must still exist although the spec omits it. It is never serialized.</summary>
+    internal ClusterLayout Layout { get; init; } = ClusterLayout.AsDeclared;
 
     ServerIdentity IServerResource.Identity => new(Status?.ClusterId is { Length: > 0 } id ? id : null, Address: null);
 
@@ -69,6 +73,20 @@ public sealed record KafkaClusterSpec
 
     [Required, Description("Configuration of the broker nodes.")]
     public NodeRole Brokers { get; init; } = new();
+
+    [MaxLength(16)]
+    [Description(
+        "Further groups of brokers, each with its own size, resources, storage and scheduling. A pool inherits "
+            + "nothing from spec.brokers. The brokers of a removed pool are drained first."
+    )]
+    public IReadOnlyList<BrokerPoolSpec>? BrokerPools { get; init; }
+
+    [MaxLength(1000)]
+    [Description(
+        "Broker IDs that are not used. A running broker with such an ID is drained and removed. Its pool takes "
+            + "the next free ID instead, unless you also lower replicas."
+    )]
+    public IReadOnlyList<int>? RetiredBrokers { get; init; }
 
     [Description(
         "Enables rack awareness, which spreads brokers across racks and sets broker.rack. " + "Disabled by default."
@@ -143,7 +161,8 @@ public sealed record KafkaClusterSpec
 /// <summary>Configures the nodes that have one role, such as the brokers.</summary>
 public record NodeRole
 {
-    [Required, Range(1, 1000), DefaultValue(3), Description("Number of nodes, from 1 to 1000.")]
+    [Required, Range(0, 1000), DefaultValue(3)]
+    [Description("Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.")]
     public int Replicas { get; init; } = 3;
 
     [Description(
@@ -249,7 +268,7 @@ public sealed record KafkaClusterStatus
     [Description("Number of desired ZooKeeper servers that are ready. Set only in ZooKeeper mode.")]
     public int? ReadyZookeeper { get; init; }
 
-    [Description("Current number of brokers. Used by the scale subresource.")]
+    [Description("Current number of the brokers in spec.brokers. Used by the scale subresource.")]
     public int Replicas { get; init; }
 
     [Description("Label selector for the broker pods. Used by the scale subresource.")]

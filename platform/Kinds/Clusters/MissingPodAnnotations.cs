@@ -27,9 +27,7 @@ public sealed record MissingPodAnnotations(
     public static IEnumerable<MissingPodAnnotations> Of(KafkaCluster cluster, ObservedState observed)
     {
         var brokers = new ClusterIdentity(cluster, "").Brokers;
-        if (observed.Find(brokers.Identity.Key(ResourceType.StatefulSets, brokers.Name)) is not { } statefulSet)
-            return [];
-        var pods = PodView.Of(statefulSet, observed).ToList();
+        var pods = PodView.OfBrokers(cluster, observed).ToList();
         var hasNodePorts = brokers.ClientListeners.Any(listener => listener.Spec.Type is ListenerType.NodePort);
         // The certificate of each broker contains the addresses of all brokers, so no address is advertised until all
         // are known.

@@ -22,7 +22,9 @@ public sealed record NodeDisk(string Pod, string? Pvc, string? Id)
     {
         foreach (var role in new ClusterIdentity(cluster, "").Roles)
         {
-            for (var ordinal = 0; role.Spec.Storage is { } storage && ordinal < role.Spec.Replicas; ordinal++)
+            if (role.Spec.Storage is not { } storage)
+                continue;
+            foreach (var ordinal in role.Ordinals)
             {
                 var pod = $"{role.Name}-{ordinal}";
                 foreach (var pvc in storage.Volumes.Select(volume => $"{NodeRoleView.PvcTemplateName(volume)}-{pod}"))

@@ -11,15 +11,13 @@ public sealed record PendingAddresses(KubeObject Pod, string Services)
     public static IEnumerable<PendingAddresses> Of(KafkaCluster cluster, ObservedState observed)
     {
         var identity = new ClusterIdentity(cluster, "");
-        if (observed.Find(identity.Key(ResourceType.StatefulSets, identity.Brokers.Name)) is not { } statefulSet)
-            return [];
-        return from pod in PodView.Of(statefulSet, observed)
+        return from pod in PodView.OfBrokers(cluster, observed)
             where pod is { NodeName: not null, IsTerminating: false, Advertised: null }
             let services = string.Join(
                 ", ",
                 identity
-                    .Listeners.Where(listener => IsPending(listener, pod.Ordinal, observed))
-                    .Select(listener => listener.BrokerName(pod.Ordinal))
+                    .Listeners.Where(listener => IsPending(listener, pod.NodeId, observed))
+                    .Select(listener => listener.BrokerName(pod.NodeId))
             )
             where services.Length > 0
             select new PendingAddresses(observed.Find(identity.Key(ResourceType.Pods, pod.Name))!, services);
@@ -28,11 +26,11 @@ public sealed record PendingAddresses(KubeObject Pod, string Services)
     /// <summary>
     /// Returns whether a load balancer lacks an address. If the manifest sets the host, no address is needed.
     /// </summary>
-    private static bool IsPending(ListenerView listener, int ordinal, ObservedState observed) =>
+    private static bool IsPending(ListenerView listener, int id, ObservedState observed) =>
         listener.Spec.Type is ListenerType.LoadBalancer
         && listener.Spec.External?.BrokerHost is null
         && observed
-            .Find(listener.Identity.Key(ResourceType.Services, listener.BrokerName(ordinal)))
+            .Find(listener.Identity.Key(ResourceType.Services, listener.BrokerName(id)))
             ?.Status.LoadBalancerAddresses.Any()
             is not true;
 }

@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
@@ -24,6 +26,11 @@ public sealed record PodView(
     string? ConfigHash
 )
 {
+    /// <summary>The node ID that the start script computes.</summary>
+    public int NodeId => IdOffset + Ordinal;
+
+    private int IdOffset { get; init; }
+
     /// <summary>The image of the Kafka container.</summary>
     public string? Image { get; init; }
 
@@ -79,13 +86,18 @@ public sealed record PodView(
     /// <summary>The time at which the pod became ready or stopped being ready; null if it is not reported.</summary>
     public DateTimeOffset? ReadyTransitionTime { get; init; }
 
-    /// <summary>Returns the pods of a StatefulSet, sorted by ordinal.</summary>
+    /// <summary>Returns the pods of a StatefulSet, including the detached ones, sorted by ordinal.</summary>
     public static IEnumerable<PodView> Of(KubeObject statefulSet, ObservedState observed) =>
         observed
             .InNamespace(ResourceType.Pods, statefulSet.Key.Namespace)
-            .Where(pod => pod.IsOwnedBy(statefulSet.Uid) && IsNamedAfter(statefulSet.Key.Name, pod))
+            .Where(pod => IsNamedAfter(statefulSet.Key.Name, pod))
+            .Where(pod => pod.IsOwnedBy(statefulSet.Uid) || DetachedPods.IsDetached(pod, statefulSet))
             .Select(Of)
             .OrderBy(pod => pod.Ordinal);
+
+    /// <summary>Returns the pods of all pools of brokers, including the pools that are being removed.</summary>
+    internal static IEnumerable<PodView> OfBrokers(KafkaCluster cluster, ObservedState observed) =>
+        ClusterNodes.Of(cluster, observed).Nodes.Where(node => node.IsBroker).Select(node => node.Pod);
 
     /// <summary>Returns the pods that are named after the role, regardless of their owner.</summary>
     internal static IEnumerable<PodView> FindByRole(NodeRoleView role, ObservedState observed) =>
@@ -140,14 +152,17 @@ public sealed record PodView(
             out _
         );
 
-    private static string? ImageOf(KubeObject pod) =>
+    private static JsonElement KafkaContainerOf(KubeObject pod) =>
         pod.At("spec", "containers")
-            ?.EnumerateArray()
-            .Where(container =>
-                container.TryGetProperty("name", out var name) && name.ValueEquals(ReservedPodNames.Container)
-            )
-            .Select(container => container.TryGetProperty("image", out var image) ? image.GetString() : null)
-            .FirstOrDefault();
+            .Items()
+            .FirstOrDefault(container => container.Text("name") == ReservedPodNames.Container);
+
+    private static int IdOffsetOf(KubeObject pod)
+    {
+        var variables = KafkaContainerOf(pod).At("env").Items();
+        var offset = variables.FirstOrDefault(variable => variable.Text("name") == "NODE_ID_OFFSET");
+        return NumberList.ParseOne(offset.Text("value")) ?? 0;
+    }
 
     private static PodView Of(KubeObject pod) => (PodView)(pod.Parsed ??= Read(pod));
 
@@ -167,7 +182,8 @@ public sealed record PodView(
             pod.Annotation(NodeAnnotations.ConfigHash)
         )
         {
-            Image = ImageOf(pod),
+            Image = KafkaContainerOf(pod).Text("image"),
+            IdOffset = IdOffsetOf(pod),
             NodeName = pod.At("spec", "nodeName")?.GetString(),
             HostAddress = pod.Status.HostIp,
             AnnotatedHostAddresses = pod.Annotation(NodeRuntimeAnnotations.HostAddresses),

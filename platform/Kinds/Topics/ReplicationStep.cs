@@ -71,10 +71,7 @@ public abstract record ReplicationStep
         var unneeded = plan.Blocked.IsEmpty ? lostBrokers.Except(plan.Moves.SelectMany(move => move.To)) : [];
         ImmutableArray<int> unavailable =
         [
-            .. Enumerable
-                .Range(0, cluster.Spec.Brokers.Replicas)
-                .Except(placement.Cluster.Brokers.Select(broker => broker.Id))
-                .Except(unneeded),
+            .. cluster.BrokerIds().Except(placement.Cluster.Brokers.Select(broker => broker.Id)).Except(unneeded),
         ];
         if (!unavailable.IsEmpty)
             return new Wait(

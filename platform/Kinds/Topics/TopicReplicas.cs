@@ -67,7 +67,7 @@ public static class TopicReplicas
     {
         if (topic.Spec.ReplicationFactor is not { } factor)
             return new MovePlan([], []);
-        var leaving = view.Cluster.Brokers.Select(broker => broker.Id).Where(id => id >= cluster.Spec.Brokers.Replicas);
+        var leaving = view.Cluster.Brokers.Select(broker => broker.Id).Except(cluster.BrokerIds());
         return ReplicationFactorPlanner.Plan(PlacementReader.Read(view), topic.TopicName, factor, [.. leaving]);
     }
 }

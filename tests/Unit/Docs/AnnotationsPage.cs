@@ -116,6 +116,17 @@ internal static class AnnotationsPage
             "The number of CAs of this kind that the cluster has had.",
         ],
         [
+            "gitopskafka.io/detached-pods",
+            "StatefulSet",
+            "The ordinals of the pods that the worker manages, because they follow a [retired "
+                + "broker](../guides/scaling.md#retire-a-broker).",
+        ],
+        [
+            "gitopskafka.io/pool-spec",
+            "StatefulSet and ConfigMap of a broker pool",
+            "The spec with which the pool runs while it is being removed.",
+        ],
+        [
             "gitopskafka.io/previous-user-name",
             "Secret of a KafkaUser",
             "The name of the credential that is in its grace period.",
@@ -182,7 +193,8 @@ internal static class AnnotationsPage
             "gitopskafka.io/scaling",
             "KafkaCluster",
             "The lowest desired and the highest actual broker count, such as `3-5`, until partitions have "
-                + "been reassigned after scaling.",
+                + "been reassigned after scaling. With pools or retired brokers, it lists IDs instead: "
+                + "`kept=0,2;all=0,1,2`.",
         ],
         [
             "gitopskafka.io/sequence",
@@ -211,6 +223,7 @@ internal static class AnnotationsPage
             "Namespace",
             "`true` on the namespace of the worker. The NetworkPolicies of the clusters require it.",
         ],
+        ["gitopskafka.io/pool", "Pods of a broker pool and their objects", "The name in `spec.brokerPools`."],
         ["gitopskafka.io/role", "Kafka pods and their objects", "`broker`, `controller`, `combined` or `zookeeper`."],
         [
             "gitopskafka.io/sla-history",
@@ -240,6 +253,7 @@ internal static class AnnotationsPage
         ["gitopskafka-blocks", "The condition `Blocked`."],
         ["gitopskafka-deletion", "The value `deleting` of `gitopskafka.io/desired-hash`."],
         ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
+        ["gitopskafka-pod-owner", "The owner reference of a pod that its StatefulSet does not control."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
         [
             "gitopskafka-certificates",

@@ -55,7 +55,6 @@ internal static partial class ReasonScanner
         "ExternalKafkaCluster",
         "ExternalKafkaConnect",
         "ExternalSchemaRegistry",
-        "FailedCreate",
         "FieldValueInvalid",
         "FileConfigProvider",
         "GitOpsKafka",

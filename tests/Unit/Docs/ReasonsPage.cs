@@ -232,6 +232,12 @@ internal static class ReasonsPage
             "Wait. GitOpsKafka recreates the resource when the deletion is complete.",
         ],
         [
+            "BrokerIdConflict",
+            "A pool would take the ID of a broker of another pool, which may still be draining.",
+            "Choose another `firstId`, or wait until the removed brokers are gone. See [Broker "
+                + "pools](../guides/scaling.md#broker-pools).",
+        ],
+        [
             "BrokersCannotBeDrained",
             "The remaining brokers are too few, or have too little free disk space, for the replicas of the "
                 + "drained brokers.",
@@ -736,6 +742,11 @@ internal static class ReasonsPage
         ["DeletingControllers", "The controllers of a deleted cluster are terminating.", "None."],
         ["DeletingVolumes", "The worker is deleting the PVCs of roles with `storage.reclaimPolicy: Delete`.", "None."],
         ["DeletingZooKeeper", "The ZooKeeper servers of a deleted cluster are terminating.", "None."],
+        [
+            "FailedCreate",
+            "The API server rejected a pod or a PVC that the worker creates in place of a StatefulSet.",
+            "Raise the quota, or correct the pod template.",
+        ],
         [
             "ForgetRequest",
             "A handled CA rotation request was removed from the annotation, so the same value can be used again.",

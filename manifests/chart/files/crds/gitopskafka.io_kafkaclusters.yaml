@@ -75,6 +75,346 @@ spec:
                     type: string
                     enum:
                     - simple
+              brokerPools:
+                description: Further groups of brokers, each with its own size, resources, storage and scheduling. A pool inherits nothing from spec.brokers. The brokers of a removed pool are drained first.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    firstId:
+                      description: ID of the first broker, such as 100. The other brokers follow it, so leave room between the pools. The IDs from 1000 to 1999 are reserved for controllers. Immutable.
+                      type: integer
+                      format: int32
+                      minimum: 1
+                      maximum: 99999
+                    jvm:
+                      description: JVM options of each node.
+                      type: object
+                      properties:
+                        heap:
+                          description: Heap size (Xms and Xmx) as a Kubernetes quantity, for example 2Gi.
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          maxLength: 32
+                          pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-int-or-string: true
+                    name:
+                      description: Name of the pool. Its pods are named <cluster>-brokers-<name>-<number>.
+                      type: string
+                      minLength: 1
+                      maxLength: 32
+                      pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                    replicas:
+                      description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
+                      default: 3
+                      type: integer
+                      format: int32
+                      minimum: 0
+                      maximum: 1000
+                    resources:
+                      description: CPU and memory requests and limits of each node.
+                      type: object
+                      properties:
+                        limits:
+                          description: Maximum CPU and memory that each pod can use.
+                          type: object
+                          properties:
+                            cpu:
+                              description: CPU cores as a Kubernetes quantity, for example 500m.
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                            memory:
+                              description: Memory as a Kubernetes quantity, for example 4Gi.
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                        requests:
+                          description: Minimum CPU and memory that are reserved for each pod.
+                          type: object
+                          properties:
+                            cpu:
+                              description: CPU cores as a Kubernetes quantity, for example 500m.
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                            memory:
+                              description: Memory as a Kubernetes quantity, for example 4Gi.
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              maxLength: 32
+                              pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-int-or-string: true
+                    storage:
+                      description: Persistent storage for the nodes. If omitted, storage is ephemeral, which is intended for development. Cannot be added or removed after creation.
+                      type: object
+                      properties:
+                        metadataVolume:
+                          description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. Immutable.
+                          type: integer
+                          format: int32
+                          minimum: 0
+                          maximum: 999
+                        reclaimPolicy:
+                          description: Whether the PVCs are retained or deleted when a node is permanently removed.
+                          default: Retain
+                          type: string
+                          enum:
+                          - Retain
+                          - Delete
+                        volumes:
+                          description: Data volumes of each node (JBOD). Each volume must have a unique ID.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              class:
+                                description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
+                                type: string
+                                maxLength: 253
+                              id:
+                                description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name.
+                                type: integer
+                                format: int32
+                                minimum: 0
+                                maximum: 999
+                              selector:
+                                description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.
+                                type: object
+                                properties:
+                                  matchExpressions:
+                                    description: Label selector requirements. An object must meet all of them.
+                                    type: array
+                                    items:
+                                      type: object
+                                      properties:
+                                        key:
+                                          description: Key of the label.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 317
+                                        operator:
+                                          description: "Relationship of the label to the values: In, NotIn, Exists or DoesNotExist."
+                                          type: string
+                                          enum:
+                                          - In
+                                          - NotIn
+                                          - Exists
+                                          - DoesNotExist
+                                        values:
+                                          description: Label values for the In and NotIn operators.
+                                          type: array
+                                          items:
+                                            type: string
+                                          maxItems: 64
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                      - key
+                                      - operator
+                                    maxItems: 64
+                                    x-kubernetes-list-type: atomic
+                                  matchLabels:
+                                    description: Labels that an object must have.
+                                    type: object
+                                    additionalProperties:
+                                      type: string
+                                    maxProperties: 64
+                              size:
+                                description: Size as a Kubernetes quantity, such as 100Gi. Cannot be decreased.
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                maxLength: 32
+                                pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                x-kubernetes-int-or-string: true
+                            required:
+                            - id
+                            - size
+                          minItems: 1
+                          maxItems: 32
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys:
+                          - id
+                      required:
+                      - volumes
+                    template:
+                      description: Customizes the pods of the nodes. Values that the operator manages are rejected.
+                      type: object
+                      properties:
+                        affinity:
+                          description: Affinity rules, as in a pod spec. They are added to the default preferred anti-affinity, which spreads the pods of a role across hosts.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        annotations:
+                          description: Additional annotations for the pods.
+                          type: object
+                          additionalProperties:
+                            type: string
+                          maxProperties: 64
+                        arbitraryUserId:
+                          description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                          type: boolean
+                        containerSecurityContext:
+                          description: Security context of all containers except sidecars, merged into the defaults field by field.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        extraEnv:
+                          description: Additional environment variables of the main container. As in a pod, $(NAME) refers to another variable and $$ stands for one dollar sign.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                description: Name of the variable. Must be unique in the list.
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                              value:
+                                description: Value of the variable. Use valueFrom for sensitive values.
+                                type: string
+                              valueFrom:
+                                description: "Source of the value, as in a pod spec: configMapKeyRef, secretKeyRef, fieldRef or resourceFieldRef."
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                            required:
+                            - name
+                          maxItems: 64
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys:
+                          - name
+                        extraVolumeMounts:
+                          description: Mounts of extraVolumes in the main container, as in a pod spec.
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
+                        extraVolumes:
+                          description: Additional volumes for sidecars and extraVolumeMounts, as in a pod spec.
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
+                        imagePullSecrets:
+                          description: Secrets with the credentials for pulling the images.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                description: Name of the object, in the same namespace.
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            required:
+                            - name
+                          maxItems: 16
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys:
+                          - name
+                        labels:
+                          description: Additional labels for the pods.
+                          type: object
+                          additionalProperties:
+                            type: string
+                          maxProperties: 64
+                        nodeSelector:
+                          description: Labels that a Kubernetes node must have to run the pods.
+                          type: object
+                          additionalProperties:
+                            type: string
+                          maxProperties: 64
+                        priorityClassName:
+                          description: Priority class of the pods.
+                          type: string
+                          maxLength: 253
+                        securityContext:
+                          description: Security context of the pod, merged into the defaults field by field.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        serviceAccountName:
+                          description: An existing ServiceAccount for the pods, instead of the default one. Its token is not mounted.
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                        sidecars:
+                          description: Sidecar containers, as in a pod spec. The generated NetworkPolicy allows all traffic to their ports.
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 16
+                          x-kubernetes-list-type: atomic
+                        terminationGracePeriodSeconds:
+                          description: Time in seconds that a pod has to shut down, from 1 to 86400. Defaults to 600 for Kafka and ZooKeeper, at least 60 for Kafka Connect, and 30 for Karapace.
+                          type: integer
+                          format: int32
+                          minimum: 1
+                          maximum: 86400
+                        tolerations:
+                          description: Taints of Kubernetes nodes that the pods tolerate.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              effect:
+                                description: "Taint effect to match: NoSchedule, PreferNoSchedule or NoExecute. Defaults to all effects."
+                                type: string
+                                enum:
+                                - NoSchedule
+                                - PreferNoSchedule
+                                - NoExecute
+                              key:
+                                description: Taint key to match. If omitted with the Exists operator, the toleration matches all taints.
+                                type: string
+                                maxLength: 317
+                              operator:
+                                description: Either Exists or Equal. Defaults to Equal.
+                                type: string
+                                enum:
+                                - Exists
+                                - Equal
+                              tolerationSeconds:
+                                description: Time in seconds that the pod tolerates a NoExecute taint before it is evicted. Unlimited by default.
+                                type: integer
+                                format: int64
+                              value:
+                                description: Taint value to match with the Equal operator.
+                                type: string
+                                maxLength: 63
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
+                        topologySpreadConstraints:
+                          description: Topology spread constraints, as in a pod spec. A constraint without labelSelector selects these pods. A constraint on the rack's topology key replaces the default constraint.
+                          type: array
+                          items:
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                          maxItems: 16
+                          x-kubernetes-list-type: atomic
+                  required:
+                  - firstId
+                  - name
+                maxItems: 16
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - name
               brokers:
                 description: Configuration of the broker nodes.
                 type: object
@@ -92,11 +432,11 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                   replicas:
-                    description: Number of nodes, from 1 to 1000.
+                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
                     default: 3
                     type: integer
                     format: int32
-                    minimum: 1
+                    minimum: 0
                     maximum: 1000
                   resources:
                     description: CPU and memory requests and limits of each node.
@@ -418,11 +758,11 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                   replicas:
-                    description: Number of nodes, from 1 to 1000.
+                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
                     default: 3
                     type: integer
                     format: int32
-                    minimum: 1
+                    minimum: 0
                     maximum: 1000
                   resources:
                     description: CPU and memory requests and limits of each node.
@@ -1313,6 +1653,14 @@ spec:
                     maxLength: 32
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
+              retiredBrokers:
+                description: Broker IDs that are not used. A running broker with such an ID is drained and removed. Its pool takes the next free ID instead, unless you also lower replicas.
+                type: array
+                items:
+                  type: integer
+                  format: int32
+                maxItems: 1000
+                x-kubernetes-list-type: atomic
               rolling:
                 description: Configures rolling restarts.
                 default: {}
@@ -1491,11 +1839,11 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                   replicas:
-                    description: Number of nodes, from 1 to 1000.
+                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
                     default: 3
                     type: integer
                     format: int32
-                    minimum: 1
+                    minimum: 0
                     maximum: 1000
                   resources:
                     description: CPU and memory requests and limits of each node.
@@ -1936,7 +2284,7 @@ spec:
                       type: string
                 x-kubernetes-list-type: atomic
               replicas:
-                description: Current number of brokers. Used by the scale subresource.
+                description: Current number of the brokers in spec.brokers. Used by the scale subresource.
                 type: integer
                 format: int32
               selector:

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -24,7 +25,7 @@ public static class ClusterCertificates
     /// <returns>Null if the cluster does not use TLS.</returns>
     public static DesiredCertificates? Desired(KafkaCluster cluster, ObservedState observed, CertificateTimes times)
     {
-        var identity = new ClusterIdentity(cluster, "");
+        var identity = new ClusterIdentity(ClusterLayout.AddTo(cluster, observed), "");
         ImmutableArray<CertificateGroup> nodes =
         [
             .. identity.Roles.Where(role => role.HasCertificates).Select(role => DesiredGroup(role, observed)),
@@ -108,7 +109,7 @@ public static class ClusterCertificates
             [
                 .. PodView
                     .FindByRole(role, observed)
-                    .Where(pod => pod.Ordinal >= role.Spec.Replicas)
+                    .Where(pod => !role.Ordinals.Contains(pod.Ordinal))
                     .Select(pod => pod.Name),
             ],
             RequiresRestartToReload = role.Identity.Cluster.Spec.InternalTls && role.IsVoter,
@@ -123,7 +124,7 @@ public static class ClusterCertificates
         };
 
     private static IEnumerable<(string Name, int Ordinal)> Pods(NodeRoleView role) =>
-        Enumerable.Range(0, role.Spec.Replicas).Select(ordinal => ($"{role.Name}-{ordinal}", ordinal));
+        role.Ordinals.Select(ordinal => ($"{role.Name}-{ordinal}", ordinal));
 
     private static IEnumerable<TlsListener> TlsListeners(NodeRoleView role)
     {

@@ -18,7 +18,7 @@ internal static class NodeAddresses
                 .. BootstrapNames(role),
                 .. role
                     .ClientListeners.Where(listener => listener is { IsExternal: true, Spec.Tls: true })
-                    .SelectMany(listener => ExternalNames(listener, ordinal, observed)),
+                    .SelectMany(listener => ExternalNames(listener, role.IdOffset + ordinal, observed)),
             ]
             : podNames;
     }
@@ -29,21 +29,17 @@ internal static class NodeAddresses
         return [name, $"{name}.{@namespace}", .. WithClusterDomain($"{name}.{@namespace}.svc")];
     }
 
-    private static IEnumerable<string> ExternalNames(ListenerView listener, int ordinal, ObservedState observed)
+    private static IEnumerable<string> ExternalNames(ListenerView listener, int id, ObservedState observed)
     {
-        var (identity, brokers) = (listener.Identity, listener.Identity.Brokers);
-        string?[] configuredHosts =
-        [
-            listener.Spec.External?.BootstrapHost,
-            listener.BrokerHost(brokers.IdOffset + ordinal),
-        ];
+        var identity = listener.Identity;
+        string?[] configuredHosts = [listener.Spec.External?.BootstrapHost, listener.BrokerHost(id)];
         return
         [
             .. configuredHosts.OfType<string>(),
             .. WithClusterDomain($"{listener.BootstrapName}.{identity.Namespace}.svc"),
-            .. WithClusterDomain($"{listener.BrokerName(ordinal)}.{identity.Namespace}.svc"),
+            .. WithClusterDomain($"{listener.BrokerName(id)}.{identity.Namespace}.svc"),
             .. LoadBalancerAddresses(identity, listener.BootstrapName, observed),
-            .. LoadBalancerAddresses(identity, listener.BrokerName(ordinal), observed),
+            .. LoadBalancerAddresses(identity, listener.BrokerName(id), observed),
             .. listener.Spec.Type is ListenerType.NodePort ? NodePortAddresses(listener, observed) : [],
         ];
     }

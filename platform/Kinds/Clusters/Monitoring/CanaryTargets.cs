@@ -14,7 +14,7 @@ internal static class CanaryTargets
     {
         var nodes = ClusterNodes.Of(cluster, observed);
         var minInSync = Math.Clamp(cluster.EffectiveNumber(SafeReplication.MinIsrName) ?? 1, 1, short.MaxValue);
-        return new CanaryTarget(cluster.Spec.Brokers.Replicas, (int)minInSync)
+        return new CanaryTarget(cluster.BrokerCount(), (int)minInSync)
         {
             // Only a running broker reports these fields.
             HasStarted = cluster.Spec.Zookeeper is null
@@ -24,8 +24,7 @@ internal static class CanaryTargets
             AreNodesReady = nodes.Roles.All(role => role.Existing == role.Desired && role.Ready == role.Desired),
             HasOutdatedNodes = nodes.Roles.Any(role => !role.IsCurrent),
             IsScaling =
-                live.Annotation(MetadataKeys.Scaling) is not null
-                || nodes.Roles[^1].Existing > cluster.Spec.Brokers.Replicas,
+                live.Annotation(MetadataKeys.Scaling) is not null || nodes.Roles[^1].Existing > cluster.BrokerCount(),
             IsRebalancing = RebalancePlanning.RequestOf(live) is not null,
             IsSuspended = Suspension.IsAnnotated(live),
         };

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -26,7 +27,8 @@ internal static class ClusterGuards
     )
     {
         var identity = new ClusterIdentity(cluster, "");
-        return CheckStorageChange(objects.Outdated)
+        return PoolGuard.Check(cluster, observed)
+            ?? CheckStorageChange(objects.Outdated)
             ?? CheckVolumeExpansion(objects.Pvcs, observed)
             ?? CheckMetadataMove(cluster, previous)
             ?? CheckModeChange(identity, previous)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
@@ -21,6 +22,7 @@ internal sealed record ClusterObjects(
     /// <param name="changesSpec">Whether a new spec is about to be stored, so that no removal waits.</param>
     public static ClusterObjects Of(KafkaCluster cluster, string uid, ObservedState observed, bool changesSpec = false)
     {
+        cluster = ClusterLayout.AddTo(cluster, observed);
         var rendered = RenderedCluster.Of(
             cluster,
             uid,
@@ -30,9 +32,10 @@ internal sealed record ClusterObjects(
         return new ClusterObjects(
             [
                 .. desired
-                    .Select(child => EvictionHold.KeepHold(child, observed))
+                    .Select(child => EvictionHold.KeepHold(child, cluster, uid, observed))
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => rendered.Compare(child, observed))
+                    .Select(DetachedPods.RecreateIfDetaching)
                     .Where(child => child.MustApply && !LacksOnlyVolumeReport(child))
                     .Where(child => changesSpec || !MissedRemovals.CanWait(child, cluster, observed)),
             ],
@@ -61,8 +64,8 @@ internal sealed record ClusterObjects(
         && live == StartScript.WithoutVolumeReport(desired);
 
     /// <summary>
-    /// Returns the objects that the cluster owns and no longer needs. StatefulSets are excluded, because removing nodes
-    /// needs more checks. An object with another owner is ignored even if it has the cluster's label.
+    /// Returns the objects that the cluster owns and no longer needs. A StatefulSet counts only if it is an empty pool.
+    /// An object with another owner is ignored even if it has the cluster's label.
     /// </summary>
     private static IEnumerable<KubeObject> FindObsolete(
         KafkaCluster cluster,
@@ -71,10 +74,13 @@ internal sealed record ClusterObjects(
         ObservedState observed
     ) =>
         from type in ClusterRenderer.Types
-        where type != ResourceType.StatefulSets
         from live in observed.InNamespace(type, cluster.Metadata.Namespace)
         where live.Label(MetadataKeys.Cluster) == cluster.Metadata.Name && !live.IsTerminating
         where !desired.Contains(live.Key) && live.IsOwnedBy(uid)
+        where type != ResourceType.StatefulSets || IsEmptyPool(live)
         orderby live.Key.ToString()
         select live;
+
+    private static bool IsEmptyPool(KubeObject statefulSet) =>
+        statefulSet.Label(MetadataKeys.Pool) is not null && DetachedPods.MembersOf(statefulSet).IsEmpty;
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -16,6 +17,7 @@ internal static class ClusterPlanning
 {
     public static Change? Plan(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
     {
+        cluster = ClusterLayout.AddTo(cluster, observed);
         var uid = difference.Live?.Uid ?? "";
         var scale = ScalePlan.Of(difference, cluster, observed);
         var changesSpec = MissedRemovals.ChangesSpec(difference, cluster);
@@ -126,12 +128,13 @@ internal static class ClusterPlanning
     /// <summary>Returns effects that only describe which of the object updates scale the cluster.</summary>
     private static IEnumerable<Effect> ScalingEffects(KafkaCluster cluster, ObservedState observed) =>
         from role in new ClusterIdentity(cluster, "").Roles
-        let live = observed.Find(new ObjectKey(ResourceType.StatefulSets, cluster.Metadata.Namespace, role.Name))
-        let current = live?.At("spec", "replicas")?.GetInt32()
+        let live = observed.Find(role.StatefulSetKey)
+        let current = live is null ? (int?)null : DetachedPods.MembersOf(live).Count
         where current is not null && current != role.Spec.Replicas
         select new ClusterEffect.ScaleNodes(
             role switch
             {
+                { Pool: { } pool } => $"brokers of pool {pool.Name}",
                 { IsBroker: true } => "brokers",
                 { IsZooKeeper: true } => "ZooKeeper servers",
                 _ => "controllers",

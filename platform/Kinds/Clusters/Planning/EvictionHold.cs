@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -25,22 +26,23 @@ public static class EvictionHold
         ObservedState observed,
         KafkaHealthView health
     ) =>
-        new ClusterIdentity(cluster, "")
-            .Roles.Select(role => PlanBudgetUpdates(role, observed, health))
+        new ClusterIdentity(BrokerScaling.WithExistingBrokers(cluster, observed), "")
+            .RolesWithoutPools.Select(role => PlanBudgetUpdates(role, observed, health))
             .OfType<Effect.ApplyObject>();
 
     /// <summary>Keeps a held budget at 0 when its other fields are applied.</summary>
-    internal static KubeObject KeepHold(KubeObject rendered, ObservedState observed)
+    internal static KubeObject KeepHold(KubeObject rendered, KafkaCluster cluster, string uid, ObservedState observed)
     {
         if (
             rendered.Key.Type != ResourceType.PodDisruptionBudgets
             || observed.Find(rendered.Key) is not { } live
-            || !IsHeld(live)
+            || !IsSetByGuard(live)
         )
             return rendered;
-        var json = rendered.ToNode();
-        json["spec"]!["maxUnavailable"] = 0;
-        return KubeObject.Of(rendered.Key.Type, json);
+        var identity = new ClusterIdentity(cluster, uid);
+        var role = identity.Roles.First(role => role.Label == rendered.Label(MetadataKeys.Role));
+        var held = DisruptionBudgetRenderer.Render(identity, role, isHeld: true);
+        return HasLimitOf(live, held) ? held : rendered;
     }
 
     private static Effect.ApplyObject? PlanBudgetUpdates(
@@ -52,11 +54,12 @@ public static class EvictionHold
         var rendered = DisruptionBudgetRenderer.Render(role.Identity, role);
         if (observed.Find(rendered.Key) is not { } live)
             return null;
-        var allowedDisruptions = rendered.At("spec", "maxUnavailable")!.Value.GetInt32();
-        return (IsHeld(live), IsEvictionUnsafe(role, health, allowedDisruptions)) switch
+        var held = DisruptionBudgetRenderer.Render(role.Identity, role, isHeld: true);
+        var isHeld = HasLimitOf(live, held) && IsSetByGuard(live);
+        return (isHeld, IsEvictionUnsafe(role, health, DisruptionBudgetRenderer.MaxUnavailable(role))) switch
         {
-            (true, false) => SetMaxUnavailable(live, allowedDisruptions),
-            (false, true) when HasMaxUnavailable(live, allowedDisruptions) => SetMaxUnavailable(live, 0),
+            (true, false) => SetLimit(live, rendered),
+            (false, true) when HasLimitOf(live, rendered) => SetLimit(live, held),
             _ => null,
         };
     }
@@ -79,19 +82,23 @@ public static class EvictionHold
     }
 
     /// <summary>
-    /// Returns whether the eviction field manager set the budget to 0. That manager applies no other field, and the API
+    /// Returns whether the eviction field manager set the limit. That manager applies no other field, and the API
     /// server drops managers that own nothing.
     /// </summary>
-    private static bool IsHeld(KubeObject live) =>
-        HasMaxUnavailable(live, 0)
-        && ManagedFields.Of(live).Any(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.EvictionManager));
+    private static bool IsSetByGuard(KubeObject live) =>
+        ManagedFields.Of(live).Any(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.EvictionManager));
 
     /// <summary>Compares the value as text, because a user may have written a percentage.</summary>
-    private static bool HasMaxUnavailable(KubeObject live, int maxUnavailable) =>
-        live.At("spec", "maxUnavailable")?.ToString() == $"{maxUnavailable}";
+    private static bool HasLimitOf(KubeObject live, KubeObject rendered) =>
+        live.At("spec", LimitField(rendered))?.ToString() == $"{LimitOf(rendered)}";
 
-    private static Effect.ApplyObject SetMaxUnavailable(KubeObject live, int maxUnavailable) =>
-        new(live.ToApplyPatch("spec", new JsonObject { ["maxUnavailable"] = maxUnavailable }), Exists: true, [])
+    private static string LimitField(KubeObject rendered) =>
+        rendered.At("spec", "minAvailable") is null ? "maxUnavailable" : "minAvailable";
+
+    private static int LimitOf(KubeObject rendered) => rendered.At("spec", LimitField(rendered))!.Value.GetInt32();
+
+    private static Effect.ApplyObject SetLimit(KubeObject live, KubeObject rendered) =>
+        new(live.ToApplyPatch("spec", new JsonObject { [LimitField(rendered)] = LimitOf(rendered) }), Exists: true, [])
         {
             FieldManager = MetadataKeys.EvictionManager,
         };

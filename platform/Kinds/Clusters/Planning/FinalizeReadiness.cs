@@ -45,8 +45,8 @@ public static class FinalizeReadiness
         FeaturesView features,
         KafkaHealthView health
     ) =>
-        Enumerable
-            .Range(0, cluster.Spec.Brokers.Replicas)
+        cluster
+            .BrokerIds()
             .Select(broker => WaitReason(broker, levels, features))
             .FirstOrDefault(reason => reason is not null)
         ?? WaitReason(cluster, nodes, health);

@@ -45,7 +45,7 @@ internal static class NodeRestarts
             var outdated = PodView
                 .Of(live, observed)
                 .Where(pod =>
-                    (pod.Ordinal < role.Spec.Replicas || pod is { IsReady: false, IsTerminating: false })
+                    (role.DesiredOrdinals.Contains(pod.Ordinal) || pod is { IsReady: false, IsTerminating: false })
                     && (fields.Length > 0 || !ReasonsOf(pod).IsEmpty || IsOutdated(pod, live, hasAdditions))
                 )
                 .ToList();

@@ -102,7 +102,7 @@ public static class SettingFiles
             }
 
             if (!lines.SequenceEqual(Lines(live), StringComparer.Ordinal))
-                yield return WithProperties(ConfigMapRenderer.Render(identity, role), live, uid, lines);
+                yield return WithProperties(ConfigMapRenderer.Render(role), live, uid, lines);
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -12,7 +13,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 /// </summary>
 internal sealed class TeardownObjects(KubeObject live, ObservedState observed)
 {
-    public ClusterIdentity Identity { get; } = new(ResourceJson.Read<KafkaCluster>(live.Json), live.Uid);
+    public ClusterIdentity Identity { get; } =
+        new(ClusterLayout.AddTo(ResourceJson.Read<KafkaCluster>(live.Json), observed), live.Uid);
 
     /// <summary>Returns the step for this stage, or null if none of its objects remain.</summary>
     public Teardown? PlanNodeDeletion(TeardownStage stage, Func<string, bool> matchesRole)
@@ -37,15 +39,13 @@ internal sealed class TeardownObjects(KubeObject live, ObservedState observed)
     /// <inheritdoc cref="PlanNodeDeletion"/>
     public Teardown? PlanPvcDeletion()
     {
-        var pvcs = FindByRoleLabel(ResourceType.PersistentVolumeClaims, ShouldDeletePvcs).ToImmutableArray();
+        var roles = Identity.Roles.Where(ShouldDeletePvcs).ToList();
+        var pvcs = FindByRoleLabel(ResourceType.PersistentVolumeClaims, _ => true)
+            .Where(pvc => roles.Exists(role => BelongsTo(pvc, role)))
+            .ToImmutableArray();
         if (pvcs.IsEmpty)
             return null;
-        var total = Math.Max(
-            pvcs.Length,
-            Identity
-                .Roles.Where(role => ShouldDeletePvcs(role.Label))
-                .Sum(role => role.Spec.Replicas * role.Spec.Storage!.Volumes.Count)
-        );
+        var total = Math.Max(pvcs.Length, roles.Sum(role => role.Spec.Replicas * role.Spec.Storage!.Volumes.Count));
         return new Teardown(
             TeardownStage.Claims,
             total - pvcs.Length,
@@ -62,10 +62,12 @@ internal sealed class TeardownObjects(KubeObject live, ObservedState observed)
     private IEnumerable<KubeObject> ForeignStatefulSets =>
         FindByRoleLabel(ResourceType.StatefulSets, _ => true).Where(statefulSet => !statefulSet.IsOwnedBy(live.Uid));
 
-    private bool ShouldDeletePvcs(string label) =>
-        Identity.Roles.FirstOrDefault(role => role.Label == label)?.Spec.Storage
-            is { ReclaimPolicy: ReclaimPolicy.Delete }
-        && !ForeignStatefulSets.Any(statefulSet => statefulSet.Label(MetadataKeys.Role) == label);
+    private bool ShouldDeletePvcs(NodeRoleView role) =>
+        role.Spec.Storage is { ReclaimPolicy: ReclaimPolicy.Delete }
+        && !ForeignStatefulSets.Any(statefulSet => BelongsTo(statefulSet, role));
+
+    private static bool BelongsTo(KubeObject generated, NodeRoleView role) =>
+        generated.Label(MetadataKeys.Role) == role.Label && generated.Label(MetadataKeys.Pool) == role.Pool?.Name;
 
     private IEnumerable<KubeObject> FindByRoleLabel(ResourceType type, Func<string, bool> matchesRole) =>
         from candidate in observed.InNamespace(type, live.Key.Namespace)

@@ -97,9 +97,8 @@ internal static class VolumeExpansion
 
     private static ImmutableArray<PvcExpansion> OfVolume(NodeRoleView role, Volume volume, ObservedState observed)
     {
-        var pvcs = Enumerable
-            .Range(0, role.Spec.Replicas)
-            .Select(ordinal =>
+        var pvcs = role
+            .Ordinals.Select(ordinal =>
                 observed.Find(
                     role.Identity.Key(
                         ResourceType.PersistentVolumeClaims,

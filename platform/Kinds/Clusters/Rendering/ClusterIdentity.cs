@@ -12,7 +12,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 internal sealed class ClusterIdentity
 {
     /// <summary>The first controller ID. Broker IDs start at 0, so an ID never changes its role.</summary>
-    private const int ControllerIdOffset = 1000;
+    public const int ControllerIdOffset = 1000;
 
     /// <summary>ZooKeeper server IDs start at 1 and are independent of Kafka's node IDs.</summary>
     private const int ZooKeeperIdOffset = 1;
@@ -35,6 +35,13 @@ internal sealed class ClusterIdentity
             ],
             _ => [BrokerRole("combined")],
         };
+        Brokers = Roles[^1];
+        Roles = Roles.AddRange(
+            from pool in cluster.Pools().Concat(cluster.Layout.RemovedPools)
+            orderby pool.FirstId
+            select new NodeRoleView(this, "broker", $"{Brokers.Name}-{pool.Name}", pool, pool.FirstId)
+        );
+
         NodeRoleView BrokerRole(string label) => new(this, label, $"{Name}-brokers", cluster.Spec.Brokers, 0);
     }
 
@@ -72,7 +79,14 @@ internal sealed class ClusterIdentity
     /// <summary>The role whose nodes form the metadata quorum.</summary>
     public NodeRoleView Voters => Roles[0];
 
-    public NodeRoleView Brokers => Roles[^1];
+    /// <summary>The pool of <c>spec.brokers</c>, whose Service, NetworkPolicy and budget cover all pools.</summary>
+    public NodeRoleView Brokers { get; }
+
+    /// <summary>All pools of brokers, sorted by their first ID.</summary>
+    public IEnumerable<NodeRoleView> BrokerRoles => Roles.Where(role => role.IsBroker);
+
+    /// <summary>One role for each role label.</summary>
+    public IEnumerable<NodeRoleView> RolesWithoutPools => Roles.Where(role => role.Pool is null);
 
     /// <summary>Whether the cluster keeps its metadata in ZooKeeper.</summary>
     public bool UsesZooKeeper => Cluster.Spec.Zookeeper is not null;
@@ -95,9 +109,13 @@ internal sealed class ClusterIdentity
     /// <summary>Returns the pod name of a Kafka node, whether or not the pod exists.</summary>
     public string PodOf(int nodeId)
     {
-        var role = Roles.Where(role => !role.IsZooKeeper && role.IdOffset <= nodeId).MaxBy(role => role.IdOffset)!;
-        return $"{role.Name}-{nodeId - role.IdOffset}";
+        var role = RoleOf(nodeId);
+        return role.PodName(nodeId - role.IdOffset);
     }
+
+    /// <summary>Returns the role of a Kafka node. The IDs of a role end where those of the next one begin.</summary>
+    public NodeRoleView RoleOf(int nodeId) =>
+        Roles.Where(role => !role.IsZooKeeper && role.IdOffset <= nodeId).MaxBy(role => role.IdOffset)!;
 
     public ObjectKey Key(ResourceType type, string name) => new(type, Namespace, name);
 

@@ -49,14 +49,14 @@ public static class ClusterRenderer
         return
         [
             ServiceAccountRenderer.Render(identity),
-            .. identity.Roles.Select(role => ConfigMapRenderer.Render(identity, role)),
+            .. identity.Roles.Select(ConfigMapRenderer.Render),
             ServiceRenderer.Bootstrap(identity),
             .. ServiceRenderer.ZooKeeperClient(identity),
             .. ServiceRenderer.External(identity),
             .. IngressRenderer.Render(identity),
-            .. identity.Roles.Select(role => ServiceRenderer.Headless(identity, role)),
-            .. identity.Roles.Select(role => NetworkPolicyRenderer.Render(identity, role)),
-            .. identity.Roles.Select(role => DisruptionBudgetRenderer.Render(identity, role)),
+            .. identity.RolesWithoutPools.Select(role => ServiceRenderer.Headless(identity, role)),
+            .. identity.RolesWithoutPools.Select(role => NetworkPolicyRenderer.Render(identity, role)),
+            .. identity.RolesWithoutPools.Select(role => DisruptionBudgetRenderer.Render(identity, role)),
             .. identity.Roles.Select(role => StatefulSetRenderer.Render(identity, role)),
         ];
     }

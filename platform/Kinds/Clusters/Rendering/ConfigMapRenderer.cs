@@ -11,14 +11,14 @@ internal static class ConfigMapRenderer
 
     public static string ConfigFile(NodeRoleView role) => role.IsZooKeeper ? ZooKeeperConfig.File : PropertiesFile;
 
-    public static KubeObject Render(ClusterIdentity identity, NodeRoleView role) =>
+    public static KubeObject Render(NodeRoleView role) =>
         Rendered.Object(
             ResourceType.ConfigMaps,
             new V1ConfigMap
             {
                 ApiVersion = "v1",
                 Kind = "ConfigMap",
-                Metadata = identity.Metadata(role.ConfigMapName, role.Label),
+                Metadata = RoleMetadata.OfConfigMap(role),
                 Data = Data(role),
             }
         );

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -12,12 +13,39 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// </summary>
 internal static class DisruptionBudgetRenderer
 {
-    public static KubeObject Render(ClusterIdentity identity, NodeRoleView role) =>
-        Render(identity.Metadata(role.Name, role.Label), identity.Selector(role.Label), MaxUnavailable(role));
+    /// <summary>
+    /// Renders the one budget for all pools of a role. Kubernetes subtracts <c>maxUnavailable</c> from the replicas of
+    /// the StatefulSets, which omit <see cref="DetachedPods"/>, so a role with such pods gets <c>minAvailable</c>. That
+    /// budget has another name, because the two fields exclude each other and may have different field managers.
+    /// </summary>
+    /// <param name="isHeld">Whether the budget allows no eviction.</param>
+    public static KubeObject Render(ClusterIdentity identity, NodeRoleView role, bool isHeld = false)
+    {
+        var selector = identity.Selector(role.Label);
+        var maxUnavailable = isHeld ? 0 : MaxUnavailable(role);
+        if (!role.WithPools.SelectMany(DetachedPods.OrdinalsOf).Any())
+            return Render(identity.Metadata(role.Name, role.Label), selector, maxUnavailable);
+        var spec = new V1PodDisruptionBudgetSpec
+        {
+            MinAvailable = CountNodes(role) - maxUnavailable,
+            Selector = new V1LabelSelector { MatchLabels = selector },
+        };
+        return Render(identity.Metadata($"{role.Name}-available", role.Label), spec);
+    }
 
     /// <param name="selector">The labels of the pods.</param>
     /// <param name="maxUnavailable">The number of pods that may be evicted concurrently.</param>
     public static KubeObject Render(V1ObjectMeta metadata, Dictionary<string, string> selector, int maxUnavailable) =>
+        Render(
+            metadata,
+            new V1PodDisruptionBudgetSpec
+            {
+                MaxUnavailable = maxUnavailable,
+                Selector = new V1LabelSelector { MatchLabels = selector },
+            }
+        );
+
+    private static KubeObject Render(V1ObjectMeta metadata, V1PodDisruptionBudgetSpec spec) =>
         Rendered.Object(
             ResourceType.PodDisruptionBudgets,
             new V1PodDisruptionBudget
@@ -25,18 +53,14 @@ internal static class DisruptionBudgetRenderer
                 ApiVersion = ResourceType.PodDisruptionBudgets.ApiVersion,
                 Kind = ResourceType.PodDisruptionBudgets.Kind,
                 Metadata = metadata,
-                Spec = new V1PodDisruptionBudgetSpec
-                {
-                    MaxUnavailable = maxUnavailable,
-                    Selector = new V1LabelSelector { MatchLabels = selector },
-                },
+                Spec = spec,
             }
         );
 
     /// <summary>
     /// Returns at least 1. Otherwise a Kubernetes node that runs a Kafka node could never be drained.
     /// </summary>
-    private static int MaxUnavailable(NodeRoleView role)
+    public static int MaxUnavailable(NodeRoleView role)
     {
         var limits = new List<long>();
         if (role.IsBroker)
@@ -45,7 +69,7 @@ internal static class DisruptionBudgetRenderer
             limits.Add((role.Spec.Replicas - 1) / 2);
         if (role.IsZooKeeper)
             limits.Add(1);
-        return (int)Math.Clamp(limits.Min(), 1, role.Spec.Replicas);
+        return (int)Math.Max(1, Math.Min(limits.Min(), CountNodes(role)));
     }
 
     /// <summary>
@@ -57,4 +81,6 @@ internal static class DisruptionBudgetRenderer
         return (cluster.EffectiveNumber("default.replication.factor") ?? 1)
             - (cluster.EffectiveNumber("min.insync.replicas") ?? 1);
     }
+
+    private static int CountNodes(NodeRoleView role) => role.WithPools.Sum(pool => pool.Ordinals.Count());
 }

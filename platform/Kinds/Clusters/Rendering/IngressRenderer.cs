@@ -27,12 +27,8 @@ internal static class IngressRenderer
     )
     {
         yield return (listener.BootstrapName, listener.Spec.External?.BootstrapHost, listener.BootstrapAnnotations());
-        var brokers = listener.Identity.Brokers;
-        foreach (var ordinal in Enumerable.Range(0, brokers.Spec.Replicas))
-        {
-            var host = listener.BrokerHost(brokers.IdOffset + ordinal);
-            yield return (listener.BrokerName(ordinal), host, listener.BrokerAnnotations(ordinal));
-        }
+        foreach (var id in listener.Identity.BrokerRoles.SelectMany(role => role.NodeIds))
+            yield return (listener.BrokerName(id), listener.BrokerHost(id), listener.BrokerAnnotations(id));
     }
 
     private static KubeObject Ingress(

@@ -44,7 +44,7 @@ internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)
     public string BootstrapName => $"{Identity.Name}-{Spec.Name}-bootstrap";
 
     /// <summary>Returns the name of the Service that routes to one broker.</summary>
-    public string BrokerName(int ordinal) => $"{Identity.Name}-{Spec.Name}-{ordinal}";
+    public string BrokerName(int broker) => $"{Identity.Name}-{Spec.Name}-{broker}";
 
     /// <summary>
     /// Returns the annotations of the bootstrap Service or Ingress. Annotations with a broker ID do not apply to it.
@@ -66,9 +66,9 @@ internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)
     }
 
     /// <summary>Returns the annotations of one broker's Service or Ingress, with the broker ID filled in.</summary>
-    public Dictionary<string, string> BrokerAnnotations(int ordinal)
+    public Dictionary<string, string> BrokerAnnotations(int broker)
     {
-        var id = (Identity.Brokers.IdOffset + ordinal).ToString(CultureInfo.InvariantCulture);
+        var id = broker.ToString(CultureInfo.InvariantCulture);
         var annotations = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (key, value) in Spec.External?.Annotations ?? new Dictionary<string, string>())
             annotations[key] = value.Replace(ExternalAccess.IdPlaceholder, id, StringComparison.Ordinal);

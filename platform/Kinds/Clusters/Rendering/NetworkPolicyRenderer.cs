@@ -68,7 +68,11 @@ internal static class NetworkPolicyRenderer
 
         if (identity.HasMetrics)
             yield return Rule([JmxExporter.Port]);
-        var sidecars = SidecarPorts(role.Spec.Template).Distinct().Except(RestrictedPorts(role)).ToArray();
+        var sidecars = role
+            .WithPools.SelectMany(pool => SidecarPorts(pool.Spec.Template))
+            .Distinct()
+            .Except(RestrictedPorts(role))
+            .ToArray();
         if (sidecars.Length > 0)
             yield return Rule(sidecars);
     }

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
 /// <summary>The nodes of one role, with their names in Kubernetes and Kafka. Immutable.</summary>
 /// <param name="Label"><c>controller</c>, <c>broker</c>, <c>combined</c> or <c>zookeeper</c>.</param>
-/// <param name="Name">The name of the StatefulSet and its headless Service.</param>
+/// <param name="Name">The name of the StatefulSet.</param>
 /// <param name="IdOffset">The offset that is added to a pod's ordinal to get its node ID.</param>
 internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, string Name, NodeRole Spec, int IdOffset)
 {
@@ -16,6 +18,36 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
     public const string DataPath = "/var/lib/kafka";
 
     public string ConfigMapName => $"{Name}-config";
+
+    public ObjectKey StatefulSetKey => Identity.Key(ResourceType.StatefulSets, Name);
+
+    /// <summary>The entry of <c>spec.brokerPools</c>; null for every other role.</summary>
+    public BrokerPoolSpec? Pool => Spec as BrokerPoolSpec;
+
+    /// <summary>The name of the headless Service, which all pools of brokers share.</summary>
+    public string ServiceName => IsBroker ? Identity.Brokers.Name : Name;
+
+    /// <summary>The ordinals that the spec declares, in ascending order. Retired brokers leave gaps.</summary>
+    public IEnumerable<int> DesiredOrdinals =>
+        IsBroker ? Identity.Cluster.BrokerIdsOf(Spec).Select(id => id - IdOffset) : Enumerable.Range(0, Spec.Replicas);
+
+    /// <summary>The desired ordinals and those of the leaving brokers in the layout, in ascending order.</summary>
+    public IEnumerable<int> Ordinals =>
+        DesiredOrdinals.Union(Identity.Cluster.Layout.LeavingBrokers.Where(OwnsId).Select(id => id - IdOffset)).Order();
+
+    public IEnumerable<int> NodeIds => Ordinals.Select(ordinal => IdOffset + ordinal);
+
+    /// <summary>This role and the other pools that have its label.</summary>
+    public IEnumerable<NodeRoleView> WithPools => Identity.Roles.Where(role => role.Label == Label);
+
+    public bool OwnsId(int nodeId) => Identity.RoleOf(nodeId).Name == Name;
+
+    public string PodName(int ordinal) => $"{Name}-{ordinal}";
+
+    /// <summary>Returns the selector of the pods. That of <c>spec.brokers</c> matches the other pools too.</summary>
+    public Dictionary<string, string> Selector() => WithPoolLabel(Identity.Selector(Label));
+
+    public Dictionary<string, string> Labels() => WithPoolLabel(Identity.Labels(Label));
 
     public bool IsBroker => Label is "broker" or "combined";
 
@@ -55,7 +87,7 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
 
     /// <summary>Returns the stable DNS name of one node.</summary>
     /// <param name="pod">The pod name, or a placeholder for it.</param>
-    public string Host(string pod) => $"{pod}.{Name}.{Identity.Namespace}.svc";
+    public string Host(string pod) => $"{pod}.{ServiceName}.{Identity.Namespace}.svc";
 
     /// <summary>The data folders of a node, one per volume, ordered by volume ID.</summary>
     public IEnumerable<string> DataFolders =>
@@ -80,4 +112,11 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
     private static string Folder(int volume) => $"{DataPath}/data-{volume}";
 
     private static string LogDir(string dataFolder) => $"{dataFolder}/logs";
+
+    private Dictionary<string, string> WithPoolLabel(Dictionary<string, string> labels)
+    {
+        if (Pool is { } pool)
+            labels[MetadataKeys.Pool] = pool.Name;
+        return labels;
+    }
 }

@@ -218,7 +218,7 @@ internal static class PodRenderer
                     TopologyKey = rack.TopologyKey,
                     MaxSkew = 1,
                     WhenUnsatisfiable = "ScheduleAnyway",
-                    LabelSelector = new V1LabelSelector { MatchLabels = identity.Selector(role.Label) },
+                    LabelSelector = new V1LabelSelector { MatchLabels = role.Selector() },
                 },
             ];
 

@@ -83,9 +83,9 @@ internal static class ServiceRenderer
     public static IEnumerable<KubeObject> External(ClusterIdentity identity) =>
         from listener in identity.Listeners
         where listener.IsExternal
-        from service in Enumerable
-            .Range(0, identity.Brokers.Spec.Replicas)
-            .Select(ordinal => Broker(listener, ordinal))
+        from service in identity
+            .BrokerRoles.SelectMany(role => role.NodeIds)
+            .Select(id => Broker(listener, id))
             .Prepend(Bootstrap(listener))
         select service;
 
@@ -100,19 +100,19 @@ internal static class ServiceRenderer
 
     // A client connects to a specific broker because Kafka's metadata names it, so Kafka, not the readiness probe,
     // decides whether the broker is available.
-    private static KubeObject Broker(ListenerView listener, int ordinal) =>
+    private static KubeObject Broker(ListenerView listener, int id) =>
         External(
             listener,
-            listener.BrokerName(ordinal),
-            listener.BrokerAnnotations(ordinal),
+            listener.BrokerName(id),
+            listener.BrokerAnnotations(id),
             new Dictionary<string, string>(
                 listener.Identity.Selector(listener.Identity.Brokers.Label),
                 StringComparer.Ordinal
             )
             {
-                ["statefulset.kubernetes.io/pod-name"] = $"{listener.Identity.Brokers.Name}-{ordinal}",
+                ["statefulset.kubernetes.io/pod-name"] = listener.Identity.PodOf(id),
             },
-            listener.Spec.External?.BrokerNodePort + ordinal,
+            listener.Spec.External?.BrokerNodePort + id,
             publishNotReadyAddresses: true
         );
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -22,14 +23,14 @@ internal static class StatefulSetRenderer
             {
                 ApiVersion = "apps/v1",
                 Kind = "StatefulSet",
-                Metadata = identity.Metadata(role.Name, role.Label),
+                Metadata = RoleMetadata.OfStatefulSet(role),
                 Spec = new V1StatefulSetSpec
                 {
-                    Replicas = role.Spec.Replicas,
-                    ServiceName = role.Name,
+                    Replicas = DetachedPods.CountAttached(role),
+                    ServiceName = role.ServiceName,
                     PodManagementPolicy = "Parallel",
                     UpdateStrategy = new V1StatefulSetUpdateStrategy { Type = "OnDelete" },
-                    Selector = new V1LabelSelector { MatchLabels = identity.Selector(role.Label) },
+                    Selector = new V1LabelSelector { MatchLabels = role.Selector() },
                     Template = new V1PodTemplateSpec
                     {
                         Metadata = PodMetadata(identity, role),
@@ -43,7 +44,7 @@ internal static class StatefulSetRenderer
     private static V1ObjectMeta PodMetadata(ClusterIdentity identity, NodeRoleView role) =>
         new()
         {
-            Labels = identity.Labels(role.Label),
+            Labels = role.Labels(),
             Annotations = new Dictionary<string, string>(
                 JmxExporter.Annotations(identity.Cluster.Spec.Metrics),
                 StringComparer.Ordinal

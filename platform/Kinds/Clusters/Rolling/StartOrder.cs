@@ -25,5 +25,5 @@ public static class StartOrder
             : null;
 
     private static bool IsBrokerStatefulSet(ObjectKey key, KafkaCluster cluster) =>
-        key.Type == ResourceType.StatefulSets && key.Name == new ClusterIdentity(cluster, "").Brokers.Name;
+        new ClusterIdentity(cluster, "").BrokerRoles.Any(role => role.StatefulSetKey == key);
 }

@@ -88,7 +88,10 @@ internal static class ClusterAnnotationRules
     private static bool IsNodeName(string pod, KafkaCluster cluster) =>
         pod.LastIndexOf('-') is > 0 and var dash
         && int.TryParse(pod.AsSpan(dash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out _)
-        && Array.Exists(StatefulSetSuffixes, suffix => pod[..dash] == $"{cluster.Metadata.Name}-{suffix}");
+        && (
+            Array.Exists(StatefulSetSuffixes, suffix => pod[..dash] == $"{cluster.Metadata.Name}-{suffix}")
+            || cluster.Pools().Any(pool => pod[..dash] == $"{cluster.Metadata.Name}-brokers-{pool.Name}")
+        );
 
     /// <summary>An empty annotation requests nothing, because a worker is about to remove it.</summary>
     private static IEnumerable<Finding> CheckRebalance(KafkaCluster cluster, RuleInput input)

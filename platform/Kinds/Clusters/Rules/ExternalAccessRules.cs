@@ -132,7 +132,7 @@ internal static class ExternalAccessRules
         from entry in ListenerRules.WithExternalOptions(cluster)
         let host = entry.Listener.External?.BrokerHost ?? ""
         where
-            cluster.Spec.Brokers.Replicas > 1
+            cluster.BrokerCount() > 1
             && host.Length > 0
             && AdvertisesSamePort(entry.Listener)
             && !host.Contains(ExternalAccess.IdPlaceholder, StringComparison.Ordinal)
@@ -140,7 +140,7 @@ internal static class ExternalAccessRules
             entry.Path.Field("external").Field("brokerHost"),
             Print.Value(host),
             $"must contain {ExternalAccess.IdPlaceholder}: each of the "
-                + $"{Print.Count(cluster.Spec.Brokers.Replicas, "broker")} needs its own host name"
+                + $"{Print.Count(cluster.BrokerCount(), "broker")} needs its own host name"
         );
 
     /// <summary>

@@ -10,8 +10,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 /// </summary>
 internal static class ExternalServiceRules
 {
-    private const int MaxBrokers = 1000;
-
     // The default range of an API server without --service-node-port-range.
     private const int MinNodePort = 30_000;
     private const int MaxNodePort = 32_767;
@@ -51,7 +49,7 @@ internal static class ExternalServiceRules
 
     private static IEnumerable<Finding> CheckNodePortRange(KafkaCluster cluster, RuleInput input) =>
         from entry in ListenerRules.WithExternalOptions(cluster)
-        from ports in FixedNodePorts(entry.Listener.External, BrokerCount(cluster))
+        from ports in FixedNodePorts(entry.Listener.External, PortCount(cluster))
         where ports.First < MinNodePort || ports.First > ports.Highest
         select Finding.Invalid(
             entry.Path.Field("external").Field(ports.Field),
@@ -79,7 +77,7 @@ internal static class ExternalServiceRules
     private static IEnumerable<Finding> CheckNodePortConflicts(KafkaCluster cluster, RuleInput input)
     {
         var seen = new HashSet<int>();
-        var brokers = BrokerCount(cluster);
+        var brokers = PortCount(cluster);
         foreach (var entry in ListenerRules.WithExternalOptions(cluster))
         {
             var (external, path) = (entry.Listener.External!, entry.Path.Field("external"));
@@ -95,15 +93,15 @@ internal static class ExternalServiceRules
                         + $"{Print.Count(brokers, "broker")}"
                 );
             else if (
-                Enumerable.Range(first, brokers).Where(candidate => !seen.Add(candidate)).ToList()
+                cluster.BrokerIds().Select(id => first + id).Where(candidate => !seen.Add(candidate)).ToList()
                 is [var duplicate, ..]
             )
                 yield return Finding.Duplicate(path.Field("brokerNodePort"), Print.Value(duplicate));
         }
     }
 
-    /// <summary>Returns the number of brokers that get a port. Another rule denies a count above the maximum.</summary>
-    private static int BrokerCount(KafkaCluster cluster) => Math.Clamp(cluster.Spec.Brokers.Replicas, 1, MaxBrokers);
+    /// <summary>Returns the length of the range of ports. The ID of a broker is its offset in that range.</summary>
+    private static int PortCount(KafkaCluster cluster) => cluster.BrokerIds().Max + 1;
 
     private static IEnumerable<Finding> CheckClassUnchanged(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
         from pair in ListenerRules.PairByName(old, cluster)

@@ -20,6 +20,10 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
     public static ImmutableArray<(string Noun, string Path)> RolePaths { get; } =
     [("broker", "spec.brokers"), ("controller", "spec.controllers"), ("ZooKeeper server", "spec.zookeeper")];
 
+    public static FieldPath PoolsPath { get; } = FieldPath.Spec.Field("brokerPools");
+
+    public bool IsBroker => Noun == "broker";
+
     public FieldPath StoragePath => Path.Field("storage");
 
     public FieldPath VolumesPath => StoragePath.Field("volumes");
@@ -33,21 +37,32 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
 
     /// <summary>Returns the name of the group's StatefulSet, such as <c>orders-brokers</c>.</summary>
     public string StatefulSetName(KafkaCluster cluster) =>
-        $"{cluster.Metadata.Name}-{((FieldStep.Field)Path.Steps[^1]).Name}";
+        Role is BrokerPoolSpec pool
+            ? $"{cluster.Metadata.Name}-brokers-{pool.Name}"
+            : $"{cluster.Metadata.Name}-{((FieldStep.Field)Path.Steps[^1]).Name}";
 
     /// <summary>Returns the groups of the cluster, with the brokers first and the voters last.</summary>
     public static NodeGroup[] Of(KafkaCluster cluster) =>
         (Controllers(cluster), Ensemble(cluster)) switch
         {
-            (null, null) => [Brokers(cluster)],
-            ({ } controllers, null) => [Brokers(cluster), controllers],
-            (null, { } ensemble) => [Brokers(cluster), ensemble],
-            ({ } controllers, { } ensemble) => [Brokers(cluster), controllers, ensemble],
+            (null, null) => BrokerPools(cluster),
+            ({ } controllers, null) => [.. BrokerPools(cluster), controllers],
+            (null, { } ensemble) => [.. BrokerPools(cluster), ensemble],
+            ({ } controllers, { } ensemble) => [.. BrokerPools(cluster), controllers, ensemble],
         };
 
     /// <summary>Returns the groups that match the predicate.</summary>
     public static NodeGroup[] Of(KafkaCluster cluster, Func<NodeRole, bool> predicate) =>
         Array.FindAll(Of(cluster), group => predicate(group.Role));
+
+    /// <summary>Returns <c>spec.brokers</c> and the entries of <c>spec.brokerPools</c>.</summary>
+    public static NodeGroup[] BrokerPools(KafkaCluster cluster) =>
+        [
+            Brokers(cluster),
+            .. NonNullItems.Map(cluster.Spec.BrokerPools, static (index, pool) =>
+                new NodeGroup("broker", pool, PoolsPath.Index(index))
+            ),
+        ];
 
     public static NodeGroup Brokers(KafkaCluster cluster) => new("broker", cluster.Spec.Brokers, BrokersPath);
 
@@ -91,11 +106,11 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
             ),
         ];
 
-    /// <summary>Pairs the old and new groups by role.</summary>
+    /// <summary>Pairs the old and new groups by role and pool name.</summary>
     public static IEnumerable<(NodeGroup Old, NodeGroup New)> PairByRole(KafkaCluster old, KafkaCluster cluster) =>
         from before in Of(old)
         from after in Of(cluster)
-        where before.Noun == after.Noun
+        where before.Noun == after.Noun && (before.Role as BrokerPoolSpec)?.Name == (after.Role as BrokerPoolSpec)?.Name
         select (before, after);
 
     private static NodeGroup? Controllers(KafkaCluster cluster) =>

@@ -55,12 +55,23 @@ internal static class QuorumRules
                 CheckHasNodes
             )
             .InSchema([
-                .. NodeGroup.RolePaths.Select(role => new CelConstraint(
-                    $"{role.Path}.replicas",
-                    "self >= 1",
+                new CelConstraint(
+                    "spec.brokers.replicas",
+                    "self.brokers.replicas >= 1 || has(self.brokerPools) && self.brokerPools.exists(p, p.replicas > 0)",
                     FieldErrorType.Required,
-                    AtLeastOne(role.Noun)
-                )),
+                    AtLeastOne("broker")
+                )
+                {
+                    Scope = "spec",
+                },
+                .. NodeGroup
+                    .RolePaths.Skip(1)
+                    .Select(role => new CelConstraint(
+                        $"{role.Path}.replicas",
+                        "self >= 1",
+                        FieldErrorType.Required,
+                        AtLeastOne(role.Noun)
+                    )),
             ]),
         Rule.State<KafkaCluster>(
             "KC-005",
@@ -140,10 +151,11 @@ internal static class QuorumRules
     private static IEnumerable<Finding> CheckSingleNode(KafkaCluster cluster, RuleInput input) =>
         NodeGroup
             .Of(cluster, role => role is { Replicas: 1, Storage: not null })
+            .Where(group => !group.IsBroker || cluster.BrokerCount() == 1)
             .Select(group =>
                 Finding.Remark(
                     group.Path.Field("replicas"),
-                    group.Noun == "broker"
+                    group.IsBroker
                         ? "one broker: losing its volume loses every record"
                         : $"one {group.Noun}: losing its volume loses the cluster metadata"
                 )
@@ -151,7 +163,8 @@ internal static class QuorumRules
 
     private static IEnumerable<Finding> CheckHasNodes(KafkaCluster cluster, RuleInput input) =>
         NodeGroup
-            .Of(cluster, role => role.Replicas < 1)
+            .Of(cluster, role => role.Replicas < 1 && role is not BrokerPoolSpec)
+            .Where(group => !group.IsBroker || cluster.BrokerCount() < 1)
             .Select(group => Finding.Required(group.Path.Field("replicas"), AtLeastOne(group.Noun)));
 
     private static string AtLeastOne(string noun) => $"at least one {noun}";

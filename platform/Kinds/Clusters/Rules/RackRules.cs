@@ -62,7 +62,7 @@ internal static class RackRules
             yield break;
         var racks = Brokers(cluster).Select(broker => broker.Rack).ToArray();
         if (
-            racks.Length >= cluster.Spec.Brokers.Replicas
+            racks.Length >= cluster.BrokerCount()
             && !Array.Exists(racks, rack => rack is null)
             && racks.Distinct().Count() is > 0 and var count
             && count < factor
@@ -76,9 +76,12 @@ internal static class RackRules
     /// <summary>
     /// A node only has to match one term of a node affinity, so the rule fails only if every term excludes the label.
     /// </summary>
-    private static IEnumerable<Finding> CheckNodeAffinity(KafkaCluster cluster, RuleInput input)
+    private static IEnumerable<Finding> CheckNodeAffinity(KafkaCluster cluster, RuleInput input) =>
+        NodeGroup.BrokerPools(cluster).SelectMany(pool => CheckPoolAffinity(pool, cluster.Spec.Rack?.TopologyKey));
+
+    private static IEnumerable<Finding> CheckPoolAffinity(NodeGroup pool, string? key)
     {
-        if (cluster.Spec is not { Rack.TopologyKey: { } key, Brokers.Template.Affinity: { } affinity })
+        if (key is null || pool.Role.Template?.Affinity is not { } affinity)
             yield break;
         var terms = affinity
             .Json.At("nodeAffinity", "requiredDuringSchedulingIgnoredDuringExecution", "nodeSelectorTerms")
@@ -91,7 +94,7 @@ internal static class RackRules
             )
         )
             yield return Finding.Forbidden(
-                FieldPath.Spec.Field("brokers").Field("template").Field("affinity").Field("nodeAffinity"),
+                pool.Path.Field("template").Field("affinity").Field("nodeAffinity"),
                 $"selects only nodes without the rack label {key}; remove the DoesNotExist expression"
             );
     }

@@ -69,8 +69,8 @@ internal static class ReplicationRules
     ];
 
     private static IEnumerable<Finding> CheckAtMostBrokerCount(KafkaCluster cluster, string name) =>
-        cluster.Settings().Number(name) is { } value && value > cluster.Spec.Brokers.Replicas
-            ? [Invalid(name, value, $"must be at most {cluster.Spec.Brokers.Replicas}, the number of brokers")]
+        cluster.Settings().Number(name) is { } value && value > cluster.BrokerCount()
+            ? [Invalid(name, value, $"must be at most {cluster.BrokerCount()}, the number of brokers")]
             : [];
 
     private static IEnumerable<Finding> CheckInternalFactors(KafkaCluster cluster, RuleInput input)
@@ -89,9 +89,7 @@ internal static class ReplicationRules
     /// Warns if Kafka's default exceeds the broker count. Users easily overlook the default in a small test cluster.
     /// </summary>
     private static IEnumerable<Finding> CheckDefaultFactor(KafkaCluster cluster, string name) =>
-        cluster.Spec.Brokers.Replicas is > 0 and var brokers
-        && cluster.EffectiveNumber(name) is { } factor
-        && factor > brokers
+        cluster.BrokerCount() is > 0 and var brokers && cluster.EffectiveNumber(name) is { } factor && factor > brokers
             ?
             [
                 Finding
@@ -127,13 +125,13 @@ internal static class ReplicationRules
     private static IEnumerable<Finding> CheckTransactionMinIsr(KafkaCluster cluster, RuleInput input)
     {
         var settings = cluster.Settings();
-        var factor = settings.Number(TransactionFactor) ?? Math.Min(3, cluster.Spec.Brokers.Replicas);
+        var factor = settings.Number(TransactionFactor) ?? Math.Min(3, cluster.BrokerCount());
         if (settings.Number(TransactionMinIsr) is { } minimum && minimum > factor)
             yield return Invalid(TransactionMinIsr, minimum, $"must not exceed {TransactionFactor} {factor}");
     }
 
     private static IEnumerable<Finding> CheckReplicatedByDefault(KafkaCluster cluster, RuleInput input) =>
-        cluster.Spec.Brokers.Replicas < SafeReplication.Factor
+        cluster.BrokerCount() < SafeReplication.Factor
             ? []
             :
             [

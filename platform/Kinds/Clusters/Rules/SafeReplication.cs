@@ -26,7 +26,7 @@ public static class SafeReplication
     public static IEnumerable<(string Name, int Value)> MissingFrom(KafkaCluster cluster)
     {
         var settings = cluster.Settings();
-        if (cluster.Spec.Brokers.Replicas < Factor)
+        if (cluster.BrokerCount() < Factor)
             yield break;
         if (!settings.IsSet(FactorName))
             yield return (FactorName, Factor);

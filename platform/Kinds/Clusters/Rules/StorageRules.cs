@@ -121,7 +121,7 @@ internal static class StorageRules
     {
         var voters = NodeGroup.Voters(cluster);
         if (
-            cluster.Spec.Brokers.Storage is { ReclaimPolicy: ReclaimPolicy.Retain }
+            NodeGroup.BrokerPools(cluster).Any(pool => pool.Role.Storage is { ReclaimPolicy: ReclaimPolicy.Retain })
             && voters.Role.Storage is { ReclaimPolicy: ReclaimPolicy.Delete }
         )
             yield return Finding.Invalid(
@@ -135,8 +135,9 @@ internal static class StorageRules
     {
         if (
             NodeGroup
-                .Brokers(cluster)
-                .Volumes.Select(entry => entry.Volume.Size)
+                .BrokerPools(cluster)
+                .SelectMany(pool => pool.Volumes)
+                .Select(entry => entry.Volume.Size)
                 .Where(size => size > Quantity.Zero)
                 .Min()
             is not { } volume

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -18,15 +19,16 @@ public static class BrokerPvcs
         ObservedState observed
     )
     {
-        if (cluster.Spec.Brokers.Storage is not { ReclaimPolicy: ReclaimPolicy.Delete })
-            return [];
-        var role = new ClusterIdentity(cluster, "").Brokers;
-        string[] suffixes = [.. brokers.Select(id => $"-{role.Name}-{id - role.IdOffset}")];
+        var identity = new ClusterIdentity(ClusterLayout.AddTo(cluster, observed), "");
+        var pods = brokers
+            .Where(id => identity.RoleOf(id).Spec.Storage is { ReclaimPolicy: ReclaimPolicy.Delete })
+            .Select(identity.PodOf)
+            .ToList();
         return
         [
-            .. from pvc in observed.InNamespace(ResourceType.PersistentVolumeClaims, role.Identity.Namespace)
-            where pvc.Label(MetadataKeys.Cluster) == role.Identity.Name && !pvc.IsTerminating
-            where suffixes.Any(suffix => pvc.Key.Name.EndsWith(suffix, StringComparison.Ordinal))
+            .. from pvc in observed.InNamespace(ResourceType.PersistentVolumeClaims, identity.Namespace)
+            where pvc.Label(MetadataKeys.Cluster) == identity.Name && !pvc.IsTerminating
+            where pvc.Key.Name.Split('-', 3) is ["data", _, var pod] && pods.Contains(pod)
             orderby pvc.Key.Name
             select pvc,
         ];

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
-using System.Globalization;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -9,21 +9,19 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 
 /// <summary>
-/// A change in the number of brokers, which lasts until the data has been moved. An annotation on the KafkaCluster
-/// records the previous counts before anything else is written. Any worker can therefore resume the change, and a newer
+/// A change in the set of brokers, which lasts until the data has been moved. An annotation on the KafkaCluster
+/// records the previous set before anything else is written. Any worker can therefore resume the change, and a newer
 /// change knows what an interrupted one had started. Immutable.
 /// </summary>
-/// <param name="Desired">The desired number of brokers.</param>
-/// <param name="Min">
-/// The lowest desired number since the data was last fully placed; at most <paramref name="Desired"/>.
-/// </param>
-/// <param name="Max">The highest number of brokers since then; at least <paramref name="Desired"/>.</param>
-/// <param name="Existing">
-/// The replicas in the spec of the StatefulSet or, while it is being recreated, the number that it had.
-/// </param>
-public sealed record BrokerScaling(int Desired, int Min, int Max, int Existing)
+/// <param name="Desired">The IDs of the desired brokers.</param>
+/// <param name="Existing">The brokers that the StatefulSets have or, while one is being recreated, had.</param>
+public sealed record BrokerScaling(
+    ImmutableSortedSet<int> Desired,
+    ScalingRecord Record,
+    ImmutableSortedSet<int> Existing
+)
 {
-    /// <summary>Whether the annotation already records these counts.</summary>
+    /// <summary>Whether the annotation already has the <see cref="Record"/>.</summary>
     public bool IsRecorded { get; init; }
 
     /// <summary>
@@ -32,10 +30,10 @@ public sealed record BrokerScaling(int Desired, int Min, int Max, int Existing)
     public bool RebalancesOnScaleOut { get; init; } = true;
 
     /// <summary>The ids of the brokers that are being removed.</summary>
-    public ImmutableSortedSet<int> Leaving => [.. Enumerable.Range(Desired, Max - Desired)];
+    public ImmutableSortedSet<int> Leaving => Record.All.Except(Desired);
 
     /// <summary>The ids of the brokers that were added, or whose removal was canceled.</summary>
-    public ImmutableSortedSet<int> Joining => [.. Enumerable.Range(Min, Desired - Min)];
+    public ImmutableSortedSet<int> Joining => Desired.Except(Record.Kept);
 
     /// <summary>The final goal for the placement of the data.</summary>
     public BalanceRequest Request => new(Leaving, Joining);
@@ -49,9 +47,10 @@ public sealed record BrokerScaling(int Desired, int Min, int Max, int Existing)
         : RebalancesOnScaleOut && !Joining.IsEmpty ? new([], Joining)
         : null;
 
-    /// <summary>The value for the <see cref="MetadataKeys.Scaling"/> annotation.</summary>
-    public string AnnotationValue => $"{Min}-{Max}";
+    /// <summary>The record after the removal of the leaving brokers; null if nothing is left to do then.</summary>
+    public ScalingRecord? RecordAfterRemoval => Joining.IsEmpty ? null : Record with { All = Desired };
 
+    /// <param name="cluster">The desired cluster with its layout.</param>
     /// <param name="live">The live KafkaCluster; null if it does not exist.</param>
     /// <param name="previous">The desired state before this change; null if it is unchanged.</param>
     /// <param name="isScaledExternally">
@@ -67,51 +66,63 @@ public sealed record BrokerScaling(int Desired, int Min, int Max, int Existing)
         ObservedState observed
     )
     {
-        var annotation = live?.Annotation(MetadataKeys.Scaling);
-        if (
-            live is null
-            || CountExisting(new ClusterIdentity(cluster, "").Brokers, ParseAnnotation(annotation)?.Max, observed)
-                is not { } existing
-        )
+        var record = ScalingRecord.Of(live);
+        if (live is null || FindExisting(cluster, record?.All ?? [], observed) is not { } existing)
             return null;
-        var desired = cluster.Spec.Brokers.Replicas;
-        // Manually removing brokers from the StatefulSet is not a scale-in, so the previous desired count applies if it
-        // is higher than the existing count.
-        var (min, max) = ParseAnnotation(annotation)
-            ?? (
-                isScaledExternally ? existing : Math.Max(previous?.Spec.Brokers.Replicas ?? desired, existing),
-                existing
-            );
-        var scaling = new BrokerScaling(
-            desired,
-            Math.Min(min, desired),
-            Math.Max(desired, Math.Max(max, existing)),
-            existing
-        )
+        var desired = cluster.BrokerIds();
+
+        // Manually removing brokers from the StatefulSet is not a scale-in, so the previously desired brokers count.
+        record ??= new(isScaledExternally ? existing : existing.Union(previous?.BrokerIds() ?? desired), existing);
+        record = new ScalingRecord(record.Kept.Intersect(desired), record.All.Union(existing).Union(desired));
+        var annotation = live.Annotation(MetadataKeys.Scaling);
+        var scaling = new BrokerScaling(desired, record, existing)
         {
             RebalancesOnScaleOut = cluster.Spec.Rebalance.OnScaleOut == ScaleOutRebalance.Auto,
+            IsRecorded = annotation == record.ToString(),
         };
-        return
-            annotation is null && scaling.Leaving.IsEmpty && (scaling.Joining.IsEmpty || !scaling.RebalancesOnScaleOut)
-            ? null
-            : scaling with
-            {
-                IsRecorded = annotation == scaling.AnnotationValue,
-            };
+        return annotation is null && scaling.NextRequest is null ? null : scaling;
     }
 
-    private static (int Min, int Max)? ParseAnnotation(string? annotation) =>
-        annotation?.Split('-') is [var min, var max]
-        && int.TryParse(min, NumberStyles.None, CultureInfo.InvariantCulture, out var low)
-        && int.TryParse(max, NumberStyles.None, CultureInfo.InvariantCulture, out var high)
-            ? (low, high)
-            : null;
+    /// <summary>Returns the cluster with its layout, including the brokers that exist and are not desired.</summary>
+    public static KafkaCluster WithExistingBrokers(KafkaCluster cluster, ObservedState observed)
+    {
+        cluster = ClusterLayout.AddTo(cluster, observed);
+        return ClusterLayout.WithBrokers(cluster, FindExisting(cluster, [], observed) ?? []);
+    }
 
     /// <summary>
-    /// Returns the number of existing brokers. Without a StatefulSet, the count comes from its pods and, for absent
-    /// pods, from the annotation, because any of those brokers may have data.
+    /// Returns the IDs of the existing brokers of a pool. Without a StatefulSet, they come from its pods and, for
+    /// absent pods, from the annotation, because any of those brokers may have data.
     /// </summary>
-    private static int? CountExisting(NodeRoleView brokers, int? recordedMax, ObservedState observed) =>
-        observed.Find(brokers.Identity.Key(ResourceType.StatefulSets, brokers.Name))?.At("spec", "replicas")?.GetInt32()
-        ?? PodView.FindByRole(brokers, observed).Select(pod => (int?)pod.Ordinal + 1).Append(recordedMax).Max();
+    /// <returns>Null if nothing shows that the pool has ever existed.</returns>
+    internal static IEnumerable<int>? FindExisting(
+        NodeRoleView role,
+        ImmutableSortedSet<int> recorded,
+        ObservedState observed
+    )
+    {
+        if (observed.Find(role.StatefulSetKey) is { } statefulSet)
+            return DetachedPods.MembersOf(statefulSet).Select(ordinal => role.IdOffset + ordinal);
+        var pods = PodView.FindByRole(role, observed).Select(pod => role.IdOffset + pod.Ordinal).ToList();
+        var existing = Enumerable
+            .Range(role.IdOffset, pods.DefaultIfEmpty(role.IdOffset).Max() - role.IdOffset)
+            .Except(role.Identity.Cluster.Spec.RetiredBrokers ?? [])
+            .Union(pods)
+            .Union(recorded.Where(role.OwnsId))
+            .ToList();
+        return existing.Count == 0 ? null : existing;
+    }
+
+    private static ImmutableSortedSet<int>? FindExisting(
+        KafkaCluster cluster,
+        ImmutableSortedSet<int> recorded,
+        ObservedState observed
+    )
+    {
+        var pools = new ClusterIdentity(cluster, "")
+            .BrokerRoles.Select(role => FindExisting(role, recorded, observed))
+            .OfType<IEnumerable<int>>()
+            .ToList();
+        return pools.Count == 0 ? null : [.. pools.SelectMany(ids => ids)];
+    }
 }

@@ -45,8 +45,8 @@ internal static class PartitionMovePlanning
             : null;
         ImmutableSortedSet<int> unavailable =
         [
-            .. Enumerable
-                .Range(0, cluster.Spec.Brokers.Replicas)
+            .. cluster
+                .BrokerIds()
                 .Except(request.Drain)
                 .Except(placement?.Brokers.Select(broker => broker.Id) ?? [])
                 .Except(FindDrainedLostBrokers(cluster, view, observed).Except(request.Fill)),
@@ -66,7 +66,12 @@ internal static class PartitionMovePlanning
         var withAllBrokers = placement with
         {
             Brokers = unavailable.Aggregate(placement.Brokers, (brokers, id) =>
-                brokers.Add(new PlacementBroker(id, SmallestRack(brokers)))
+                brokers.Add(
+                    new PlacementBroker(id, SmallestRack(brokers))
+                    {
+                        Capacity = CapacityInNewPool(id, cluster, observed),
+                    }
+                )
             ),
         };
         var plan = nextRequest is null
@@ -85,11 +90,8 @@ internal static class PartitionMovePlanning
     /// assigned to them between the last check and their removal.
     /// </summary>
     public static bool HasStrandedPartitions(BrokerScaling scaling, KafkaPlacementView view) =>
-        scaling.Existing < scaling.Max
-        && view.Partitions.Any(partition =>
-            !partition.Replicas.IsEmpty
-            && partition.Replicas.All(id => id >= scaling.Existing && scaling.Leaving.Contains(id))
-        );
+        scaling.Leaving.Except(scaling.Existing) is { IsEmpty: false } removed
+        && view.Partitions.Any(partition => !partition.Replicas.IsEmpty && partition.Replicas.All(removed.Contains));
 
     /// <summary>Blocks all moves while any topic prevents a broker from being drained.</summary>
     public static BlockReason? CheckDrainable(ClusterEffect.MovePartitions moves)
@@ -129,11 +131,12 @@ internal static class PartitionMovePlanning
         ObservedState observed
     )
     {
-        var role = new ClusterIdentity(cluster, "").Brokers;
-        return PodView
-            .FindByRole(role, observed)
-            .Where(pod => pod.IsReady)
-            .Select(pod => role.IdOffset + pod.Ordinal)
+        var ready =
+            from role in new ClusterIdentity(cluster, "").BrokerRoles
+            from pod in PodView.FindByRole(role, observed)
+            where pod.IsReady
+            select role.IdOffset + pod.Ordinal;
+        return ready
             .Where(leaving.Contains)
             .All(id =>
                 view.LogDirs.GetValueOrDefault(id) is Observed<ImmutableArray<LogDirContents>>.Known known
@@ -167,4 +170,13 @@ internal static class PartitionMovePlanning
                 ),
             ]
         );
+
+    /// <summary>Returns the space of a broker whose pool has not been created yet, and otherwise null.</summary>
+    private static long? CapacityInNewPool(int broker, KafkaCluster cluster, ObservedState observed)
+    {
+        var role = new ClusterIdentity(cluster, "").RoleOf(broker);
+        return role.Pool?.Storage is { } storage && BrokerScaling.FindExisting(role, [], observed) is null
+            ? PlacementReader.UsableBytesOf(storage.Volumes.Sum(volume => (double)volume.Size.Value))
+            : null;
+    }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -10,7 +11,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 
 /// <summary>The part of a cluster's plan that results from a change in the number of brokers. Immutable.</summary>
 /// <param name="EffectiveCluster">
-/// The cluster with the number of brokers that must exist now. The objects that are generated for a broker, such as its
+/// The cluster with the brokers that must exist now. The objects that are generated for a broker, such as its
 /// Service, are kept as long as the broker is.
 /// </param>
 /// <param name="Effects">The effects in execution order; empty if all data is in place.</param>
@@ -38,7 +39,7 @@ internal sealed record ScalePlan(
         var view = PlacementOf(cluster, difference.Live!.Uid, observed);
         var moves = PartitionMovePlanning.Of(scaling, cluster, view, observed);
         return new ScalePlan(
-            WithBrokerCount(cluster, RequiredBrokerCount(scaling, view)),
+            ClusterLayout.WithBrokers(cluster, RequiredBrokers(scaling, view)),
             [moves, .. PlanBrokerRemoval(scaling, cluster, difference.Live!, observed)],
             PartitionMovePlanning.CheckDrainable(moves),
             !scaling.IsRecorded
@@ -46,13 +47,13 @@ internal sealed record ScalePlan(
     }
 
     /// <summary>
-    /// Returns the number of brokers that must exist now. A removed broker is restored if it turns out to have the only
+    /// Returns the brokers that must exist now. A removed broker is restored if it turns out to have the only
     /// replica of a partition.
     /// </summary>
-    private static int RequiredBrokerCount(BrokerScaling scaling, KafkaPlacementView? view) =>
+    private static ImmutableSortedSet<int> RequiredBrokers(BrokerScaling scaling, KafkaPlacementView? view) =>
         view is not null && PartitionMovePlanning.HasStrandedPartitions(scaling, view)
-            ? scaling.Max
-            : Math.Max(scaling.Desired, scaling.Existing);
+            ? scaling.Record.All
+            : scaling.Existing;
 
     /// <summary>
     /// Returns the replica placement of the cluster. Returns null if it is unknown, or if the address led to a
@@ -71,27 +72,15 @@ internal sealed record ScalePlan(
         ObservedState observed
     )
     {
-        var brokers = new ClusterIdentity(cluster, live.Uid)
-        {
-            InterBrokerProtocol = live.Status.MetadataVersion,
-        }.Brokers;
-        if (scaling.Existing <= scaling.Desired)
-            yield break;
-        var rendered = VolumeExpansion.KeepTemplatesWhileFailing(
-            StatefulSetRenderer.Render(brokers.Identity, brokers),
-            observed
-        );
-        yield return new ClusterEffect.EndBrokers(
-            [.. Enumerable.Range(scaling.Desired, scaling.Existing - scaling.Desired)],
-            ChildDifference.Of(rendered, observed, cluster.Spec.DriftDetection).Desired
-        );
+        var identity = new ClusterIdentity(cluster, live.Uid) { InterBrokerProtocol = live.Status.MetadataVersion };
+        return from ids in scaling.Existing.Except(scaling.Desired).GroupBy(identity.RoleOf)
+            let statefulSet = VolumeExpansion.KeepTemplatesWhileFailing(
+                StatefulSetRenderer.Render(identity, ids.Key),
+                observed
+            )
+            select new ClusterEffect.EndBrokers(
+                [.. ids],
+                ChildDifference.Of(statefulSet, observed, cluster.Spec.DriftDetection).Desired
+            );
     }
-
-    private static KafkaCluster WithBrokerCount(KafkaCluster cluster, int brokers) =>
-        brokers == cluster.Spec.Brokers.Replicas
-            ? cluster
-            : cluster with
-            {
-                Spec = cluster.Spec with { Brokers = cluster.Spec.Brokers with { Replicas = brokers } },
-            };
 }

@@ -63,8 +63,12 @@ public static class ClusterStatus
             ReadyBrokers = brokers.Ready,
             ReadyControllers = identity.UsesZooKeeper ? 0 : nodes.Roles[0].Ready,
             ReadyZookeeper = identity.UsesZooKeeper ? nodes.Roles[0].Ready : null,
-            Replicas = brokers.Existing,
-            Selector = $"{MetadataKeys.Cluster}={cluster.Metadata.Name},{MetadataKeys.Role}={identity.Brokers.Label}",
+            Replicas = nodes.Nodes.Count(node =>
+                !node.IsBeingRemoved && node.Pod.Name == identity.Brokers.PodName(node.Pod.Ordinal)
+            ),
+            Selector =
+                $"{MetadataKeys.Cluster}={cluster.Metadata.Name},{MetadataKeys.Role}={identity.Brokers.Label}"
+                + (cluster.Pools().Any() ? $",!{MetadataKeys.Pool}" : ""),
             Version = statuses
                 .Select(node => node.Version)
                 .OfType<string>()

@@ -1,4 +1,5 @@
 using System.Globalization;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
@@ -67,7 +68,7 @@ internal static class ConnectSettings
 
         // The broker count of an external cluster is unknown, so -1 selects the brokers' default (KIP-605).
         var replicas = identity.Dependencies.Cluster is { } cluster
-            ? Math.Min(MaxReplicationFactor, cluster.Spec.Brokers.Replicas)
+            ? Math.Min(MaxReplicationFactor, cluster.BrokerCount())
             : -1;
         foreach (var storage in StorageKinds)
             settings[storage + ReplicationFactorSuffix] = replicas.ToString(CultureInfo.InvariantCulture);

@@ -84,11 +84,10 @@ internal static class WorkerSettingRules
                 $"{factor}",
                 "must be at least 1, or -1 for the broker default"
             ),
-            { } factor when cluster is not null && factor > cluster.Spec.Brokers.Replicas => Finding.Invalid(
+            { } factor when cluster is not null && factor > cluster.BrokerCount() => Finding.Invalid(
                 Settings.Path(name),
                 $"{factor}",
-                $"cluster {Print.Value(cluster.Metadata.Name)} has "
-                    + $"{Print.Count(cluster.Spec.Brokers.Replicas, "broker")}"
+                $"cluster {Print.Value(cluster.Metadata.Name)} has " + $"{Print.Count(cluster.BrokerCount(), "broker")}"
             ),
             _ => null,
         };

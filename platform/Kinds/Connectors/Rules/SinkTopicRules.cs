@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect.Rules;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Rules;
@@ -75,12 +76,12 @@ internal static class SinkTopicRules
         if (
             input.Related.ConnectOf(connector) is { } connect
             && input.Related.ClusterOf(connect) is { } cluster
-            && factor > cluster.Spec.Brokers.Replicas
+            && factor > cluster.BrokerCount()
         )
             yield return Finding.Remark(
                 Settings.Path(DeadLetterReplicationFactorKey),
                 $"{DeadLetterReplicationFactorKey} {factor} exceeds the "
-                    + $"{Print.Count(cluster.Spec.Brokers.Replicas, "broker")} of "
+                    + $"{Print.Count(cluster.BrokerCount(), "broker")} of "
                     + $"{Print.Value(cluster.Metadata.Name)}"
             );
     }

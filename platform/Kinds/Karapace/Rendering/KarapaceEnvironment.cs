@@ -130,7 +130,7 @@ internal static class KarapaceEnvironment
             Format(
                 cluster.EffectiveNumber("default.replication.factor") is > 1 and { } replicationFactor
                     ? replicationFactor
-                    : Math.Min(DefaultReplicationFactor, cluster.Spec.Brokers.Replicas)
+                    : Math.Min(DefaultReplicationFactor, cluster.BrokerCount())
             )
         );
         yield return ("COMPATIBILITY", Print.EnumValue(spec.Compatibility));

@@ -78,8 +78,8 @@ internal static class ClusterChangeRules
         Func<KafkaTopic, int> replicas
     )
     {
-        var brokers = cluster.Spec.Brokers.Replicas;
-        return brokers >= old.Spec.Brokers.Replicas
+        var brokers = cluster.BrokerCount();
+        return brokers >= old.BrokerCount()
             ? null
             : input
                 .Related.ActiveTopicsOf(cluster.TryKey())

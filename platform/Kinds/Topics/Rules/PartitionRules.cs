@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Topics.Rules;
@@ -94,7 +95,7 @@ internal static class PartitionRules
     {
         var partitions = topic.Spec.Partitions;
         if (
-            input.Related.ClusterOf(topic)?.Spec.Brokers.Replicas is > 0 and { } brokers
+            input.Related.ClusterOf(topic)?.BrokerCount() is > 0 and { } brokers
             && partitions > (long)MaxRecommendedPerBroker * brokers
         )
             yield return Finding.Remark(

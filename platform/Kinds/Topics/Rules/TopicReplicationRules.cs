@@ -41,16 +41,12 @@ internal static class TopicReplicationRules
 
     private static IEnumerable<Finding> CheckBrokerCount(KafkaTopic topic, RuleInput input)
     {
-        if (
-            input.Related.ClusterOf(topic) is { } cluster
-            && topic.Spec.ReplicationFactor > cluster.Spec.Brokers.Replicas
-        )
+        if (input.Related.ClusterOf(topic) is { } cluster && topic.Spec.ReplicationFactor > cluster.BrokerCount())
         {
             yield return Finding.Invalid(
                 ReplicationFactorPath,
                 topic.Spec.ReplicationFactor.Value,
-                $"cluster {Print.Value(cluster.Metadata.Name)} has "
-                    + $"{Print.Count(cluster.Spec.Brokers.Replicas, "broker")}"
+                $"cluster {Print.Value(cluster.Metadata.Name)} has " + $"{Print.Count(cluster.BrokerCount(), "broker")}"
             );
         }
     }
@@ -89,7 +85,7 @@ internal static class TopicReplicationRules
                 $"{MinIsrKey} {factor} equals replicationFactor {size}, so any broker restart blocks "
                     + "producers that use acks=all"
             );
-        if (factor == 1 && cluster?.Spec.Brokers.Replicas is >= 3 and { } brokers)
+        if (factor == 1 && cluster?.BrokerCount() is >= 3 and { } brokers)
             yield return Finding.Remark(
                 ReplicationFactorPath,
                 $"replicationFactor {size} in a cluster of {brokers} brokers risks data loss if one broker fails"

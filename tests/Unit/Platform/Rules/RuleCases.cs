@@ -15,6 +15,7 @@ internal static class RuleCases
         .. ListenerCases.All,
         .. OAuthListenerCases.All,
         .. RackCases.All,
+        .. PoolCases.All,
         .. TemplateCases.All,
         .. ZooKeeperCases.All,
         .. TopicCases.All,

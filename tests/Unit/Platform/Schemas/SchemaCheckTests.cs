@@ -25,29 +25,29 @@ public sealed class SchemaCheckTests
     )]
     [InlineData(
         """{"replicas":"three"}""",
-        """spec.brokers.replicas: Invalid value: "three": must be an integer from 1 to 1000 [SCHEMA-02]"""
+        """spec.brokers.replicas: Invalid value: "three": must be an integer from 0 to 1000 [SCHEMA-02]"""
     )]
     [InlineData(
         """{"replicas":"3"}""",
-        """spec.brokers.replicas: Invalid value: "3": must be an integer from 1 to 1000; remove the quotes [SCHEMA-02]"""
+        """spec.brokers.replicas: Invalid value: "3": must be an integer from 0 to 1000; remove the quotes [SCHEMA-02]"""
     )]
     [InlineData(
         """{"replicas":2.5}""",
-        "spec.brokers.replicas: Invalid value: 2.5: must be an integer from 1 to 1000 [SCHEMA-02]"
+        "spec.brokers.replicas: Invalid value: 2.5: must be an integer from 0 to 1000 [SCHEMA-02]"
     )]
     [InlineData(
         """{"replicas":null}""",
-        "spec.brokers.replicas: Invalid value: null: must be an integer from 1 to 1000; "
+        "spec.brokers.replicas: Invalid value: null: must be an integer from 0 to 1000; "
             + "set a value or remove the field [SCHEMA-02]"
     )]
-    [InlineData("""{"replicas":0}""", "spec.brokers.replicas: Invalid value: 0: must be at least 1 [SCHEMA-05]")]
+    [InlineData("""{"replicas":-1}""", "spec.brokers.replicas: Invalid value: -1: must be at least 0 [SCHEMA-05]")]
     [InlineData(
         """{"replicas":3000000000}""",
         "spec.brokers.replicas: Invalid value: 3000000000: must be at most 1000 [SCHEMA-05]"
     )]
     [InlineData(
         """{"replicas":[3]}""",
-        "spec.brokers.replicas: Invalid value: a list: must be an integer from 1 to 1000 [SCHEMA-02]"
+        "spec.brokers.replicas: Invalid value: a list: must be an integer from 0 to 1000 [SCHEMA-02]"
     )]
     [InlineData("""{"jvm":"2Gi"}""", """spec.brokers.jvm: Invalid value: "2Gi": must be an object [SCHEMA-02]""")]
     [InlineData(

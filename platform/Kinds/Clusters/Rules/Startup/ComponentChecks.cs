@@ -53,7 +53,10 @@ internal static class ComponentChecks
     /// <summary>Checks the buffers that the log cleaner allocates on the heap while a broker starts.</summary>
     public static Finding[] CheckCleanerFitsHeap(KafkaCluster cluster)
     {
-        var heap = cluster.Spec.Brokers.Jvm?.Heap?.Value ?? DefaultHeap;
+        var pool = NodeGroup
+            .BrokerPools(cluster)
+            .MinBy(pool => (pool.Role.Replicas == 0, pool.Role.Jvm?.Heap?.Value ?? DefaultHeap))!;
+        var heap = pool.Role.Jvm?.Heap?.Value ?? DefaultHeap;
         var settings = cluster.Settings();
         if (heap > DefaultBuffers && !settings.IsSet(DedupeBuffer) && !settings.IsSet(IoBuffer))
             return [];
@@ -73,10 +76,10 @@ internal static class ComponentChecks
         if (needed < heap)
             return [];
         var name = io > dedupe ? IoBuffer : DedupeBuffer;
-        var size = cluster.Spec.Brokers.Jvm?.Heap?.ToString() ?? "1Gi";
+        var size = pool.Role.Jvm?.Heap?.ToString() ?? "1Gi";
         var detail =
             $"the log cleaner's buffers do not fit in the brokers' heap of {size}; "
-            + "lower this value or raise spec.brokers.jvm.heap";
+            + $"lower this value or raise {pool.Path}.jvm.heap";
         return [config.Invalid(name, detail)];
     }
 

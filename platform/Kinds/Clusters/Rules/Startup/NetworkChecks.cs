@@ -38,7 +38,7 @@ internal static class NetworkChecks
 
     private static Finding? CheckReservedBrokerIds(BrokerConfig config)
     {
-        var highestId = config.Cluster.Spec.Brokers.Replicas - 1L;
+        var highestId = config.Cluster.BrokerIds().Max;
         return config.Number(ReservedIds) < highestId
             ? config.Invalid(ReservedIds, $"must be at least {highestId}, the highest broker id")
             : null;

@@ -120,7 +120,7 @@ internal static class RegistryRules
     {
         if (
             registry.Spec.Replicas < 2
-            && input.Related.FindSiblingCluster(registry, registry.Spec.ClusterRef.Name)?.Spec.Brokers.Replicas
+            && input.Related.FindSiblingCluster(registry, registry.Spec.ClusterRef.Name)?.BrokerCount()
                 is >= MinBrokersForRedundancy
                     and { } brokers
         )

@@ -1,0 +1,35 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Objects;
+using k8s.Models;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>Renders the metadata of a role's objects, from which the <see cref="ClusterLayout"/> is derived.</summary>
+internal static class RoleMetadata
+{
+    public static V1ObjectMeta OfStatefulSet(NodeRoleView role)
+    {
+        var metadata = Of(role, ResourceType.StatefulSets, role.Name);
+        Annotate(metadata, DetachedPods.Annotation, NumberList.Format(DetachedPods.OrdinalsOf(role)));
+        return metadata;
+    }
+
+    public static V1ObjectMeta OfConfigMap(NodeRoleView role) => Of(role, ResourceType.ConfigMaps, role.ConfigMapName);
+
+    private static V1ObjectMeta Of(NodeRoleView role, ResourceType type, string name)
+    {
+        var metadata = role.Identity.Metadata(name, role.Label);
+        metadata.Labels = role.Labels();
+        if (role.Pool is { } pool)
+            Annotate(metadata, PoolRecord.Annotation, PoolRecord.Serialize(pool, type));
+        return metadata;
+    }
+
+    private static void Annotate(V1ObjectMeta metadata, string name, string value)
+    {
+        if (value.Length == 0)
+            return;
+        metadata.Annotations ??= new Dictionary<string, string>(StringComparer.Ordinal);
+        metadata.Annotations[name] = value;
+    }
+}

@@ -1,0 +1,110 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
+
+/// <summary>KC-166 to KC-168: broker pools and retired brokers.</summary>
+internal static class PoolRules
+{
+    /// <summary>Kubernetes appends 11 characters to a StatefulSet's name, and uses the result as a label.</summary>
+    private const int MaxStatefulSetName = 52;
+
+    private const int LastControllerId = 1999;
+
+    public static IEnumerable<Rule> All { get; } =
+    [
+        Rule.State<KafkaCluster>(
+            "KC-166",
+            Severity.Deny,
+            "Pools and retired brokers need dedicated controllers or ZooKeeper",
+            "Combined nodes are the voters of the quorum, so their set cannot change.",
+            (cluster, _) => CheckNotCombined(cluster)
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-167",
+            Severity.Deny,
+            "Each pool has its own name and its own IDs",
+            "Two nodes with the same ID would take over each other's partitions.",
+            (cluster, _) => CheckNames(cluster).Concat(CheckIds(cluster))
+        ),
+        Rule.Transition<KafkaCluster>(
+            "KC-168",
+            Severity.Deny,
+            "A pool keeps its name and its IDs together",
+            "The name selects the volumes of a broker, and those volumes store its ID.",
+            (old, cluster, _) => CheckIdentityUnchanged(old, cluster)
+        ),
+    ];
+
+    private static IEnumerable<Finding> CheckNotCombined(KafkaCluster cluster)
+    {
+        const string Detail = "needs spec.controllers, because combined nodes cannot be added or removed";
+        if (cluster.Spec is not { Controllers: null, Zookeeper: null })
+            yield break;
+        if (cluster.Pools().Any())
+            yield return Finding.Forbidden(NodeGroup.PoolsPath, Detail);
+        if (cluster.Spec.RetiredBrokers is { Count: > 0 })
+            yield return Finding.Forbidden(FieldPath.Spec.Field("retiredBrokers"), Detail);
+    }
+
+    private static IEnumerable<Finding> CheckNames(KafkaCluster cluster) =>
+        from entry in PoolsOf(cluster)
+        let statefulSet = entry.Group.StatefulSetName(cluster)
+        where statefulSet.Length > MaxStatefulSetName
+        select Finding.Invalid(
+            entry.Group.Path.Field("name"),
+            Print.Value(entry.Pool.Name ?? ""),
+            $"the name of the pool's StatefulSet would have {statefulSet.Length} characters, "
+                + $"and the limit is {MaxStatefulSetName}; choose a shorter name"
+        );
+
+    private static IEnumerable<Finding> CheckIds(KafkaCluster cluster)
+    {
+        var previous = NodeGroup.Brokers(cluster);
+        foreach (var (group, pool) in PoolsOf(cluster).OrderBy(entry => entry.Pool.FirstId))
+        {
+            var path = group.Path.Field("firstId");
+            var highest = LastIdOf(cluster, previous.Role);
+            if (pool.FirstId <= highest)
+                yield return Finding.Invalid(
+                    path,
+                    pool.FirstId,
+                    $"must be above {highest}, the last ID of {previous.Path}"
+                );
+            else if (pool.FirstId <= LastControllerId && LastIdOf(cluster, pool) >= ClusterIdentity.ControllerIdOffset)
+                yield return Finding.Invalid(
+                    path,
+                    pool.FirstId,
+                    "the pool would use IDs from 1000 to 1999, which are reserved for controllers"
+                );
+            previous = group;
+        }
+
+        foreach (var (index, id) in (cluster.Spec.RetiredBrokers ?? []).Index())
+        {
+            if (id is < 0 or (>= ClusterIdentity.ControllerIdOffset and <= LastControllerId))
+                yield return Finding.Invalid(
+                    FieldPath.Spec.Field("retiredBrokers").Index(index),
+                    id,
+                    "must be the ID of a broker"
+                );
+        }
+    }
+
+    private static IEnumerable<Finding> CheckIdentityUnchanged(KafkaCluster old, KafkaCluster cluster) =>
+        from entry in PoolsOf(cluster)
+        from before in old.Pools()
+        let hasSameName = before.Name == entry.Pool.Name
+        where hasSameName != (before.FirstId == entry.Pool.FirstId)
+        select Finding.Forbidden(
+            entry.Group.Path.Field("firstId"),
+            (hasSameName ? $"cannot change from {before.FirstId}" : $"belongs to pool {Print.Value(before.Name ?? "")}")
+                + "; to replace a pool, change both its name and its firstId"
+        );
+
+    private static int LastIdOf(KafkaCluster cluster, NodeRole pool) =>
+        cluster.BrokerIdsOf(pool).LastOrDefault((pool as BrokerPoolSpec)?.FirstId ?? 0);
+
+    private static IEnumerable<(NodeGroup Group, BrokerPoolSpec Pool)> PoolsOf(KafkaCluster cluster) =>
+        NodeGroup.BrokerPools(cluster).Skip(1).Select(group => (group, (BrokerPoolSpec)group.Role));
+}

@@ -1,0 +1,74 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
+
+/// <summary>
+/// Keeps the spec of a pool on its StatefulSet and its ConfigMap, so that the pool can be rendered while its brokers
+/// are drained. Pure.
+/// </summary>
+internal static class PoolRecord
+{
+    public const string Annotation = MetadataKeys.Prefix + "pool-spec";
+
+    /// <summary>Returns the value of the annotation for an object of the given type.</summary>
+    public static string Serialize(BrokerPoolSpec pool, ResourceType type) =>
+        JsonSerializer.Serialize(Reduce(pool, type), ResourceJson.Options);
+
+    /// <summary>Returns the recorded pools, whether or not the spec still has them, sorted by name.</summary>
+    public static IEnumerable<BrokerPoolSpec> FindAll(KafkaCluster cluster, ObservedState observed) =>
+        FindIn(ResourceType.StatefulSets, cluster, observed)
+            .Concat(FindIn(ResourceType.ConfigMaps, cluster, observed))
+            .DistinctBy(pool => pool.Name)
+            .OrderBy(pool => pool.Name, StringComparer.Ordinal);
+
+    /// <summary>Returns the pools that the spec lacks, and whose brokers have not all been removed.</summary>
+    public static ImmutableArray<BrokerPoolSpec> FindRemoved(KafkaCluster cluster, ObservedState observed)
+    {
+        ImmutableArray<BrokerPoolSpec> removed =
+        [
+            .. FindAll(cluster, observed).ExceptBy(cluster.Pools().Select(pool => pool.Name), pool => pool.Name),
+        ];
+        if (removed.IsEmpty)
+            return [];
+        var identity = new ClusterIdentity(cluster with { Layout = new ClusterLayout { RemovedPools = removed } }, "");
+        var recorded = ScalingRecord.Of(FindLive(cluster, observed))?.All ?? [];
+        return removed.RemoveAll(pool =>
+        {
+            var role = identity.BrokerRoles.First(role => role.Pool?.Name == pool.Name);
+            return BrokerScaling.FindExisting(role, recorded, observed)?.Any() != true && !recorded.Any(role.OwnsId);
+        });
+    }
+
+    private static KubeObject? FindLive(KafkaCluster cluster, ObservedState observed) =>
+        observed.FindIfObserved(ResourceKinds.ObjectOf(cluster.Key));
+
+    private static IEnumerable<BrokerPoolSpec> FindIn(ResourceType type, KafkaCluster cluster, ObservedState observed)
+    {
+        if (!observed.Objects.ContainsKey(type))
+            yield break;
+        foreach (var generated in observed.InNamespace(type, cluster.Metadata.Namespace))
+        {
+            if (
+                generated.Annotation(Annotation) is { } json
+                && generated.Label(MetadataKeys.Cluster) == cluster.Metadata.Name
+                && (FindLive(cluster, observed) is not { } live || generated.IsOwnedBy(live.Uid))
+                && AnnotationJson.TryRead<BrokerPoolSpec>(json) is { Name.Length: > 0 } pool
+            )
+                yield return Reduce(pool, type);
+        }
+    }
+
+    /// <summary>The permission to edit a ConfigMap must not be enough to change a pod template.</summary>
+    private static BrokerPoolSpec Reduce(BrokerPoolSpec pool, ResourceType type) =>
+        pool with
+        {
+            Replicas = 0,
+            Template = type == ResourceType.StatefulSets ? pool.Template : null,
+        };
+}

@@ -1,0 +1,120 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Audit;
+using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
+
+namespace GitOpsKafka.Tests.Simulation.Operations;
+
+/// <summary>The cluster <c>orders</c> with two topics, on a simulated installation with all loops.</summary>
+internal sealed class OperatedCluster(SimulatedPlatform platform)
+{
+    public static ResourceKey Key { get; } = ResourceKey.Of(KafkaCluster.KindName, "streaming", "orders");
+
+    public SimulatedPlatform Platform => platform;
+
+    public SimulatedKubernetes Kubernetes => platform.Environment.Kubernetes;
+
+    public SimulatedKafkaCluster Kafka => platform.Environment.Kafka.Cluster(Key);
+
+    public IKafkaAdmin Admin => platform.Environment.Kafka.For(Key);
+
+    public KubeObject Live => Find(ResourceKinds.Clusters, Key.Name)!;
+
+    public string Status => Live.At("status").ToString()!;
+
+    public IEnumerable<PartitionMove> Moves =>
+        platform.Events.OfType<PlatformEvent.ChangeProgressed>().SelectMany(step => step.Moves ?? []);
+
+    /// <param name="spec">The fields of the first spec other than the version, as the entries of a YAML map.</param>
+    public static void Run(string spec, Func<OperatedCluster, Task> scenario) =>
+        SimulatedPlatform.Run(1, async platform =>
+        {
+            var cluster = new OperatedCluster(platform);
+            await cluster.ApplyAsync(spec);
+            await cluster.CreateTopicAsync("orders.v1", partitions: 12, replicas: 3);
+            await cluster.CreateTopicAsync("clicks", partitions: 7, replicas: 2);
+            await scenario(cluster);
+            Assert.True(platform.Violations.Count == 0, cluster.Describe());
+            return true;
+        });
+
+    public Task CreateTopicAsync(string name, int partitions, int replicas)
+    {
+        var config = new Dictionary<string, string> { ["min.insync.replicas"] = $"{Math.Max(1, replicas - 1)}" };
+        return Admin.CreateTopicAsync(name, partitions, replicas, config, default);
+    }
+
+    public Task<PlanPreview> PlanAsync(string spec) => platform.PlanAsync(FilesOf(spec));
+
+    public Task<string> PushAsync(string spec) =>
+        platform.PushAsync(new HistoryStep("Edit the cluster", FilesOf(spec)));
+
+    /// <summary>Pushes a spec, and waits until the cluster is ready and nothing is left to do.</summary>
+    public async Task ApplyAsync(string spec)
+    {
+        await PushAsync(spec);
+        await AssertConvergesAsync();
+    }
+
+    public async Task AssertConvergesAsync()
+    {
+        await WaitUntilAsync(() =>
+            Find(ResourceKinds.Clusters, Key.Name)?.Status.Commit == platform.Environment.Repository.Head
+            && Live.IsConditionTrue("Ready")
+        );
+        Assert.True(await platform.SettleAsync(), Describe());
+        Assert.True((await platform.FindProblemsAsync()).IsEmpty, Describe());
+        Assert.Empty(platform.Events.OfType<PlatformEvent.DriftDetected>());
+    }
+
+    public async Task WaitUntilAsync(Func<bool> condition, int minutes = 20)
+    {
+        for (var deadline = platform.Elapsed + TimeSpan.FromMinutes(minutes); !condition(); )
+        {
+            if (platform.Elapsed > deadline)
+                Assert.Fail(Describe());
+            await platform.WaitAsync(TimeSpan.FromSeconds(1));
+        }
+    }
+
+    public KubeObject? Find(ResourceType type, string name) =>
+        Kubernetes.Store.Find(new ObjectKey(type, Key.Namespace, name))?.Object;
+
+    public KubeObject? Pod(string name) => Find(ResourceType.Pods, $"orders-{name}");
+
+    public ImmutableArray<KubeObject> All(ResourceType type) => Kubernetes.Store.List(type, Key.Namespace).Items;
+
+    public string[] NamesOf(ResourceType type, string part) =>
+        [.. All(type).Select(live => live.Key.Name).Where(name => name.Contains(part)).Order(StringComparer.Ordinal)];
+
+    public string[] UidsOf(ResourceType type) => [.. All(type).Select(live => live.Uid).Order(StringComparer.Ordinal)];
+
+    private string Describe()
+    {
+        var events = platform.Events.TakeLast(12).Select(data => $"{data.EventType} {EventText.Describe(data)}");
+        var conditions = Find(ResourceKinds.Clusters, Key.Name)
+            ?.Status.Conditions.Select(condition => $"{condition.Type} {condition.Reason}: {condition.Message}");
+        return string.Join('\n', [.. platform.Violations.Take(1), .. events, .. conditions ?? []]);
+    }
+
+    private static ImmutableSortedDictionary<string, string> FilesOf(string spec) =>
+        ImmutableSortedDictionary
+            .Create<string, string>(StringComparer.Ordinal)
+            .Add(
+                "orders.yaml",
+                $$"""
+                apiVersion: gitopskafka.io/v1alpha1
+                kind: KafkaCluster
+                metadata: {name: orders, namespace: streaming}
+                spec: {version: {{(spec.Contains("zookeeper") ? "3.9.2" : "4.3.1")}}, {{spec.ReplaceLineEndings(" ")}} }
+                """
+            );
+}
