@@ -211,6 +211,12 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _placement.CancelReassignmentsAsync(partitions, cancellationToken);
 
+    public Task<ImmutableArray<PartitionError>> MoveToLogDirsAsync(
+        int broker,
+        IReadOnlyDictionary<PartitionId, string> paths,
+        CancellationToken cancellationToken
+    ) => _placement.MoveToLogDirsAsync(broker, paths, cancellationToken);
+
     public Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
         IReadOnlyCollection<PartitionId>? partitions,
         CancellationToken cancellationToken

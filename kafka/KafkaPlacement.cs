@@ -69,6 +69,17 @@ internal sealed class KafkaPlacement(
         return errors;
     }
 
+    public async Task<ImmutableArray<PartitionError>> MoveToLogDirsAsync(
+        int broker,
+        IReadOnlyDictionary<PartitionId, string> paths,
+        CancellationToken cancellationToken
+    )
+    {
+        var address = (await describeCluster(cancellationToken)).Brokers.FirstOrDefault(live => live.Id == broker)
+            ?? throw new ServerApiException(isRejection: false, $"move replicas: broker {broker} is not running");
+        return await calls.RequestAsync(address, AlterLogDirsMessage.Create(paths), cancellationToken);
+    }
+
     public async Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
         IReadOnlyCollection<PartitionId>? partitions,
         CancellationToken cancellationToken

@@ -26,7 +26,7 @@ internal sealed class BrokerConfigObserver(IKafkaAdminProvider kafka) : KindObse
         Change change,
         CancellationToken cancellationToken
     ) =>
-        change.Effects.OfType<ClusterEffect.MovePartitions>().Any()
+        change.Effects.Any(ClusterEffect.NeedsPlacement)
             ? AddPlacementAsync(kafka, observed, change.Key, cancellationToken)
             : Task.FromResult(observed);
 

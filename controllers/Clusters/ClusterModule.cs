@@ -9,6 +9,7 @@ using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
+using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.Configuration;
@@ -41,6 +42,9 @@ internal static class ClusterModule
             .AddSingleton<DynamicSettingsStep>()
             .AddSingleton<BrokerDrainStep>()
             .AddSingleton<UrgentMoveStep>()
+            .AddSingleton<VolumeRetirementStep>()
+            .AddSingleton<LogDirMover>()
+            .AddSingleton<RestartRequester>()
             .AddSingleton<RollingRestartStep>()
             .AddSingleton<LeaderElectionStep>()
             .AddSingleton<RebalanceStep>()

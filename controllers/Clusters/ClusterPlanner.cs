@@ -18,7 +18,7 @@ internal sealed class ClusterPlanner(ClusterReader observer)
         if (moves is not { Scaling: null, Request.IsRebalance: true })
             run.WriteMeter = new WriteRateMeter();
         // Query the replica placement only if partitions must move.
-        if (moves is not null)
+        if (snapshot.Change?.Effects.Any(ClusterEffect.NeedsPlacement) == true)
             snapshot = CreateSnapshot(
                 run,
                 await observer.WithPlacementIfKnownAsync(

@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -90,6 +91,8 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     public WriteRateMeter WriteMeter { get; set; } = new();
 
     public CatchUpProgress CatchUp { get; } = new();
+
+    public LogDirProgress LogDirs { get; } = new();
 
     /// <summary>Whether the <see cref="IRestartGate"/> has allowed the next restart.</summary>
     public bool ArePasswordsChecked { get; set; }

@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
+using GitOpsKafka.Controllers.Clusters.Volumes;
 
 namespace GitOpsKafka.Controllers.Clusters;
 
@@ -20,6 +21,7 @@ internal sealed class ClusterSteps(
     DynamicSettingsStep applyDynamicSettings,
     BrokerDrainStep drainBrokers,
     UrgentMoveStep moveUrgently,
+    VolumeRetirementStep retireVolumes,
     RollingRestartStep restartNodes,
     LeaderElectionStep electLeaders,
     RebalanceStep rebalance,
@@ -48,6 +50,8 @@ internal sealed class ClusterSteps(
         drainBrokers,
         // The restarts wait for every node, so the repair of a lost one comes first.
         moveUrgently,
+        // A volume that was never used is released before any node restarts to mount it.
+        retireVolumes,
         restartNodes,
         // Restarts move the partition leaders.
         electLeaders,

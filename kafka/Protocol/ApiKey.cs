@@ -22,6 +22,7 @@ internal enum ApiKey : short
     CreateAcls = 30,
     DeleteAcls = 31,
     DescribeConfigs = 32,
+    AlterReplicaLogDirs = 34,
     DescribeLogDirs = 35,
     SaslAuthenticate = 36,
     CreatePartitions = 37,

@@ -19,6 +19,9 @@ public static class MoveThrottle
     /// <summary>The broker setting that limits what a throttled follower receives, in bytes per second.</summary>
     public const string FollowerRate = "follower.replication.throttled.rate";
 
+    /// <summary>The broker setting that limits the copies between its log directories, in bytes per second.</summary>
+    public const string LogDirRate = "replica.alter.log.dirs.io.max.bytes.per.second";
+
     /// <summary>A topic setting with a comma-separated list of <c>partition:broker</c> entries.</summary>
     public const string LeaderReplicas = "leader.replication.throttled.replicas";
 

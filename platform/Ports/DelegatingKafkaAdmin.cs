@@ -154,6 +154,18 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
+    public virtual Task<ImmutableArray<PartitionError>> MoveToLogDirsAsync(
+        int broker,
+        IReadOnlyDictionary<PartitionId, string> paths,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            "move-to-log-dirs",
+            $"{broker}",
+            admin => admin.MoveToLogDirsAsync(broker, paths, cancellationToken),
+            cancellationToken
+        );
+
     public virtual Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
         IReadOnlyCollection<PartitionId>? partitions,
         CancellationToken cancellationToken

@@ -54,4 +54,14 @@ public interface IKafkaPlacement
     Task<ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirContents>>>> DescribeLogDirsAsync(
         CancellationToken cancellationToken
     );
+
+    /// <summary>
+    /// Starts to move replicas to other log directories of their broker. The current directory cancels a move.
+    /// </summary>
+    /// <returns>The replicas that the broker does not move.</returns>
+    Task<ImmutableArray<PartitionError>> MoveToLogDirsAsync(
+        int broker,
+        IReadOnlyDictionary<PartitionId, string> paths,
+        CancellationToken cancellationToken
+    );
 }

@@ -29,6 +29,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the owner of a pod that its StatefulSet does not control.</summary>
     public const string PodOwnerManager = "gitopskafka-pod-owner";
 
+    /// <summary>The field manager of the restart request of a pod whose volumes have changed.</summary>
+    public const string VolumeManager = "gitopskafka-volumes";
+
     /// <summary>The field manager of the certificate annotations on pods.</summary>
     public const string CertificateManager = "gitopskafka-certificates";
 
@@ -80,6 +83,7 @@ public static class MetadataKeys
         RejectionManager,
         NodeManager,
         PodOwnerManager,
+        VolumeManager,
         CertificateManager,
         ScalingManager,
         EvictionManager,

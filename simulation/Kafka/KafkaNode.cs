@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>The Kafka node that runs in a simulated pod. Immutable.</summary>
@@ -13,4 +15,7 @@ internal sealed record KafkaNode(int Id, string Role, string Host, string? Versi
 
     /// <summary>The rack in the annotation of the pod; null if it has none.</summary>
     public string? Rack { get; init; }
+
+    /// <summary>Empty with ephemeral storage.</summary>
+    public ImmutableArray<MountedVolume> Volumes { get; init; } = [];
 }

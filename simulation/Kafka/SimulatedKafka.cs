@@ -23,6 +23,7 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
     private readonly SortedDictionary<ResourceKey, SimulatedKafkaCluster> _clusters = [];
     private readonly Dictionary<ResourceKey, SimulatedRegistry> _registries = [];
     private readonly TimeProvider _clock;
+    private readonly ObjectStore _store;
     private readonly TimeSpan _catchUpTime;
     private readonly long _partitionBytes;
     private readonly Trace? _trace;
@@ -43,6 +44,7 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
             partitionBytes,
             trace
         );
+        _store = api.Store;
         api.Store.Subscribe(OnChanged);
     }
 
@@ -127,7 +129,8 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
     private void OnChanged(KubeObject pod, string[] clusterLabel, bool isReady)
     {
         if (clusterLabel is [var cluster])
-            Cluster(KeyOf(pod, cluster)).OnNodeChanged(NodeOf(pod), isReady);
+            Cluster(KeyOf(pod, cluster))
+                .OnNodeChanged(NodeOf(pod) with { Volumes = isReady ? MountedVolume.Of(pod, _store) : [] }, isReady);
         else if (clusterLabel is ["registry", var registry])
             RegistryOf(ResourceKey.Of(SchemaRegistry.KindName, pod.Key.Namespace, registry))
                 .OnPodChanged(pod.Key.Name, isReady);

@@ -166,6 +166,12 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         CancellationToken cancellationToken
     ) => cluster.RespondAsync(isWrite: true, () => cluster.Placement.Cancel(partitions), cancellationToken);
 
+    public Task<ImmutableArray<PartitionError>> MoveToLogDirsAsync(
+        int broker,
+        IReadOnlyDictionary<PartitionId, string> paths,
+        CancellationToken cancellationToken
+    ) => cluster.RespondAsync(isWrite: false, () => cluster.Placement.MoveToLogDirs(broker, paths), cancellationToken);
+
     public Task<ImmutableArray<PartitionError>> ElectPreferredLeadersAsync(
         IReadOnlyCollection<PartitionId>? partitions,
         CancellationToken cancellationToken

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -53,6 +54,9 @@ public sealed class SimulatedKafkaCluster
 
     /// <summary>How often the controller quorum lost its majority.</summary>
     public int QuorumLosses => Read(() => Quorum.Losses);
+
+    /// <inheritdoc cref="SimulatedLogDirs.AbandonedReplicas"/>
+    public int AbandonedReplicas => Read(() => Placement.AbandonedReplicas);
 
     internal ResourceKey Key { get; }
 
@@ -256,6 +260,7 @@ public sealed class SimulatedKafkaCluster
             else if (_replication.TryStart(node, Now))
             {
                 Settings.Start(node.Id);
+                Placement.OnBrokerStarted(node);
                 Features.OnBrokerStarted(node);
                 if (Features.HasEligibleLeaders)
                     Settings.PinMinimumInSync();

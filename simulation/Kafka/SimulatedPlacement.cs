@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Simulation.Kafka;
 
@@ -16,6 +17,11 @@ internal sealed class SimulatedPlacement(
     private const int UnknownTopicOrPartition = 3;
     private const int InvalidReplicaAssignment = 39;
     private const int PreferredLeaderNotAvailable = 80;
+
+    private readonly Dictionary<int, SimulatedLogDirs> _logDirs = [];
+
+    /// <inheritdoc cref="SimulatedLogDirs.AbandonedReplicas"/>
+    public int AbandonedReplicas => _logDirs.Values.Sum(directories => directories.AbandonedReplicas);
 
     public ImmutableArray<PartitionPlacement> Partitions =>
         [
@@ -41,7 +47,10 @@ internal sealed class SimulatedPlacement(
     public ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirView>>> Disks =>
         brokers.Live.ToImmutableSortedDictionary(
             broker => broker.Id,
-            broker => brokers.Unresponsive.Query<ImmutableArray<LogDirView>>(broker.Id, () => [LogDir(broker)])
+            broker =>
+                brokers.Unresponsive.Query<ImmutableArray<LogDirView>>(broker.Id, () =>
+                    [.. ContentsOf(broker).Select(directory => directory.LogDir)]
+                )
         );
 
     public ImmutableArray<PartitionError> Reassign(IEnumerable<PartitionPlacement> placements) =>
@@ -94,9 +103,36 @@ internal sealed class SimulatedPlacement(
                     : new PartitionError(id, PreferredLeaderNotAvailable, "The preferred leader was not available")
         );
 
+    public ImmutableArray<PartitionError> MoveToLogDirs(int broker, IReadOnlyDictionary<PartitionId, string> paths)
+    {
+        if (!brokers.IsUp(broker) || brokers.Unresponsive.Contains(broker))
+            throw new ServerApiException(isRejection: false, $"broker {broker} does not respond");
+        var directories = UpdatedLogDirs(broker);
+        return
+        [
+            .. paths
+                .Select(entry =>
+                    directories.Move(entry.Key, entry.Value, transfer.LogDirRateOf(broker), clock.GetUtcNow())
+                )
+                .OfType<PartitionError>(),
+        ];
+    }
+
+    public void OnBrokerStarted(KafkaNode broker)
+    {
+        var directories = _logDirs.TryAdd(broker.Id, new SimulatedLogDirs())
+            ? _logDirs[broker.Id]
+            : UpdatedLogDirs(broker.Id);
+        directories.Start(
+            broker.Volumes.IsEmpty
+                ? [new MountedVolume($"/var/lib/kafka/{broker.Id}", IsConfigured: true, PvcUid: "")]
+                : broker.Volumes
+        );
+    }
+
     /// <summary>Returns a log directory that is so large that a simulation never fills it.</summary>
-    private static LogDirView LogDir(KafkaNode broker) =>
-        new($"/var/lib/kafka/{broker.Id}", TotalBytes: 1L << 40, UsableBytes: 1L << 39, IsOffline: false);
+    private static LogDirContents Describe(MountedVolume volume, ImmutableArray<ReplicaSize> replicas) =>
+        new(new LogDirView(volume.Path, TotalBytes: 1L << 40, UsableBytes: 1L << 39, IsOffline: false), replicas);
 
     private ImmutableArray<PartitionError> ForEachPartition<T>(
         IEnumerable<T> requests,
@@ -121,14 +157,25 @@ internal sealed class SimulatedPlacement(
 
     private ImmutableArray<LogDirContents> ContentsOf(KafkaNode broker)
     {
+        var directories = UpdatedLogDirs(broker.Id);
+        return
+        [
+            .. directories.Volumes.Select(volume =>
+                Describe(volume, directories.ReplicasIn(volume.Path, clock.GetUtcNow()))
+            ),
+        ];
+    }
+
+    private SimulatedLogDirs UpdatedLogDirs(int broker)
+    {
         var now = clock.GetUtcNow();
-        var replicas =
+        var sizes =
             from entry in topics.Partitions
-            where entry.Partition.View.Replicas.Contains(broker.Id)
-            let bytes = (long)(
-                transfer.SizeOf(entry.Topic.Name, entry.Partition.Id) * entry.Partition.CopiedFraction(broker.Id, now)
-            )
-            select new ReplicaSize(new PartitionId(entry.Topic.Name, entry.Partition.Id), bytes, 0, IsFuture: false);
-        return [new LogDirContents(LogDir(broker), [.. replicas])];
+            where entry.Partition.View.Replicas.Contains(broker)
+            let bytes = transfer.SizeOf(entry.Topic.Name, entry.Partition.Id)
+                * entry.Partition.CopiedFraction(broker, now)
+            select KeyValuePair.Create(new PartitionId(entry.Topic.Name, entry.Partition.Id), (long)bytes);
+        _logDirs[broker].Update(sizes.ToDictionary(), now);
+        return _logDirs[broker];
     }
 }

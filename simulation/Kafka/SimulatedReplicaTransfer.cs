@@ -41,6 +41,12 @@ internal sealed class SimulatedReplicaTransfer(SimulatedSettings settings, long 
         return completesAt;
     }
 
+    /// <summary>Returns the rate at which a broker copies between its log directories.</summary>
+    public double LogDirRateOf(int broker) =>
+        settings.ForBroker(broker).GetValueOrDefault(MoveThrottle.LogDirRate)?.PerBroker is { } rate
+            ? double.Parse(rate, CultureInfo.InvariantCulture)
+            : NetworkBytesPerSecond;
+
     private double BytesPerSecond(SimulatedTopic topic, int partition, int broker) =>
         topic.Config.GetValueOrDefault(MoveThrottle.FollowerReplicas)?.Split(',').Contains($"{partition}:{broker}")
             == true

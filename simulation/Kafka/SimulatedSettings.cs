@@ -105,7 +105,7 @@ internal sealed class SimulatedSettings
         if (
             changes.Keys.FirstOrDefault(name =>
                 !DynamicSettings.IsDynamic(_version, name)
-                && name is not (MoveThrottle.LeaderRate or MoveThrottle.FollowerRate)
+                && name is not (MoveThrottle.LeaderRate or MoveThrottle.FollowerRate or MoveThrottle.LogDirRate)
             ) is
             { } name
         )

@@ -26,6 +26,9 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
     /// </summary>
     public Func<KubeObject, bool> IsRecovering { get; set; } = static _ => false;
 
+    /// <summary>Returns the scheduler's message for a PVC that no machine can use, and otherwise null.</summary>
+    public Func<KubeObject, string?> FindVolumeProblem { get; set; } = static _ => null;
+
     /// <summary>The time at which the next pod starts or terminates; null if none is pending.</summary>
     public DateTimeOffset? NextDue
     {
@@ -111,6 +114,23 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
             })
         );
 
+    private void MarkUnschedulable(KubeObject pod, string message)
+    {
+        var condition = new JsonObject
+        {
+            ["type"] = "PodScheduled",
+            ["status"] = "False",
+            ["reason"] = "Unschedulable",
+            ["message"] = message,
+            ["lastTransitionTime"] = Timestamps.Format(clock.GetUtcNow()),
+        };
+        ConcurrentDeletion.Ignore(() =>
+            api.Verbs.Update(pod.Key, new WriteRequest("kube-scheduler", "status", SimulatedUser.Controllers), json =>
+                json.GetOrAddObject("status")["conditions"] = new JsonArray(condition.DeepClone())
+            )
+        );
+    }
+
     private bool IsOnFailedNode(KubeObject pod)
     {
         lock (_lock)
@@ -141,6 +161,14 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
 
     private void Schedule(KubeObject pod)
     {
+        var pvcs = Pods.PvcsOf(pod).Select(key => api.Store.Find(key)?.Object).OfType<KubeObject>();
+        if (pvcs.Select(FindVolumeProblem).FirstOrDefault(message => message is not null) is { } problem)
+        {
+            if (pod.FindCondition("PodScheduled") is null)
+                MarkUnschedulable(pod, problem);
+            return;
+        }
+
         SetTimer(pod.Uid, timing.Start);
         var node = $"node-{(Pods.OrdinalOf(pod.Key.Name) ?? 0) % 3}";
         ConcurrentDeletion.Ignore(() =>

@@ -100,6 +100,24 @@ internal static class Pods
         && statefulSet.At("spec", "selector", "matchLabels") is { } labels
         && labels.EnumerateObject().All(label => pod.Label(label.Name) == label.Value.GetString());
 
+    public static bool HasAllVolumes(KubeObject pod, KubeObject statefulSet) =>
+        statefulSet
+            .At("spec", "volumeClaimTemplates")
+            .Items()
+            .All(template =>
+                pod.At("spec", "volumes")
+                    .Items()
+                    .Any(volume => volume.Text("name") == template.At("metadata")?.Text("name"))
+            );
+
+    /// <summary>Returns the PVCs that the pod refers to.</summary>
+    public static IEnumerable<ObjectKey> PvcsOf(KubeObject pod) =>
+        pod.At("spec", "volumes")
+            .Items()
+            .Select(volume => volume.At("persistentVolumeClaim")?.Text("claimName"))
+            .OfType<string>()
+            .Select(name => new ObjectKey(ResourceType.PersistentVolumeClaims, pod.Key.Namespace, name));
+
     private static void MountPvcs(KubeObject statefulSet, string pod, JsonObject spec)
     {
         if (statefulSet.At("spec", "volumeClaimTemplates") is not { ValueKind: JsonValueKind.Array } templates)

@@ -32,6 +32,10 @@ public sealed class SimulatedNodes
     /// </summary>
     public void StartOnly(Func<KubeObject, bool> canStart) => _kubelet.CanStart = canStart;
 
+    /// <summary>Selects the PVCs that are not bound or expanded, and whose pods are not scheduled.</summary>
+    /// <param name="findProblem">Returns the scheduler's message for such a PVC, and otherwise null.</param>
+    public void RejectVolumes(Func<KubeObject, string?> findProblem) => _kubelet.FindVolumeProblem = findProblem;
+
     /// <summary>
     /// Selects the pods that run but are not Ready because they are still recovering their logs. By default, none are.
     /// </summary>

@@ -31,7 +31,9 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
         {
             var revision = RevisionOf(statefulSet);
             AdoptOrphans(statefulSet);
-            Scale(statefulSet, revision);
+            // Kubernetes 1.20 also skips the status after an error.
+            if (!TryScale(statefulSet, revision))
+                continue;
             RollingUpdate(statefulSet, revision);
             ReportStatus(statefulSet, revision);
         }
@@ -64,7 +66,8 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
             );
     }
 
-    private void Scale(KubeObject statefulSet, string revision)
+    /// <returns>False if a pod lacks a volume, which no update can add.</returns>
+    private bool TryScale(KubeObject statefulSet, string revision)
     {
         var isOrdered = statefulSet.At("spec", "podManagementPolicy")?.GetString() == "OrderedReady";
         var replicas = Replicas(statefulSet);
@@ -73,16 +76,22 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
         {
             if (!pods.TryGetValue(ordinal, out var pod))
                 CreatePod(statefulSet, ordinal, RevisionFor(statefulSet, ordinal, revision));
+            else if (!Pods.HasAllVolumes(pod, statefulSet))
+            {
+                CreatePvcs(statefulSet, ordinal);
+                return false;
+            }
             if (isOrdered && (pod is null || !Pods.IsReady(pod)))
-                return;
+                return true;
         }
 
         foreach (var (_, pod) in pods.Where(pod => pod.Key >= replicas).OrderByDescending(pod => pod.Key))
         {
             DeletePod(pod);
             if (isOrdered)
-                return;
+                return true;
         }
+        return true;
     }
 
     /// <summary>
@@ -123,8 +132,7 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
             { Object.IsTerminating: true }
         )
             return;
-        foreach (var pvc in Pods.CreatePvcs(statefulSet, ordinal).Where(pvc => api.Store.Find(pvc.Key) is null))
-            api.Verbs.Create(pvc, SimulatedUser.Controllers, ControllerRequest.Manager);
+        CreatePvcs(statefulSet, ordinal);
         try
         {
             api.Verbs.Create(
@@ -138,6 +146,12 @@ internal sealed class StatefulSetController(SimulatedKubernetes api)
             // A pod with this name has another owner, such as a StatefulSet that was just deleted and recreated. The
             // creation is retried after that pod is removed.
         }
+    }
+
+    private void CreatePvcs(KubeObject statefulSet, int ordinal)
+    {
+        foreach (var pvc in Pods.CreatePvcs(statefulSet, ordinal).Where(pvc => api.Store.Find(pvc.Key) is null))
+            api.Verbs.Create(pvc, SimulatedUser.Controllers, ControllerRequest.Manager);
     }
 
     private void DeletePod(KubeObject pod)

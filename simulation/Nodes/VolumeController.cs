@@ -47,7 +47,7 @@ internal sealed class VolumeController(SimulatedKubernetes api, Kubelet kubelet,
             var deletedUid in _expansionDueAt.Keys.Except(pvcs.Select(pvc => pvc.Uid), StringComparer.Ordinal).ToArray()
         )
             _expansionDueAt.Remove(deletedUid);
-        foreach (var pvc in pvcs.Where(pvc => !HasRequestedSize(pvc)))
+        foreach (var pvc in pvcs.Where(pvc => !HasRequestedSize(pvc) && kubelet.FindVolumeProblem(pvc) is null))
         {
             if (pvc.Status.Phase == "Pending")
                 Bind(pvc, isResizing: false);

@@ -54,7 +54,7 @@ internal sealed class DiskLossRecorder(
             if (disk.Id is not { } id)
                 continue;
             var previous = known.Ids.GetValueOrDefault((disk.Pod, disk.Pvc)) ?? disk.StaleId ?? id;
-            if (previous != id && previous != Released && !IsReported(disk, known))
+            if (!known.HasNewConfiguration(disk) && previous != id && previous != Released && !IsReported(disk, known))
             {
                 var loss = new PlatformEvent.DiskLost(cluster.Key, disk.Pod, disk.Pvc, previous, id);
                 if (assignment.Owns(cluster.Key) && !await TryPublishAsync(loss, cancellationToken))
@@ -93,5 +93,17 @@ internal sealed class DiskLossRecorder(
         public Dictionary<(string Pod, string? Pvc), string> Ids { get; } = [];
 
         public Dictionary<string, long> PvcReplacedAt { get; } = new(StringComparer.Ordinal);
+
+        private Dictionary<string, string?> ConfigHashes { get; } = new(StringComparer.Ordinal);
+
+        /// <summary>Records the configuration of a directory, and returns whether it differs from the last one.</summary>
+        public bool HasNewConfiguration(NodeDisk disk)
+        {
+            if (disk.Pvc is not null)
+                return false;
+            var previous = ConfigHashes.GetValueOrDefault(disk.Pod);
+            ConfigHashes[disk.Pod] = disk.ConfigHash;
+            return previous != disk.ConfigHash;
+        }
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -16,6 +17,10 @@ public abstract record ClusterEffect : Effect
 {
     private ClusterEffect() { }
 
+    /// <summary>Returns whether an effect is complete only if it is planned with the placement of the replicas.</summary>
+    public static bool NeedsPlacement(Effect effect) =>
+        effect is MovePartitions or RetireVolumes { Brokers.IsEmpty: false };
+
     /// <summary>Expands volumes while they are in use.</summary>
     /// <param name="Pvcs">All PVCs of the volumes that are being expanded, including those that are complete.</param>
     public sealed record ExpandVolumes(ImmutableArray<PvcExpansion> Pvcs) : ClusterEffect
@@ -25,6 +30,41 @@ public abstract record ClusterEffect : Effect
         public string DescribeProgress() => VolumeExpansion.Describe(Pvcs);
 
         public override RiskClass Risk => RiskClass.Safe;
+    }
+
+    /// <summary>
+    /// Empties the removed volumes of one StatefulSet and releases them. A broker restarts once to close its log
+    /// directories on them, and every node restarts once to unmount them.
+    /// </summary>
+    /// <param name="Pods">The nodes that mount one of the volumes.</param>
+    /// <param name="Brokers">Those of the nodes that are brokers.</param>
+    public sealed record RetireVolumes(
+        string StatefulSet,
+        ImmutableSortedSet<int> Volumes,
+        ImmutableArray<string> Pods,
+        ImmutableArray<VolumeDrain> Brokers
+    ) : ClusterEffect
+    {
+        /// <summary>Whether the configuration of the nodes already omits the volumes.</summary>
+        public bool HasStarted { get; init; }
+
+        /// <summary>Whether every node is known to run without the volumes, so that they can be released.</summary>
+        public bool IsUnused { get; init; }
+
+        /// <summary>The rate at which each broker may copy; null for no limit.</summary>
+        public long? BytesPerSecond { get; init; }
+
+        public ReclaimPolicy ReclaimPolicy { get; init; }
+
+        /// <summary>Returns text such as <c>volume 0 of orders-brokers</c>.</summary>
+        public string DescribeVolumes() =>
+            $"{(Volumes.Count == 1 ? "volume" : "volumes")} {string.Join(", ", Volumes)} of {StatefulSet}";
+
+        public override string Describe() => ClusterEffectText.Of(this);
+
+        public override RiskClass Risk => Pods.IsEmpty ? RiskClass.Safe : RiskClass.Restart;
+
+        public override int CountRestarts() => Pods.Length + Brokers.Count(broker => broker.IsInUse);
     }
 
     /// <summary>Changes the number of nodes of one role.</summary>

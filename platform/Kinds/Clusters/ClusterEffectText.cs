@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Rules;
 using static GitOpsKafka.Platform.Balancing.ScalingText;
 
@@ -30,6 +31,24 @@ internal static class ClusterEffectText
             : request.IsRebalance ? ""
             : $" from {DescribeBrokers(plan.Moves.SelectMany(move => move.Removed))}";
         return $"{moves} {DescribeDirection(request)}{counterparts}{DescribeSize(plan)}";
+    }
+
+    /// <summary>Names the bytes, the time and the restarts. The brokers copy concurrently.</summary>
+    public static string Of(ClusterEffect.RetireVolumes effect)
+    {
+        var sizes = effect.Brokers.Select(broker => broker.Plan?.Bytes).ToList();
+        var move = sizes.Count == 0 ? "" : "move the replicas to the other volumes, ";
+        if (!sizes.Contains(null) && sizes.Sum() is > 0 and long bytes)
+        {
+            var time = effect.BytesPerSecond is { } rate
+                ? $"in about {TimeSpan.FromSeconds((sizes.Max()!.Value / rate) + 1)} at {ByteSize.Format(rate)}/s"
+                : "without a throttle";
+            move = $"move {ByteSize.Format(bytes)} to the other volumes {time}, ";
+        }
+
+        var restarts = Print.Count(effect.CountRestarts(), "further restart");
+        var reclaim = effect.ReclaimPolicy == ReclaimPolicy.Delete ? "delete" : "keep";
+        return $"retire {effect.DescribeVolumes()}: {move}perform up to {restarts}, and {reclaim} the empty PVCs";
     }
 
     /// <summary>Describes a restart, and only counts the pods and reasons that do not fit.</summary>

@@ -190,12 +190,12 @@ public sealed record Storage
     [Range(0, 999)]
     [Description(
         "ID of the volume that stores the KRaft metadata log in addition to partition data. "
-            + "Defaults to the lowest ID. Immutable."
+            + "Defaults to the lowest ID. A change moves the log in a rolling restart."
     )]
     public int? MetadataVolume { get; init; }
 
     [DefaultValue(ReclaimPolicy.Retain)]
-    [Description("Whether the PVCs are retained or deleted when a node is permanently removed.")]
+    [Description("Whether the PVCs are retained or deleted when a node or a volume is permanently removed.")]
     public ReclaimPolicy ReclaimPolicy { get; init; } = ReclaimPolicy.Retain;
 }
 
@@ -208,7 +208,10 @@ public enum ReclaimPolicy
 public sealed record Volume
 {
     [ListKey, Required, Range(0, 999)]
-    [Description("Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name.")]
+    [Description(
+        "Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. "
+            + "To shrink a volume or to change its class, give it a new ID."
+    )]
     public int Id { get; init; }
 
     [Required, MaxLength(32), Description("Size as a Kubernetes quantity, such as 100Gi. Cannot be decreased.")]

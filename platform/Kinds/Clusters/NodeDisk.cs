@@ -16,6 +16,9 @@ public sealed record NodeDisk(string Pod, string? Pvc, string? Id)
     /// <summary>The id of another directory of the same node, which the quorum still lists; usually null.</summary>
     public string? StaleId { get; init; }
 
+    /// <summary>The configuration whose change explains a new id; null if no configuration does.</summary>
+    public string? ConfigHash { get; init; }
+
     /// <summary>Returns the disks of all desired nodes. A node without persistent volumes has none.</summary>
     /// <param name="quorum">Null if the quorum was not queried.</param>
     public static IEnumerable<NodeDisk> Of(KafkaCluster cluster, ObservedState observed, QuorumView? quorum)
@@ -24,6 +27,7 @@ public sealed record NodeDisk(string Pod, string? Pvc, string? Id)
         {
             if (role.Spec.Storage is not { } storage)
                 continue;
+            var pods = PodView.FindByRole(role, observed).ToList();
             foreach (var ordinal in role.Ordinals)
             {
                 var pod = $"{role.Name}-{ordinal}";
@@ -33,7 +37,16 @@ public sealed record NodeDisk(string Pod, string? Pvc, string? Id)
                         pvc,
                         observed.Find(role.Identity.Key(ResourceType.PersistentVolumeClaims, pvc))?.Uid
                     );
-                yield return DirectoryOf(pod, role.IdOffset + ordinal, quorum);
+                // The metadata log of a broker with several volumes may have moved, which changes its directory.
+                var mayMove = !role.IsVoter && pods.Exists(view => view.Name == pod && view.Volumes.Count > 1);
+                var directory = DirectoryOf(pod, role.IdOffset + ordinal, quorum);
+                yield return mayMove
+                    ? directory with
+                    {
+                        StaleId = null,
+                        ConfigHash = pods.First(view => view.Name == pod).ConfigHash,
+                    }
+                    : directory;
             }
         }
     }

@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
@@ -30,6 +32,9 @@ public sealed record PodView(
     public int NodeId => IdOffset + Ordinal;
 
     private int IdOffset { get; init; }
+
+    /// <summary>The IDs of the persistent data volumes that the pod has.</summary>
+    public ImmutableSortedSet<int> Volumes { get; private init; } = [];
 
     /// <summary>The image of the Kafka container.</summary>
     public string? Image { get; init; }
@@ -108,7 +113,8 @@ public sealed record PodView(
     /// <summary>
     /// Returns whether the pod was created from the newest template that the StatefulSet controller has observed.
     /// </summary>
-    public bool IsCurrent(KubeObject statefulSet) => Revision == statefulSet.Status.UpdateRevision;
+    public bool IsCurrent(KubeObject statefulSet) =>
+        Revision == statefulSet.Status.UpdateRevision || StatefulSetPods.IsSubstituteRevision(Revision, statefulSet);
 
     /// <summary>
     /// Returns the parts of the cluster's spec that the node does not run with yet, and any other reasons to restart
@@ -123,7 +129,15 @@ public sealed record PodView(
     {
         if (Version is not null && Version != cluster.Spec.Version)
             yield return $"version {Version} → {cluster.Spec.Version}";
-        if (
+        var claimed = StatefulSetPods
+            .TemplatesOf(statefulSet)
+            .Select(StatefulSetPods.VolumeIdOf)
+            .OfType<int>()
+            .ToList();
+        var retiring = NumberList.Parse(statefulSet.Annotation(RemovedVolumes.RetiringAnnotation));
+        if (!Volumes.IsEmpty && !Volumes.Except(retiring).SetEquals(claimed.Except(retiring)))
+            yield return "a change of its volumes";
+        else if (
             ConfigHash is not null
             && statefulSet.At("spec", "template", "metadata", "annotations", NodeAnnotations.ConfigHash) is { } hash
             && !hash.ValueEquals(ConfigHash)
@@ -184,6 +198,13 @@ public sealed record PodView(
         {
             Image = KafkaContainerOf(pod).Text("image"),
             IdOffset = IdOffsetOf(pod),
+            Volumes =
+            [
+                .. pod.At("spec", "volumes")
+                    .Items()
+                    .Select(volume => NodeRoleView.VolumeIdOf(volume.Text("name")))
+                    .OfType<int>(),
+            ],
             NodeName = pod.At("spec", "nodeName")?.GetString(),
             HostAddress = pod.Status.HostIp,
             AnnotatedHostAddresses = pod.Annotation(NodeRuntimeAnnotations.HostAddresses),

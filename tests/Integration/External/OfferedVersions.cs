@@ -41,6 +41,7 @@ internal sealed class OfferedVersions(string server)
         [ApiKey.CreateAcls] = (2, 2),
         [ApiKey.DeleteAcls] = (2, 2),
         [ApiKey.DescribeConfigs] = (4, 4),
+        [ApiKey.AlterReplicaLogDirs] = (2, null),
         [ApiKey.DescribeLogDirs] = (2, 2),
         [ApiKey.SaslAuthenticate] = (2, 2),
         [ApiKey.CreatePartitions] = (3, 3),

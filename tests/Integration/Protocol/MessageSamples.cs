@@ -58,6 +58,7 @@ internal static class MessageSamples
                     new("resource_name'", new Dictionary<string, string?> { ["set"] = "1", ["removed"] = null }),
                 ])
             ),
+            Of(AlterLogDirsMessage.Create(new Dictionary<PartitionId, string> { [Partition] = "/data" })),
             Of(ElectLeadersMessage.Create([Partition], Timeout)),
             Of(ReassignMessage.Create([new(Partition, [1, 2])], Timeout)),
             Of(ReassignMessage.Cancel([Partition], Timeout)),

@@ -30,6 +30,9 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
 
     public string Status => Live.At("status").ToString()!;
 
+    public IEnumerable<string> Steps =>
+        platform.Events.OfType<PlatformEvent.ChangeProgressed>().Select(progress => progress.Step);
+
     public IEnumerable<PartitionMove> Moves =>
         platform.Events.OfType<PlatformEvent.ChangeProgressed>().SelectMany(step => step.Moves ?? []);
 

@@ -131,6 +131,13 @@ internal static class AnnotationsPage
             "Secret of a KafkaUser",
             "The name of the credential that is in its grace period.",
         ],
+        [
+            "gitopskafka.io/removed-volumes",
+            "ConfigMap of a role",
+            "The [removed volumes](../guides/storage.md#replace-add-or-remove-a-volume) that are being "
+                + "emptied, and those that no node uses any longer.",
+        ],
+        ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/ca-rotated-for", "Secret with a CA key", "The last rotation request that was handled."],
         [
@@ -284,6 +291,7 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka-status", "The status of resources."],
         ["gitopskafka-validation", "The annotation `gitopskafka.io/rejected-config`."],
+        ["gitopskafka-volumes", "The restart request of a pod whose volumes have changed."],
     ];
 
     public static IEnumerable<string> Names =>

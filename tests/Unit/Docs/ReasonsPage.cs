@@ -334,11 +334,6 @@ internal static class ReasonsPage
             "Reduce it to the [size limit](../limits.md#manifests).",
         ],
         [
-            "MetadataMove",
-            "The change would move the metadata log to another volume.",
-            "Revert the field that the message names. See [Storage](../guides/storage.md).",
-        ],
-        [
             "MetadataTooNew",
             "The requested Kafka version cannot read, or is not known to read, the metadata version of the "
                 + "cluster. A finalized upgrade cannot be rolled back.",
@@ -414,8 +409,8 @@ internal static class ReasonsPage
         ],
         [
             "StorageChange",
-            "The commit changes the volumes of a running cluster. Only volume expansion is supported.",
-            "Revert the change. See [Storage](../guides/storage.md).",
+            "The commit changes a volume in a way that its existing PVCs cannot follow.",
+            "Give the volume a new `id`, or revert the change. See [Storage](../guides/storage.md).",
         ],
         [
             "TenantDeletionPending",
@@ -437,6 +432,11 @@ internal static class ReasonsPage
             "VolumesCannotGrow",
             "A PVC has no storage class, or its class does not allow expansion.",
             "Set `allowVolumeExpansion: true` on the class, or revert the change.",
+        ],
+        [
+            "VolumesTooSmall",
+            "The replicas of a removed volume do not fit on the other volumes of their broker.",
+            "Commit a larger size or another volume. See [Storage](../guides/storage.md).",
         ],
         [
             "VoterChange",

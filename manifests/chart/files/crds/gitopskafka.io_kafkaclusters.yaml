@@ -161,13 +161,13 @@ spec:
                       type: object
                       properties:
                         metadataVolume:
-                          description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. Immutable.
+                          description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. A change moves the log in a rolling restart.
                           type: integer
                           format: int32
                           minimum: 0
                           maximum: 999
                         reclaimPolicy:
-                          description: Whether the PVCs are retained or deleted when a node is permanently removed.
+                          description: Whether the PVCs are retained or deleted when a node or a volume is permanently removed.
                           default: Retain
                           type: string
                           enum:
@@ -184,7 +184,7 @@ spec:
                                 type: string
                                 maxLength: 253
                               id:
-                                description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name.
+                                description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. To shrink a volume or to change its class, give it a new ID.
                                 type: integer
                                 format: int32
                                 minimum: 0
@@ -487,13 +487,13 @@ spec:
                     type: object
                     properties:
                       metadataVolume:
-                        description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. Immutable.
+                        description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. A change moves the log in a rolling restart.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 999
                       reclaimPolicy:
-                        description: Whether the PVCs are retained or deleted when a node is permanently removed.
+                        description: Whether the PVCs are retained or deleted when a node or a volume is permanently removed.
                         default: Retain
                         type: string
                         enum:
@@ -510,7 +510,7 @@ spec:
                               type: string
                               maxLength: 253
                             id:
-                              description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name.
+                              description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. To shrink a volume or to change its class, give it a new ID.
                               type: integer
                               format: int32
                               minimum: 0
@@ -813,13 +813,13 @@ spec:
                     type: object
                     properties:
                       metadataVolume:
-                        description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. Immutable.
+                        description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. A change moves the log in a rolling restart.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 999
                       reclaimPolicy:
-                        description: Whether the PVCs are retained or deleted when a node is permanently removed.
+                        description: Whether the PVCs are retained or deleted when a node or a volume is permanently removed.
                         default: Retain
                         type: string
                         enum:
@@ -836,7 +836,7 @@ spec:
                               type: string
                               maxLength: 253
                             id:
-                              description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name.
+                              description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. To shrink a volume or to change its class, give it a new ID.
                               type: integer
                               format: int32
                               minimum: 0
@@ -1894,13 +1894,13 @@ spec:
                     type: object
                     properties:
                       metadataVolume:
-                        description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. Immutable.
+                        description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. A change moves the log in a rolling restart.
                         type: integer
                         format: int32
                         minimum: 0
                         maximum: 999
                       reclaimPolicy:
-                        description: Whether the PVCs are retained or deleted when a node is permanently removed.
+                        description: Whether the PVCs are retained or deleted when a node or a volume is permanently removed.
                         default: Retain
                         type: string
                         enum:
@@ -1917,7 +1917,7 @@ spec:
                               type: string
                               maxLength: 253
                             id:
-                              description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name.
+                              description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. To shrink a volume or to change its class, give it a new ID.
                               type: integer
                               format: int32
                               minimum: 0

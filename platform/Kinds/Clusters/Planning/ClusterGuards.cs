@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -28,31 +29,14 @@ internal static class ClusterGuards
     {
         var identity = new ClusterIdentity(cluster, "");
         return PoolGuard.Check(cluster, observed)
-            ?? CheckStorageChange(objects.Outdated)
+            ?? VolumeGuard.Check(identity, observed)
             ?? CheckVolumeExpansion(objects.Pvcs, observed)
-            ?? CheckMetadataMove(cluster, previous)
             ?? CheckModeChange(identity, previous)
             ?? CheckInternalTlsChange(cluster, previous)
             ?? CheckIsolationChange(cluster, previous)
             ?? CheckVoterCount(identity, previous, observed)
             ?? CheckDowngrade(cluster, observed);
     }
-
-    /// <summary>Allows only an increase in size for the PVCs of an existing StatefulSet.</summary>
-    private static BlockReason? CheckStorageChange(ImmutableArray<ChildDifference> children) =>
-        children
-            .Where(child => child.RequiresReplacement)
-            .SelectMany(child => child.Deltas)
-            .FirstOrDefault(delta =>
-                ChildDifference.IsInVolumeClaimTemplates(delta) && !VolumeExpansion.IsExpansion(delta)
-            )
-            is { } delta
-            ? new BlockReason(
-                "StorageChange",
-                $"{delta}: the volumes of a running cluster can only be expanded, and other storage changes "
-                    + "are not supported yet; revert the change to spec.*.storage"
-            )
-            : null;
 
     /// <summary>
     /// Blocks an expansion that the storage class does not allow. If the storage class was not observed, Kubernetes
@@ -78,11 +62,6 @@ internal static class ClusterGuards
 
     private static bool CannotExpand(PvcExpansion pvc, ObservedState observed) =>
         pvc.StorageClass is null || new LiveRelatedResources(observed).AllowsVolumeExpansion(pvc.StorageClass) == false;
-
-    private static BlockReason? CheckMetadataMove(KafkaCluster cluster, KafkaCluster? previous) =>
-        previous is not null && MetadataVolumeRules.CheckVolumeUnchanged(previous, cluster).FirstOrDefault() is { } move
-            ? new BlockReason("MetadataMove", $"{move.Path}: {move.Detail}")
-            : null;
 
     private static BlockReason? CheckModeChange(ClusterIdentity identity, KafkaCluster? previous) =>
         previous is not null && previous.Spec.Zookeeper is not null != identity.UsesZooKeeper

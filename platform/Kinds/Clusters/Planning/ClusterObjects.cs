@@ -36,7 +36,7 @@ internal sealed record ClusterObjects(
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => rendered.Compare(child, observed))
                     .Select(DetachedPods.RecreateIfDetaching)
-                    .Where(child => child.MustApply && !LacksOnlyVolumeReport(child))
+                    .Where(child => child.MustApply && !HasOnlyEarlierScript(child))
                     .Where(child => changesSpec || !MissedRemovals.CanWait(child, cluster, observed)),
             ],
             [
@@ -44,10 +44,15 @@ internal sealed record ClusterObjects(
                 .. LeftoverControllerPvcs.Of(cluster, observed),
             ],
             VolumeExpansion.Of(cluster, observed)
-        );
+        )
+        {
+            HasRemovedVolumes = !cluster.Layout.Volumes.IsEmpty,
+        };
     }
 
-    public bool AreUpToDate => Outdated.IsEmpty && Obsolete.IsEmpty && !NeedVolumeExpansion;
+    private bool HasRemovedVolumes { get; init; }
+
+    public bool AreUpToDate => Outdated.IsEmpty && Obsolete.IsEmpty && !NeedVolumeExpansion && !HasRemovedVolumes;
 
     /// <summary>Whether a volume is smaller than desired.</summary>
     public bool NeedVolumeExpansion => Pvcs.Any(pvc => !pvc.IsExpanded);
@@ -56,12 +61,12 @@ internal sealed record ClusterObjects(
     /// Returns whether a ConfigMap differs only by the start script of an earlier release. That script stays until the
     /// ConfigMap changes anyway, so that an upgrade changes no cluster.
     /// </summary>
-    private static bool LacksOnlyVolumeReport(ChildDifference child) =>
+    private static bool HasOnlyEarlierScript(ChildDifference child) =>
         child.Deltas.Length == 1
         && child.Desired.At("data", ConfigFiles.StartFile)?.GetString() is { } desired
         && child.Live?.At("data", ConfigFiles.StartFile)?.GetString() is { } live
         && live != desired
-        && live == StartScript.WithoutVolumeReport(desired);
+        && StartScript.EarlierVersionsOf(desired).Contains(live);
 
     /// <summary>
     /// Returns the objects that the cluster owns and no longer needs. A StatefulSet counts only if it is an empty pool.

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -46,6 +47,7 @@ internal static class ClusterPlanning
                 : next;
         }
 
+        var volumes = VolumeRetirement.Plan(scale.EffectiveCluster, uid, restarts, observed).ToList();
         // A pending configuration differs because its change is not complete, which is not drift.
         var settingDrift = SettingPlanning.Deltas(isPending ? null : settings);
         var change = difference.ToChange(
@@ -61,6 +63,7 @@ internal static class ClusterPlanning
                 .. settings is null ? Array.Empty<Effect>() : [settings],
                 .. MoveEffects(difference, cluster, scale, observed),
                 .. new Effect?[] { restarts, voters }.OfType<Effect>(),
+                .. volumes,
             ],
             (
                 difference.IsManifestApplied
@@ -74,7 +77,9 @@ internal static class ClusterPlanning
                 objects,
                 observed,
                 difference.Previous is { } previous ? ResourceJson.TryRead<KafkaCluster>(previous.Json) : null
-            ) ?? scale.Blocked
+            )
+                ?? scale.Blocked
+                ?? VolumeRetirement.CheckFit(volumes)
         );
         return MissedRemovals.MarkAsDue(change, objects);
     }

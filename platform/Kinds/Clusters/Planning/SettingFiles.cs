@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -87,7 +88,7 @@ public static class SettingFiles
         ObservedState observed
     )
     {
-        var identity = new ClusterIdentity(cluster, uid);
+        var identity = new ClusterIdentity(ClusterLayout.AddTo(cluster, observed), uid);
         var brokers = observed.Settings[cluster.Key].Brokers.Values.ToArray();
         foreach (var role in identity.Roles.Where(role => !role.IsZooKeeper))
         {

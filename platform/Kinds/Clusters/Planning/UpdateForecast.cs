@@ -81,7 +81,7 @@ public static class UpdateForecast
         UnmanagedResources.IsUnmanaged(old) || deltas is [{ Path: BrokerReplicasPath }];
 
     private static bool IsDisruptive(Effect effect) =>
-        effect is ClusterEffect.RestartNodes or ClusterEffect.MovePartitions;
+        effect is ClusterEffect.RestartNodes or ClusterEffect.MovePartitions or ClusterEffect.RetireVolumes;
 
     /// <summary>
     /// Returns whether an effect that is already pending includes the other effect, so that the other adds no work.

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -52,13 +54,6 @@ internal static class VolumeExpansion
             ToJson(pvc.Desired)
         );
 
-    /// <summary>Returns whether the delta increases the size in a volume claim template.</summary>
-    public static bool IsExpansion(FieldDelta delta) =>
-        delta.Path.EndsWith("].spec.resources.requests.storage", StringComparison.Ordinal)
-        && Quantity.TryParse(delta.Before?.ToString(), out var before)
-        && Quantity.TryParse(delta.After?.ToString(), out var after)
-        && before < after;
-
     /// <summary>
     /// Keeps the smaller sizes in the volume claim templates of a StatefulSet while one of its nodes is failing, so
     /// that its other fields can be updated in place. The expansion of that node's PVC may never finish, and a
@@ -75,9 +70,10 @@ internal static class VolumeExpansion
             return rendered;
         var kept = (
             from desired in templates.EnumerateArray().Index()
-            join current in liveTemplates.EnumerateArray() on NameOf(desired.Item) equals NameOf(current)
-            where RequestOf(current) < RequestOf(desired.Item)
-            select (desired.Index, Size: RequestOf(current))
+            join current in liveTemplates.EnumerateArray()
+                on StatefulSetPods.NameOf(desired.Item) equals StatefulSetPods.NameOf(current)
+            where VolumeClaims.RequestOf(current) < VolumeClaims.RequestOf(desired.Item)
+            select (desired.Index, Size: VolumeClaims.RequestOf(current))
         ).ToList();
         if (kept.Count == 0 || !PodView.Of(live, observed).Any(pod => pod.IsFailing))
             return rendered;
@@ -86,14 +82,6 @@ internal static class VolumeExpansion
             json["spec"]!["volumeClaimTemplates"]![index]!["spec"]!["resources"]!["requests"]!["storage"] = $"{size}";
         return KubeObject.Of(rendered.Key.Type, json);
     }
-
-    private static string NameOf(JsonElement template) =>
-        template.GetProperty("metadata").GetProperty("name").ToString();
-
-    private static Quantity RequestOf(JsonElement pvc) =>
-        Quantity.Parse(
-            pvc.GetProperty("spec").GetProperty("resources").GetProperty("requests").GetProperty("storage").ToString()
-        );
 
     private static ImmutableArray<PvcExpansion> OfVolume(NodeRoleView role, Volume volume, ObservedState observed)
     {
@@ -118,14 +106,15 @@ internal static class VolumeExpansion
         && templates
             .EnumerateArray()
             .Any(template =>
-                NameOf(template) == NodeRoleView.PvcTemplateName(volume) && RequestOf(template) < volume.Size
+                StatefulSetPods.NameOf(template) == NodeRoleView.PvcTemplateName(volume)
+                && VolumeClaims.RequestOf(template) < volume.Size
             );
 
-    private static PvcExpansion Of(KubeObject pvc, Quantity desiredSize) =>
+    public static PvcExpansion Of(KubeObject pvc, Quantity desiredSize) =>
         new(
             pvc.Key,
             pvc.At("spec", "storageClassName")?.GetString() is { Length: > 0 } storageClass ? storageClass : null,
-            RequestOf(pvc.Json),
+            VolumeClaims.RequestOf(pvc.Json),
             pvc.Status.Capacity,
             desiredSize,
             ResizeStateOf(pvc)

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -97,6 +99,21 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
 
     /// <summary>Returns the name of a volume's PVC template. A node's PVC is named <c>template-pod</c>.</summary>
     public static string PvcTemplateName(Volume volume) => $"data-{volume.Id}";
+
+    public ObjectKey PvcKey(int volume, int ordinal) =>
+        Identity.Key(ResourceType.PersistentVolumeClaims, $"data-{volume}-{PodName(ordinal)}");
+
+    /// <summary>Returns the ID in the name of a PVC template, or in the path of a log directory.</summary>
+    public static int? VolumeIdOf(string? nameOrPath) =>
+        nameOrPath?.Split("data-") is ["" or $"{DataPath}/", var rest] ? NumberList.ParseOne(rest.Split('/')[0]) : null;
+
+    public static string LogDirOf(int volume) => LogDir(Folder(volume));
+
+    public RemovedVolumes RemovedVolumes =>
+        Identity.Cluster.Layout.Volumes.GetValueOrDefault(Name, RemovedVolumes.None);
+
+    /// <summary>The desired volumes, and then the removed ones that may still have data.</summary>
+    public IEnumerable<Volume> MountedVolumes => (Spec.Storage?.Volumes ?? []).Concat(RemovedVolumes.Retiring);
 
     public IEnumerable<string> LogDirs => DataFolders.Select(LogDir);
 

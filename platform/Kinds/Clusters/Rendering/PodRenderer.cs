@@ -270,7 +270,7 @@ internal static class PodRenderer
             yield return new V1VolumeMount { Name = "facts", MountPath = NodeRuntimeAnnotations.Folder };
         if (role.Spec.Storage is null)
             yield return new V1VolumeMount { Name = "data", MountPath = $"{NodeRoleView.DataPath}/data" };
-        foreach (var volume in role.Spec.Storage?.Volumes ?? [])
+        foreach (var volume in role.MountedVolumes)
             yield return new V1VolumeMount
             {
                 Name = $"data-{volume.Id}",

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using k8s.Models;
 
@@ -11,10 +12,16 @@ internal static class RoleMetadata
     {
         var metadata = Of(role, ResourceType.StatefulSets, role.Name);
         Annotate(metadata, DetachedPods.Annotation, NumberList.Format(DetachedPods.OrdinalsOf(role)));
+        Annotate(metadata, RemovedVolumes.RetiringAnnotation, NumberList.Format(role.RemovedVolumes.RetiringIds));
         return metadata;
     }
 
-    public static V1ObjectMeta OfConfigMap(NodeRoleView role) => Of(role, ResourceType.ConfigMaps, role.ConfigMapName);
+    public static V1ObjectMeta OfConfigMap(NodeRoleView role)
+    {
+        var metadata = Of(role, ResourceType.ConfigMaps, role.ConfigMapName);
+        Annotate(metadata, RemovedVolumes.Annotation, role.RemovedVolumes.Serialize());
+        return metadata;
+    }
 
     private static V1ObjectMeta Of(NodeRoleView role, ResourceType type, string name)
     {

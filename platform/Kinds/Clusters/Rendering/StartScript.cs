@@ -31,17 +31,25 @@ internal static class StartScript
     /// (KIP-975), which halve the CPU time of a start. Java ignores an archive that another JVM
     /// created.</para></remarks>
     public static string Render(NodeRoleView role) =>
-        Compose(role, ReportFullVolume + (role.Identity.UsesZooKeeper ? "" : RejoinQuorum(role.Identity)));
+        Compose(
+            role,
+            ReportFullVolume
+                + (role.Spec.Storage is null ? "" : VolumeScript.Text)
+                + (role.Identity.UsesZooKeeper ? "" : RejoinQuorum(role.Identity))
+        );
 
     /// <summary>
-    /// Returns the script for the configuration hash. It omits the lines that only matter if a volume is full or lost,
-    /// so that no node restarts for them.
+    /// Returns the script for the configuration hash. It omits the lines that only matter if a volume is full, lost
+    /// or replaced, so that no node restarts for them.
     /// </summary>
     public static string ForConfigHash(NodeRoleView role) => Compose(role, "");
 
-    /// <summary>Returns a rendered script as the releases that did not report full volumes rendered it.</summary>
-    public static string WithoutVolumeReport(string script) =>
-        script.Replace(ReportFullVolume, "", StringComparison.Ordinal);
+    /// <summary>Returns a rendered script as each of the earlier releases rendered it.</summary>
+    public static string[] EarlierVersionsOf(string script)
+    {
+        var withFixedVolumes = script.Replace(VolumeScript.Text, "", StringComparison.Ordinal);
+        return [withFixedVolumes, withFixedVolumes.Replace(ReportFullVolume, "", StringComparison.Ordinal)];
+    }
 
     private static string Compose(NodeRoleView role, string recovery) =>
         Setup

@@ -60,7 +60,7 @@ internal static class StatefulSetRenderer
     /// identifies the nodes that run an old configuration. It excludes dynamic settings (<see cref="DynamicSettings"/>)
     /// and files that nodes reload (<see cref="JmxExporter"/>).
     /// </summary>
-    private static string ConfigHash(NodeRoleView role)
+    public static string ConfigHash(NodeRoleView role)
     {
         var data = ConfigMapRenderer.Data(role);
         if (!role.IsZooKeeper)
@@ -74,7 +74,9 @@ internal static class StatefulSetRenderer
     }
 
     private static List<V1PersistentVolumeClaim>? PvcTemplates(NodeRoleView role) =>
-        role.Spec.Storage?.Volumes.OrderBy(volume => volume.Id).Select(PvcTemplate).ToList();
+        role.Spec.Storage is null
+            ? null
+            : role.MountedVolumes.OrderBy(volume => volume.Id).Select(PvcTemplate).ToList();
 
     private static V1PersistentVolumeClaim PvcTemplate(Volume volume) =>
         new()

@@ -15,32 +15,7 @@ internal static class MetadataVolumeRules
                 + "A cluster that uses ZooKeeper has no metadata log.",
             CheckVolumeExists
         ),
-        Rule.Transition<KafkaCluster>(
-            "KC-033",
-            Severity.Deny,
-            "The metadata log stays on the same volume",
-            "Nodes would start with an empty metadata log, and a quorum of such nodes would lose every topic.",
-            (old, cluster, _) => CheckVolumeUnchanged(old, cluster)
-        ),
     ];
-
-    /// <summary>
-    /// Reports a change after which nodes would expect their metadata log on another volume. If <c>metadataVolume</c>
-    /// is not set, adding a volume with a lower id is such a change.
-    /// </summary>
-    public static IEnumerable<Finding> CheckVolumeUnchanged(KafkaCluster old, KafkaCluster cluster) =>
-        from pair in NodeGroup.PairByRole(old, cluster)
-        let oldVolume = pair.Old.MetadataVolume
-        where
-            cluster.Spec.Zookeeper is null
-            && oldVolume is not null
-            && pair.New.MetadataVolume is not null
-            && pair.New.MetadataVolume != oldVolume
-        select Finding.Forbidden(
-            Path(pair.New),
-            $"the metadata log is on volume {oldVolume} and cannot move to volume {pair.New.MetadataVolume}; "
-                + $"set it to {oldVolume}"
-        );
 
     private static IEnumerable<Finding> CheckVolumeExists(KafkaCluster cluster, RuleInput input)
     {

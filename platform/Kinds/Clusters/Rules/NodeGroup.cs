@@ -32,9 +32,6 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
     public (int Index, Volume Volume)[] Volumes =>
         NonNullItems.Map(Role.Storage?.Volumes, static (index, volume) => (index, volume));
 
-    /// <summary>The id of the volume that holds the metadata log, or null with ephemeral storage.</summary>
-    public int? MetadataVolume => Role.Storage?.MetadataVolume ?? Volumes.Min(entry => (int?)entry.Volume.Id);
-
     /// <summary>Returns the name of the group's StatefulSet, such as <c>orders-brokers</c>.</summary>
     public string StatefulSetName(KafkaCluster cluster) =>
         Role is BrokerPoolSpec pool

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -17,7 +18,7 @@ internal static class VolumeRules
         Rule.Transition<KafkaCluster>(
             "KC-027",
             Severity.Deny,
-            "Volumes cannot shrink",
+            "A volume cannot shrink under the same id",
             "Kubernetes cannot reduce the size of a PVC.",
             CheckNotShrunk
         ),
@@ -25,7 +26,7 @@ internal static class VolumeRules
             "KC-028",
             Severity.Deny,
             "A volume's storage class and selector are immutable",
-            "Kubernetes cannot change either field of an existing PVC, so the data would have to be moved.",
+            "Kubernetes cannot change either field of an existing PVC. A volume with a new id gets new PVCs.",
             (old, cluster, _) => CheckClassUnchanged(old, cluster).Concat(CheckSelectorUnchanged(old, cluster))
         ),
         Rule.Transition<KafkaCluster>(
@@ -46,8 +47,8 @@ internal static class VolumeRules
         Rule.Transition<KafkaCluster>(
             "KC-032",
             Severity.Deny,
-            "Volumes cannot be removed",
-            "The replicas on the volume would be lost.",
+            "The volumes of ZooKeeper servers cannot be removed",
+            "The worker can move only the data of Kafka nodes to another volume.",
             CheckNotRemoved
         ),
         Rule.State<KafkaCluster>(
@@ -76,7 +77,10 @@ internal static class VolumeRules
                     is { } templateSize
                 && templateSize <= pair.New.Size
             )
-        select Finding.Forbidden(pair.Path.Field("size"), $"cannot shrink from {pair.Old.Size} to {pair.New.Size}");
+        select Finding.Forbidden(
+            pair.Path.Field("size"),
+            $"cannot shrink from {pair.Old.Size} to {pair.New.Size}; {RemedyFor(pair.Nodes)}"
+        );
 
     /// <summary>
     /// If a volume names no storage class, only its PVC shows the class. The plan reports the problem in that case.
@@ -98,7 +102,8 @@ internal static class VolumeRules
         where pair.New.Class != pair.Old.Class
         select Finding.Forbidden(
             pair.Path.Field("class"),
-            $"cannot change from {DescribeClass(pair.Old.Class)} to {DescribeClass(pair.New.Class)}"
+            $"cannot change from {DescribeClass(pair.Old.Class)} to {DescribeClass(pair.New.Class)}; "
+                + RemedyFor(pair.Nodes)
         );
 
     private static IEnumerable<Finding> CheckSelectorUnchanged(KafkaCluster old, KafkaCluster cluster) =>
@@ -106,7 +111,7 @@ internal static class VolumeRules
         where !SelectorsEqual(pair.Old.Selector, pair.New.Selector)
         select Finding.Forbidden(
             pair.Path.Field("selector"),
-            "cannot change after creation: existing PVCs stay bound to their volumes; revert the change"
+            $"cannot change after creation: existing PVCs stay bound to their volumes; {RemedyFor(pair.Nodes)}"
         );
 
     /// <summary>
@@ -118,6 +123,9 @@ internal static class VolumeRules
 
     private static JsonElement ToJson(LabelSelector? selector) =>
         JsonSerializer.SerializeToElement(selector, ResourceJson.Options);
+
+    private static string RemedyFor(NodeGroup nodes) =>
+        nodes.Role is ZooKeeperNodes ? "revert the change" : VolumeGuard.Remedy;
 
     private static string DescribeClass(string? storageClass) =>
         storageClass is null ? "the default class" : Print.Value(storageClass);
@@ -157,14 +165,13 @@ internal static class VolumeRules
 
     private static IEnumerable<Finding> CheckNotRemoved(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
         from pair in NodeGroup.PairByRole(old, cluster)
-        where pair.New.Role.Storage is not null
+        where pair.New.Role is ZooKeeperNodes { Storage: not null }
         from removedId in pair
             .Old.Volumes.Select(entry => entry.Volume.Id)
             .Except(pair.New.Volumes.Select(entry => entry.Volume.Id))
         select Finding.Forbidden(
             pair.New.VolumesPath,
-            $"volume {removedId} still hosts replicas; keep it, because volumes cannot be removed from a "
-                + "running cluster"
+            $"volume {removedId} cannot be removed from a running ensemble; keep it"
         );
 
     private static IEnumerable<Finding> CheckSelectors(KafkaCluster cluster, RuleInput input) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -18,6 +19,9 @@ public sealed record ClusterLayout
     /// <summary>The brokers that keep their generated objects until they are drained.</summary>
     public ImmutableSortedSet<int> LeavingBrokers { get; init; } = [];
 
+    /// <summary>The volumes that were removed from the spec, by the name of their StatefulSet.</summary>
+    internal ImmutableDictionary<string, RemovedVolumes> Volumes { get; init; } = [];
+
     /// <summary>Returns the cluster with its live layout, apart from the <see cref="LeavingBrokers"/>.</summary>
     /// <returns>The same instance if nothing is being removed.</returns>
     public static KafkaCluster AddTo(KafkaCluster cluster, ObservedState observed)
@@ -25,7 +29,10 @@ public sealed record ClusterLayout
         if (!ReferenceEquals(cluster.Layout, AsDeclared))
             return cluster;
         var pools = PoolRecord.FindRemoved(cluster, observed);
-        return pools.IsEmpty ? cluster : cluster with { Layout = new ClusterLayout { RemovedPools = pools } };
+        if (!pools.IsEmpty)
+            cluster = cluster with { Layout = new ClusterLayout { RemovedPools = pools } };
+        var volumes = RemovedVolumes.FindAll(cluster, observed);
+        return volumes.IsEmpty ? cluster : cluster with { Layout = cluster.Layout with { Volumes = volumes } };
     }
 
     /// <summary>Returns the cluster with the given brokers in addition to the desired ones.</summary>

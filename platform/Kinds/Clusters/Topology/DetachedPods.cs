@@ -38,7 +38,8 @@ public static class DetachedPods
     internal static int CountAttached(NodeRoleView role)
     {
         var firstGap = CountWithoutGap(role.DesiredOrdinals);
-        return firstGap < role.Spec.Replicas ? firstGap : CountWithoutGap(role.Ordinals);
+        var count = firstGap < role.Spec.Replicas ? firstGap : CountWithoutGap(role.Ordinals);
+        return Math.Min(count, role.RemovedVolumes.FirstUnbound ?? count);
     }
 
     internal static IEnumerable<int> OrdinalsOf(NodeRoleView role) => role.Ordinals.Skip(CountAttached(role));

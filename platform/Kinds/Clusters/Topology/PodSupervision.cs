@@ -58,12 +58,7 @@ public sealed record PodSupervision(
                 returning.Add(DetachedPods.OwnerPatch(pod, statefulSet, isDetached: false));
         }
 
-        // A pod that is created before the status names the revision must restart once more.
-        var creatable =
-            isStuck ? members
-            : statefulSet.IsStatusCurrent ? detached
-            : [];
-        var missing = creatable
+        var missing = (isStuck ? members : detached)
             .Where(ordinal => observed.Find(DetachedPods.PodKey(statefulSet, ordinal)) is null)
             .SelectMany(ordinal => StatefulSetPods.Build(statefulSet, ordinal, observed));
         return new PodSupervision([.. missing], surplus.ToImmutable(), returning.ToImmutable());

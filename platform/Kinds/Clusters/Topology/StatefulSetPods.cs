@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -11,16 +13,25 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
 /// </summary>
 internal static class StatefulSetPods
 {
+    private const string SubstitutePrefix = "template.";
+
     /// <returns>The missing PVCs and then the pod. Empty while one of the PVCs is being deleted.</returns>
     public static IEnumerable<KubeObject> Build(KubeObject statefulSet, int ordinal, ObservedState observed)
     {
         var pod = DetachedPods.PodKey(statefulSet, ordinal);
         var claims = TemplatesOf(statefulSet).ToDictionary(NameOf, template => BuildPvc(statefulSet, template, pod));
+        var unused = NumberList
+            .Parse(statefulSet.Annotation(RemovedVolumes.RetiringAnnotation))
+            .Select(id => $"data-{id}")
+            .Where(name => claims.TryGetValue(name, out var pvc) && VolumeClaims.WasNeverBound(observed.Find(pvc.Key)))
+            .ToList();
+        foreach (var name in unused)
+            claims.Remove(name);
         if (claims.Values.Any(pvc => observed.Find(pvc.Key) is { IsTerminating: true }))
             return [];
         return claims
             .Values.Where(pvc => observed.Find(pvc.Key) is null)
-            .Append(BuildPod(statefulSet, ordinal, claims));
+            .Append(BuildPod(statefulSet, ordinal, claims, unused));
     }
 
     /// <summary>Returns whether the pod is older than one of the volume claim templates.</summary>
@@ -31,10 +42,20 @@ internal static class StatefulSetPods
             .Except(volumes.EnumerateArray().Select(volume => volume.Text("name")))
             .Any();
 
+    /// <summary>Returns whether a pod was built from this template before the status named its revision.</summary>
+    public static bool IsSubstituteRevision(string revision, KubeObject statefulSet) =>
+        revision.StartsWith(SubstitutePrefix, StringComparison.Ordinal)
+        && revision == SubstituteRevisionOf(statefulSet);
+
     public static IEnumerable<JsonElement> TemplatesOf(KubeObject? statefulSet) =>
         (statefulSet?.At("spec", "volumeClaimTemplates")).Items();
 
     public static string NameOf(JsonElement template) => template.At("metadata")?.Text("name") ?? "";
+
+    public static int? VolumeIdOf(JsonElement template) => NodeRoleView.VolumeIdOf(NameOf(template));
+
+    private static string SubstituteRevisionOf(KubeObject statefulSet) =>
+        SubstitutePrefix + CanonicalJson.Hash(statefulSet.At("spec", "template")!.Value)[..16];
 
     private static KubeObject BuildPvc(KubeObject statefulSet, JsonElement template, ObjectKey pod)
     {
@@ -47,13 +68,19 @@ internal static class StatefulSetPods
         return ToObject(ResourceType.PersistentVolumeClaims, metadata, ToNode(template.At("spec")));
     }
 
-    private static KubeObject BuildPod(KubeObject statefulSet, int ordinal, Dictionary<string, KubeObject> claims)
+    /// <param name="unused">The retiring volumes that the pod omits, because it would wait for them in vain.</param>
+    private static KubeObject BuildPod(
+        KubeObject statefulSet,
+        int ordinal,
+        Dictionary<string, KubeObject> claims,
+        List<string> unused
+    )
     {
         var key = DetachedPods.PodKey(statefulSet, ordinal);
         var labels = ToNode(statefulSet.At("spec", "template", "metadata", "labels"));
         labels["controller-revision-hash"] = statefulSet.IsStatusCurrent
             ? statefulSet.Status.UpdateRevision
-            : "unknown";
+            : SubstituteRevisionOf(statefulSet);
         labels["statefulset.kubernetes.io/pod-name"] = key.Name;
         labels["apps.kubernetes.io/pod-index"] = $"{ordinal}";
         var metadata = new JsonObject
@@ -73,6 +100,8 @@ internal static class StatefulSetPods
             var source = new JsonObject { ["claimName"] = pvc.Key.Name };
             spec["volumes"]!.AsArray().Add(new JsonObject { ["name"] = name, ["persistentVolumeClaim"] = source });
         }
+        foreach (var container in spec["containers"]!.AsArray())
+            container!["volumeMounts"]?.AsArray().RemoveAll(mount => unused.Contains($"{mount!["name"]}"));
         return ToObject(ResourceType.Pods, metadata, spec);
     }
 

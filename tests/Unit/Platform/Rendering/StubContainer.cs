@@ -19,6 +19,11 @@ internal sealed class StubContainer : IDisposable
             _root.CreateSubdirectory(folder);
         foreach (var (file, text) in config)
             File.WriteAllText(Resolve($"etc/kafka-config/{file}"), RebasePaths(text));
+        var logDirs = config
+            .Values.SelectMany(text => text.Split('\n'))
+            .Where(line => line.StartsWith("log.dirs=/", StringComparison.Ordinal));
+        foreach (var logDir in logDirs.SelectMany(line => line.Split('=', ',').Skip(1)))
+            Directory.CreateDirectory(Path.GetDirectoryName(HostPath(logDir))!);
         WriteProgram(
             "kafka-storage.sh",
             formatCommands

@@ -356,33 +356,38 @@ internal static class ClusterCases
         Denies(
             "KC-027",
             Update(Prod, Prod.Brokers(Nodes(3, Disk(50)))),
-            "spec.brokers.storage.volumes[0].size: Forbidden: cannot shrink from 100Gi to 50Gi",
+            "spec.brokers.storage.volumes[0].size: Forbidden: cannot shrink from 100Gi to 50Gi; "
+                + "give the volume a new id, and the worker moves the data",
             Update(Prod, Prod.Brokers(Nodes(3, Disk(200))))
         ),
         Denies(
             "KC-028",
             Update(Prod.Brokers(Nodes(3, Disk(100, 0, "gp2"))), Prod.Brokers(Nodes(3, Disk(100, 0, "gp3")))),
-            "spec.brokers.storage.volumes[0].class: Forbidden: cannot change from \"gp2\" to \"gp3\"",
+            "spec.brokers.storage.volumes[0].class: Forbidden: cannot change from \"gp2\" to \"gp3\"; "
+                + "give the volume a new id, and the worker moves the data",
             Update(Prod, Prod.Brokers(Nodes(3, Disk(100), Disk(100, 1, "gp3"))))
         ),
         Denies(
             "KC-028",
             Update(Prod, Prod.Brokers(Nodes(3, Disk(100, 0, "gp3")))),
-            "spec.brokers.storage.volumes[0].class: Forbidden: cannot change from the default class to \"gp3\"",
+            "spec.brokers.storage.volumes[0].class: Forbidden: cannot change from the default class to \"gp3\"; "
+                + "give the volume a new id, and the worker moves the data",
             Update(Prod.Brokers(Nodes(3, Disk(100, 0, "gp3"))), Prod.Brokers(Nodes(3, Disk(200, 0, "gp3"))))
         ),
         Denies(
             "KC-028",
             Update(Prod.Brokers(WithVolumeSelector("disk", "kafka")), Prod.Brokers(WithVolumeSelector("disk", "nvme"))),
             "spec.brokers.storage.volumes[0].selector: Forbidden: cannot change after creation: "
-                + "existing PVCs stay bound to their volumes; revert the change",
+                + "existing PVCs stay bound to their volumes; "
+                + "give the volume a new id, and the worker moves the data",
             Update(Prod.Brokers(WithVolumeSelector("disk", "kafka")), Prod.Brokers(WithVolumeSelector("disk", "kafka")))
         ),
         Denies(
             "KC-028",
             Update(Prod.Brokers(WithVolumeSelector("disk", "kafka")), Prod),
             "spec.brokers.storage.volumes[0].selector: Forbidden: cannot change after creation: "
-                + "existing PVCs stay bound to their volumes; revert the change",
+                + "existing PVCs stay bound to their volumes; "
+                + "give the volume a new id, and the worker moves the data",
             Update(Prod, Prod)
         ),
         Denies(
@@ -424,37 +429,10 @@ internal static class ClusterCases
             Create(Prod)
         ),
         Denies(
-            "KC-032",
-            Update(Prod.Brokers(Nodes(3, Disk(100, 0), Disk(100, 1))), Prod),
-            "spec.brokers.storage.volumes: Forbidden: volume 1 still hosts replicas; "
-                + "keep it, because volumes cannot be removed from a running cluster",
-            Update(Prod, Prod.Brokers(Nodes(3, Disk(100, 0), Disk(100, 1))))
-        ),
-        Denies(
             "KC-033",
             Create(Prod.Brokers(WithMetadataVolume(7))),
             "spec.brokers.storage.metadataVolume: Not found: 7: must be the id of a volume: 1, 2",
             Create(Prod.Brokers(WithMetadataVolume(2)))
-        ),
-        Denies(
-            "KC-033",
-            Update(Prod.Brokers(WithMetadataVolume(2)), Prod.Brokers(WithMetadataVolume(1))),
-            "spec.brokers.storage.metadataVolume: Forbidden: the metadata log is on volume 2 and cannot move "
-                + "to volume 1; set it to 2",
-            Update(Prod.Brokers(WithMetadataVolume(null)), Prod.Brokers(WithMetadataVolume(1)))
-        ),
-        Denies(
-            "KC-033",
-            Update(
-                Prod.Brokers(WithMetadataVolume(null)),
-                Prod.Brokers(Nodes(3, Disk(100), Disk(100, 1), Disk(100, 2)))
-            ),
-            "spec.brokers.storage.metadataVolume: Forbidden: the metadata log is on volume 1 and cannot move "
-                + "to volume 0; set it to 1",
-            Update(
-                Prod.Brokers(WithMetadataVolume(null)),
-                Prod.Brokers(Nodes(3, Disk(100, 1), Disk(100, 2), Disk(100, 3)))
-            )
         ),
         Denies(
             "KC-034",

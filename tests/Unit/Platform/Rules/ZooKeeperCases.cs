@@ -69,7 +69,7 @@ internal static class ZooKeeperCases
         Denies(
             "KC-027",
             Update(ZooKeeperCluster, With(Servers(3, Disk(5)))),
-            "spec.zookeeper.storage.volumes[0].size: Forbidden: cannot shrink from 10Gi to 5Gi",
+            "spec.zookeeper.storage.volumes[0].size: Forbidden: cannot shrink from 10Gi to 5Gi; revert the change",
             Update(ZooKeeperCluster, With(Servers(3, Disk(20))))
         ),
         Denies(
@@ -144,17 +144,10 @@ internal static class ZooKeeperCases
             Create(ZooKeeperCluster)
         ),
         Denies(
-            "KC-033",
-            Update(
-                KRaftCluster.Brokers(Nodes(3, Disk(100, 1))),
-                KRaftCluster.Brokers(Nodes(3, Disk(100), Disk(100, 1)))
-            ),
-            "spec.brokers.storage.metadataVolume: Forbidden: the metadata log is on volume 1 and cannot move "
-                + "to volume 0; set it to 1",
-            Update(
-                ZooKeeperCluster.Brokers(Nodes(3, Disk(100, 1))),
-                ZooKeeperCluster.Brokers(Nodes(3, Disk(100), Disk(100, 1)))
-            )
+            "KC-032",
+            Update(ZooKeeperCluster, With(Servers(3, Disk(10, 1)))),
+            "spec.zookeeper.storage.volumes: Forbidden: volume 0 cannot be removed from a running ensemble; keep it",
+            Update(ZooKeeperCluster, ZooKeeperCluster.Brokers(Nodes(3, Disk(100, 1))))
         ),
         // ZooKeeper servers default to a smaller heap than brokers with the same memory limit.
         Denies(

@@ -211,18 +211,14 @@ public sealed class VolumeExpansionTests
     }
 
     [Fact]
-    public void Plan_blocks_a_move_of_the_metadata_log_to_another_volume()
+    public void Move_of_the_metadata_log_to_another_volume_restarts_the_nodes()
     {
         var world = new World().Has(Cluster("1Gi", "1Gi")).HasNodesOf(Cluster("1Gi", "1Gi"));
 
-        var blocked = world.PlanOf(Cluster("1Gi", "1Gi", metadataVolume: 1)).Blocked;
+        var change = world.PlanOf(Cluster("1Gi", "1Gi", metadataVolume: 1));
 
-        Assert.Equal("MetadataMove", blocked?.Code);
-        Assert.Equal(
-            "spec.brokers.storage.metadataVolume: the metadata log is on volume 0 and cannot move to volume "
-                + "1; set it to 0",
-            blocked!.Explanation
-        );
+        Assert.Null(change.Blocked);
+        Assert.Equal("RestartNodes", EffectTypes(change).Last());
         Assert.Equal(
             ["update KafkaCluster/streaming/orders: spec.brokers.storage.metadataVolume"],
             world.PlanOf(Cluster("1Gi", "1Gi", metadataVolume: 0)).Effects.Select(effect => effect.Describe())

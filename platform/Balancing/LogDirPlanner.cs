@@ -1,0 +1,73 @@
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Balancing;
+
+/// <summary>Places the replicas of one broker in its log directories. Pure. Source: KIP-113.</summary>
+public static class LogDirPlanner
+{
+    /// <summary>Empties the sources. Large replicas go first, each to the target that has the most room.</summary>
+    public static LogDirPlan Drain(IReadOnlyList<LogDirContents> sources, IReadOnlyList<LogDirContents> targets)
+    {
+        var room = targets.Where(target => !target.LogDir.IsOffline).ToDictionary(target => target.LogDir.Path, RoomIn);
+        var copies = CopiesIn([.. sources, .. targets]).ToLookup(copy => room.ContainsKey(copy.To));
+        foreach (var copy in copies[true])
+            room[copy.To] -= copy.Bytes;
+
+        // After a revert, Kafka may still be copying into a directory that must now be emptied.
+        var moves = copies[false]
+            .Where(copy => room.ContainsKey(copy.From))
+            .Select(copy => copy with { To = copy.From, Bytes = 0 })
+            .ToList();
+        var bytesWithoutRoom = 0L;
+        foreach (
+            var replica in ReplicasIn(sources)
+                .ExceptBy(copies[true].Select(copy => copy.Partition), replica => replica.Partition)
+        )
+        {
+            var target = room.OrderByDescending(entry => entry.Value).FirstOrDefault();
+            if (target.Key is null || target.Value < replica.Bytes)
+            {
+                bytesWithoutRoom += Math.Max(1, replica.Bytes);
+                continue;
+            }
+
+            // Counting an empty replica as one byte spreads such replicas over equal directories.
+            room[target.Key] -= Math.Max(1, replica.Bytes);
+            moves.Add(replica with { To = target.Key });
+        }
+        return new LogDirPlan([.. moves], [.. copies[true]])
+        {
+            BytesWithoutRoom = bytesWithoutRoom,
+            BytesCopied = CopiedBytesIn(targets),
+        };
+    }
+
+    private static long RoomIn(LogDirContents directory) =>
+        PlacementReader.UsableBytesOf(directory.LogDir.TotalBytes)
+        - (directory.LogDir.TotalBytes - directory.LogDir.UsableBytes);
+
+    /// <summary>Returns the replicas as moves that stay in their directory, with the largest first.</summary>
+    private static IEnumerable<LogDirMove> ReplicasIn(IEnumerable<LogDirContents> directories) =>
+        from directory in directories
+        from replica in directory.Replicas
+        where !replica.IsFuture
+        orderby replica.Bytes descending, replica.Partition.Topic, replica.Partition.Number
+        select new LogDirMove(replica.Partition, directory.LogDir.Path, directory.LogDir.Path, replica.Bytes);
+
+    private static IEnumerable<LogDirMove> CopiesIn(IReadOnlyList<LogDirContents> directories) =>
+        from directory in directories
+        from copy in directory.Replicas
+        where copy.IsFuture
+        join replica in ReplicasIn(directories) on copy.Partition equals replica.Partition
+        select replica with
+        {
+            To = directory.LogDir.Path,
+            Bytes = Math.Max(0, replica.Bytes - copy.Bytes),
+        };
+
+    private static long CopiedBytesIn(IEnumerable<LogDirContents> directories) =>
+        directories
+            .SelectMany(directory => directory.Replicas)
+            .Where(replica => replica.IsFuture)
+            .Sum(copy => copy.Bytes);
+}
