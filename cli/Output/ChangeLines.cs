@@ -68,9 +68,10 @@ internal static class ChangeLines
             yield break;
         }
 
-        var isFromCommit = cause.Kind is not ("drift" or "kubectl");
-        var origin = deletion is null
-            ? $"changed in the cluster by {EventText.Managers(cause.Managers)}"
+        var isFromCommit = cause.Kind is not ("drift" or "kubectl" or "automatic");
+        var origin =
+            cause.Reason is { } reason ? $"requested by a worker, because {reason}"
+            : deletion is null ? $"changed in the cluster by {EventText.Managers(cause.Managers)}"
             : $"{deletion.Describe()} at {Durations.FormatTime(deletion.Time)}";
         if (!isFromCommit)
             yield return Field(

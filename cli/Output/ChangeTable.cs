@@ -56,6 +56,7 @@ internal static class ChangeTable
         {
             "drift" => $"drift: {EventText.Managers(cause.Managers)}",
             _ when EventText.IsFromDefaults(cause) => "configured defaults",
+            "automatic" => "automatic",
             "kubectl" => $"manual: {EventText.Managers(cause.Managers)}",
             _ => EventText.Author(cause.Commit),
         };

@@ -59,6 +59,9 @@ internal sealed class ClusterController(
         run.IsFinalizing &= snapshot.FindEffect<ClusterEffect.Finalize>() is not null;
         if (UnmanagedResources.IsSuperseded(run.Desired, snapshot.Observed) && run.CanBeSuperseded)
             return new StepResult.Done(new Outcome.Superseded(0));
+        if (IsRepairComplete(run, snapshot))
+            return run.Complete(snapshot.Observed);
+
         // A blocked rebalance counts as retried. After its annotation is removed, no further change is requested that
         // could clear the failure.
         if (snapshot.Change is { Blocked: { } blocked } change)
@@ -81,11 +84,20 @@ internal sealed class ClusterController(
         };
     }
 
+    /// <summary>A repair does not wait for other failed nodes, and does not fail for a blocked commit.</summary>
+    private static bool IsRepairComplete(ClusterRun run, ClusterSnapshot snapshot)
+    {
+        if (!run.IsRepair)
+            return false;
+        if (snapshot.Change is { } change)
+            return change is { Blocked: not null, HasFixedId: false };
+        var unready = snapshot.Nodes.Roles.SelectMany(role => role.Unready).ToList();
+        return unready.Count > 0 && !run.RepairedPods.Overlaps(unready);
+    }
+
     private static StepResult.Requeue ToRequeue(ClusterRun run, ClusterSnapshot snapshot, ClusterStepResult.Wait wait)
     {
-        var waitingFor = wait.Reason;
-        if (run.MinIsrWaitReason is { } minIsrWait && minIsrWait != wait.Reason)
-            waitingFor = $"{wait.Reason}, and for {minIsrWait}";
+        var waitingFor = string.Join(", and for ", run.SideWaits.Prepend(wait.Reason).Distinct(StringComparer.Ordinal));
         var deadline = new RolloutDeadline(run.ProgressTimeout)
         {
             IsIntentional = wait.IsIntentional || wait.IsPaused,
@@ -101,6 +113,7 @@ internal sealed class ClusterController(
     )
     {
         ClusterStepResult? paused = null;
+        run.RepairWaits.Clear();
         foreach (var step in steps.InOrder)
         {
             switch (await step.ExecuteAsync(run, snapshot, cancellationToken))
@@ -122,8 +135,8 @@ internal sealed class ClusterController(
 
         return paused
             ?? (
-                run.MinIsrWaitReason is { } minIsrWait
-                    ? new ClusterStepResult.Wait(minIsrWait)
+                run.SideWaits.FirstOrDefault() is { } reason
+                    ? new ClusterStepResult.Wait(reason)
                     : new ClusterStepResult.Continue(snapshot)
             );
     }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Canary;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Configuration;
@@ -28,6 +29,7 @@ internal static class ClusterModule
             .AddHealthChecking(configuration.GetSection(HealthOptions.Section))
             .AddCanary()
             .AddSlaMonitoring()
+            .AddAutomation()
             .AddSingleton<ClusterReader>()
             .AddSingleton<ClusterPlanner>()
             .AddSingleton<ClusterSteps>()

@@ -5,6 +5,7 @@ using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -93,6 +94,19 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     public CatchUpProgress CatchUp { get; } = new();
 
     public LogDirProgress LogDirs { get; } = new();
+
+    /// <summary>What the repairs of this pass wait for, as phrases that follow "waiting for".</summary>
+    public List<string> RepairWaits { get; } = [];
+
+    /// <summary>The nodes that this run has replaced or restarted in a repair.</summary>
+    public HashSet<string> RepairedPods { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Whether the change was requested only for a repair or an automatic action.</summary>
+    public bool IsRepair =>
+        Request.Cause.Reason is not null || Request.Deltas is [var only] && only.Path == ClusterRequest.Replace.Path;
+
+    /// <summary>The waits that delay no later step, but only the end of the change.</summary>
+    public IEnumerable<string> SideWaits => MinIsrWaitReason is null ? RepairWaits : [MinIsrWaitReason, .. RepairWaits];
 
     /// <summary>Whether the <see cref="IRestartGate"/> has allowed the next restart.</summary>
     public bool ArePasswordsChecked { get; set; }

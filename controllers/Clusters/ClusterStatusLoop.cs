@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
@@ -7,6 +8,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -25,6 +27,7 @@ internal sealed class ClusterStatusLoop(
     MetadataFactsCache metadata,
     HealthResultCache health,
     SlaEvaluator sla,
+    AutomationStatusCache automation,
     StatusWriter status,
     PodProblemLoop podProblems,
     TimeProvider time,
@@ -44,6 +47,7 @@ internal sealed class ClusterStatusLoop(
         metadata.Changed += OnChanged;
         health.Changed += OnChanged;
         sla.Changed += OnChanged;
+        automation.Changed += OnChanged;
 
         void OnChanged(string uid) => trigger(live => live.Uid == uid);
     }
@@ -97,7 +101,10 @@ internal sealed class ClusterStatusLoop(
             health.Get(live.Uid),
             metadata.GetUnreported(live),
             sla.GetStatus(live.Uid)
-        );
+        ) with
+        {
+            Automation = AutomationReports.For(ReadableClusters.Read(live), automation.Get(live)),
+        };
     }
 
     /// <summary>

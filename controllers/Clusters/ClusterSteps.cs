@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Configuration;
+using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
@@ -10,6 +11,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>The steps of a cluster change. A step runs only when all earlier steps have nothing to do.</summary>
 internal sealed class ClusterSteps(
+    NodeReplacementStep replaceNode,
     DowngradeGuard downgradeGuard,
     RecentRequestStep requireRecentRequest,
     SettingValidationStep validateSettings,
@@ -31,7 +33,9 @@ internal sealed class ClusterSteps(
 {
     public ImmutableArray<IClusterStep> InOrder { get; } =
     [
-        // The checks come before any write, so that a rejected change leaves objects that nodes can start with.
+        // A repair depends only on the live resource, and every other step may be waiting for it.
+        replaceNode,
+        // The checks come before other writes, so that a rejected change leaves objects that nodes can start with.
         downgradeGuard,
         requireRecentRequest,
         validateSettings,

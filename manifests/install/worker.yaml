@@ -51,10 +51,15 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [create, patch, delete]
-  # The worker reads the rack label and the external address of the node that each broker runs on.
+  # The worker reads the rack label and the external address of the node that each broker runs on. Self-healing
+  # lists nodes to find the machine of a local volume.
   - apiGroups: [""]
     resources: [nodes]
-    verbs: [get]
+    verbs: [get, list]
+  # Before the worker replaces a Kafka node, it sets the reclaim policy of the node's volumes to Retain.
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [get, patch]
   # The worker records events, and reads those that explain why Kubernetes cannot create a pod.
   - apiGroups: [""]
     resources: [events]

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Platform.Events;
 
 /// <summary>The serialized form of a <see cref="Planning.Cause"/>. Immutable.</summary>
-/// <param name="Kind"><c>commit</c>, <c>kubectl</c> or <c>drift</c>.</param>
+/// <param name="Kind"><c>commit</c>, <c>kubectl</c>, <c>drift</c> or <c>automatic</c>.</param>
 /// <param name="Commit">
 /// For the kind <c>commit</c>, the commit that last changed the resource. Otherwise the active commit. The sequence
 /// number is always that of the active commit.
@@ -18,6 +18,10 @@ public sealed record CauseData(string Kind, Commit Commit, ImmutableArray<string
 {
     /// <summary>Whether the resource is not managed by Git. The live resource is then the desired state.</summary>
     public bool IsHandApplied { get; init; }
+
+    /// <summary>For the kind <c>automatic</c>, why a worker has requested the change.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Reason { get; init; }
 
     /// <summary>Whether another source owned the resource and has released it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -54,7 +58,8 @@ public sealed record CauseData(string Kind, Commit Commit, ImmutableArray<string
     /// <summary>The cause as text for messages, such as <c>from commit 1d6133b5</c>.</summary>
     [JsonIgnore]
     public string Origin =>
-        IsHandApplied || Kind == "kubectl" ? "from kubectl"
+        Reason is not null ? "from an automatic request"
+        : IsHandApplied || Kind == "kubectl" ? "from kubectl"
         : IsCommitUnknown ? "from an earlier commit"
         : $"from commit {Commit.ShortSha}";
 
@@ -82,6 +87,14 @@ public sealed record CauseData(string Kind, Commit Commit, ImmutableArray<string
             Cause.FromCommit unknown => new CauseData("commit", unknown.Commit.WithOnlySha(unknown.Commit.Sha), [])
             {
                 IsCommitUnknown = true,
+            },
+            Cause.FromKubectl { Reason: not null } request => new CauseData(
+                "automatic",
+                request.Commit,
+                request.Managers
+            )
+            {
+                Reason = request.Reason,
             },
             Cause.FromKubectl kubectl => new CauseData("kubectl", kubectl.Commit, kubectl.Managers),
             Cause.FromDrift drift => new CauseData("drift", drift.Commit, drift.Managers)

@@ -35,6 +35,8 @@ public sealed record ResourceType(string Group, string Version, string Plural, s
     /// <summary>Kubernetes nodes, which are cluster-scoped.</summary>
     public static ResourceType Nodes { get; } = new("", "v1", "nodes", "Node");
 
+    public static ResourceType PersistentVolumes { get; } = new("", "v1", "persistentvolumes", "PersistentVolume");
+
     public static ResourceType Namespaces { get; } = new("", "v1", "namespaces", "Namespace");
 
     public static ResourceType Events { get; } = new("", "v1", "events", "Event");

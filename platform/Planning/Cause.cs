@@ -30,7 +30,11 @@ public abstract record Cause
     /// The field managers that own the spec or the annotation, sorted. Empty for a deletion, because Kubernetes does
     /// not record who deleted a resource.
     /// </param>
-    public sealed record FromKubectl(Commit Commit, ImmutableArray<string> Managers) : Cause(Commit);
+    public sealed record FromKubectl(Commit Commit, ImmutableArray<string> Managers) : Cause(Commit)
+    {
+        /// <summary>Why a worker has set the annotation; null if a user has made the change.</summary>
+        public string? Reason { get; init; }
+    }
 
     /// <summary>The live state was changed outside GitOpsKafka.</summary>
     /// <param name="Managers">

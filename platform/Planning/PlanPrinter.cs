@@ -113,7 +113,9 @@ public static class PlanPrinter
     {
         foreach (var hazard in change.Hazards)
             yield return $"risk: {hazard}";
-        if (change.Cause is Cause.FromKubectl kubectl)
+        if (change.Cause is Cause.FromKubectl { Reason: { } reason })
+            yield return $"requested by a worker, because {reason}";
+        else if (change.Cause is Cause.FromKubectl kubectl)
             yield return $"{(change.Desired is { IsUnmanaged: false } ? "requested" : "not managed by Git: applied")} by "
                 + $"{(kubectl.Managers.IsEmpty ? "an unknown client" : string.Join(", ", kubectl.Managers))}";
         if (change.Cause is Cause.FromDrift drift)

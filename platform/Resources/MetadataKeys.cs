@@ -32,6 +32,12 @@ public static class MetadataKeys
     /// <summary>The field manager of the restart request of a pod whose volumes have changed.</summary>
     public const string VolumeManager = "gitopskafka-volumes";
 
+    /// <summary>The field manager of a rebalance that the worker requests.</summary>
+    public const string RebalanceManager = "gitopskafka-rebalance";
+
+    /// <summary>The field manager of the request and the record of a node's replacement.</summary>
+    public const string ReplaceManager = "gitopskafka-replace";
+
     /// <summary>The field manager of the certificate annotations on pods.</summary>
     public const string CertificateManager = "gitopskafka-certificates";
 
@@ -84,6 +90,8 @@ public static class MetadataKeys
         NodeManager,
         PodOwnerManager,
         VolumeManager,
+        RebalanceManager,
+        ReplaceManager,
         CertificateManager,
         ScalingManager,
         EvictionManager,

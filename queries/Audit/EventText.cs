@@ -189,6 +189,7 @@ public static class EventText
         {
             "drift" => $"drift by {Managers(cause.Managers)}",
             _ when IsFromDefaults(cause) => "the configured defaults",
+            "automatic" => $"an automatic request ({cause.Reason})",
             "kubectl" => $"a manual change by {Managers(cause.Managers)}",
             _ when cause.IsCommitUnknown => "an earlier commit",
             _ => $"commit {cause.Commit.ShortSha} by {Author(cause.Commit)}",

@@ -88,7 +88,7 @@ internal sealed class PartitionReassigner(
                 await moveReporter.ReportBatchStartedAsync(
                     run,
                     snapshot.Observed.Find(run.Desired.Manifest.Key),
-                    ScalingText.DescribeStep(moves.Request),
+                    DescribeStep(moves),
                     statistics,
                     begin.Batch.ExceptFailed(errors),
                     CancellationToken.None
@@ -97,12 +97,7 @@ internal sealed class PartitionReassigner(
             case MoveStep.Begin:
                 return new ClusterStepResult.Wait($"Kafka to move {errors[0].Partition}: {errors[0].Message}");
             default:
-                await moveReporter.ReportCopyProgressAsync(
-                    run,
-                    ScalingText.DescribeStep(moves.Request),
-                    statistics,
-                    cancellationToken
-                );
+                await moveReporter.ReportCopyProgressAsync(run, DescribeStep(moves), statistics, cancellationToken);
                 var text = run.Moves.Describe(statistics, time);
                 if (reporter.IsReportDue(run))
                     workTracker.Set(run.Request.Resource, new Work(text));
@@ -112,6 +107,10 @@ internal sealed class PartitionReassigner(
                 };
         }
     }
+
+    /// <summary>The step names the reason, because another change may perform an automatic request.</summary>
+    private static string DescribeStep(ClusterEffect.MovePartitions moves) =>
+        ScalingText.DescribeStep(moves.Request) + (moves.Reason is null ? "" : $", because {moves.Reason}");
 
     private static string DescribeCopyWait(
         ClusterEffect.MovePartitions moves,

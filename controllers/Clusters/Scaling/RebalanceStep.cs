@@ -1,4 +1,6 @@
+using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
@@ -8,7 +10,11 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 /// Moves a share of the partitions to new brokers when all nodes are ready, and cancels the remaining moves of a
 /// reverted scale-in. It also performs the rebalances that users request.
 /// </summary>
-internal sealed class RebalanceStep(PartitionReassigner reassigner, ScalingAnnotationWriter annotations) : IClusterStep
+internal sealed class RebalanceStep(
+    PartitionReassigner reassigner,
+    ScalingAnnotationWriter annotations,
+    ClusterRequestWriter requests
+) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
@@ -24,6 +30,8 @@ internal sealed class RebalanceStep(PartitionReassigner reassigner, ScalingAnnot
         {
             if (live is not null)
                 await annotations.RemoveCompletedRebalanceAsync(live, cancellationToken);
+            if (live?.Annotation(ClusterRequest.Rebalance.ReasonAnnotation) is not null)
+                await requests.RemoveLeftoversAsync(live, ClusterRequest.Rebalance, cancellationToken);
             return new ClusterStepResult.Continue(snapshot);
         }
 
@@ -38,11 +46,12 @@ internal sealed class RebalanceStep(PartitionReassigner reassigner, ScalingAnnot
             return new ClusterStepResult.Wait($"Kafka to respond ({failure.Message})");
         }
 
-        await (
-            moves.Scaling is null
-                ? annotations.CompleteRebalanceAsync(live!, cancellationToken)
-                : annotations.WriteAsync(live!, value: null, cancellationToken)
-        );
+        if (moves.Scaling is not null)
+            await annotations.WriteAsync(live!, value: null, cancellationToken);
+        else if (moves.Reason is not null)
+            await requests.TryRemoveAsync(live!, ClusterRequest.Rebalance, cancellationToken);
+        else
+            await annotations.CompleteRebalanceAsync(live!, cancellationToken);
         return new ClusterStepResult.Replan();
     }
 }

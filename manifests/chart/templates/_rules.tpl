@@ -87,7 +87,8 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 
 {{- define "gitopskafka.clusterRules.worker" }}
 - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [get]}
-- {apiGroups: [""], resources: [nodes], verbs: [get]}
+- {apiGroups: [""], resources: [nodes], verbs: [get, list]}
+- {apiGroups: [""], resources: [persistentvolumes], verbs: [get{{ if not .Values.watchNamespaces }}, patch{{ end }}]}
 {{- if include "gitopskafka.labelsNamespace" . }}
 - {apiGroups: [""], resources: [namespaces], resourceNames: [{{ quote .Release.Namespace }}], verbs: [patch]}
 {{- end }}

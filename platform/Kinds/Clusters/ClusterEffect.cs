@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
@@ -67,6 +68,29 @@ public abstract record ClusterEffect : Effect
         public override int CountRestarts() => Pods.Length + Brokers.Count(broker => broker.IsInUse);
     }
 
+    /// <summary>An effect that a <see cref="ClusterRequest"/> causes, and that waits for no other effect.</summary>
+    public abstract record Repair(ClusterRequest Request) : ClusterEffect
+    {
+        /// <summary>Why the worker has requested the repair; null if a user has.</summary>
+        public string? Reason { get; init; }
+
+        private protected string Because => Reason is null ? "" : $", because {Reason}";
+    }
+
+    /// <summary>Gives a node new, empty volumes, after a check that other nodes have all its data.</summary>
+    /// <param name="Pod">Null if the cluster has no such node.</param>
+    public sealed record ReplaceNode(int NodeId, string? Pod) : Repair(ClusterRequest.Replace)
+    {
+        public override string Describe() =>
+            Pod is null
+                ? $"discard the request to replace node {NodeId}, which does not exist"
+                : $"replace {Pod} with an empty node{Because}";
+
+        public override RiskClass Risk => Pod is null ? RiskClass.Safe : RiskClass.Restart;
+
+        public override int CountRestarts() => Pod is null ? 0 : 1;
+    }
+
     /// <summary>Changes the number of nodes of one role.</summary>
     /// <param name="Role"><c>brokers</c>, <c>controllers</c> or <c>ZooKeeper servers</c>.</param>
     public sealed record ScaleNodes(string Role, int From, int To) : ClusterEffect
@@ -100,6 +124,9 @@ public abstract record ClusterEffect : Effect
 
         /// <summary>Whether no other broker can take the replicas of the brokers to be removed.</summary>
         public bool CannotDrain { get; init; }
+
+        /// <summary>Why the worker has requested the moves; null if a user or a commit has.</summary>
+        public string? Reason { get; init; }
 
         public override string Describe() => ClusterEffectText.Of(this);
 

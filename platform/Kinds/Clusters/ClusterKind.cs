@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Objects;
@@ -66,7 +68,8 @@ public sealed class ClusterKind
     public override ImmutableArray<string> AllowedAnnotations { get; } =
     [
         MetadataKeys.Scaling,
-        MetadataKeys.Rebalance,
+        .. ClusterRequest.All.SelectMany(request => new[] { request.Annotation, request.ReasonAnnotation }),
+        NodeReplacement.Annotation,
         RotationRequests.Annotation,
         MetadataKeys.Finalize,
         ClusterCertificates.ClusterSecretAnnotation,

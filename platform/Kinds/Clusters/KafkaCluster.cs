@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -128,6 +129,9 @@ public sealed record KafkaClusterSpec
 
     [Description("Configures partition rebalancing when brokers are added or removed.")]
     public RebalancePolicy Rebalance { get; init; } = new();
+
+    [Description("Replaces nodes whose disks are gone, and drains brokers that stay down. Disabled by default.")]
+    public SelfHealingPolicy? SelfHealing { get; init; }
 
     [Description("Configures Prometheus metrics for the nodes. Disabled by default.")]
     public Metrics? Metrics { get; init; }
@@ -322,4 +326,7 @@ public sealed record KafkaClusterStatus
             + "and when the condition SlaHealthy changes."
     )]
     public SlaStatus? Sla { get; init; }
+
+    [Description("The actions of self-healing, volume growth and automatic rebalancing.")]
+    public AutomationStatus? Automation { get; init; }
 }

@@ -88,6 +88,10 @@ public static class KafkaPodState
         && kafka.At("restartCount") is { ValueKind: JsonValueKind.Number } restarts
         && restarts.GetInt32() == 0;
 
+    /// <summary>Returns how the Kafka container last ended, or null if it never has.</summary>
+    internal static JsonElement? LastTerminationOf(KubeObject pod) =>
+        KafkaContainerStatus(pod).At("state", "terminated") ?? KafkaContainerStatus(pod).At("lastState", "terminated");
+
     private static JsonElement KafkaContainerStatus(KubeObject pod) =>
         pod.Status.Containers.FirstOrDefault(container => container.Text("name") == ReservedPodNames.Container);
 

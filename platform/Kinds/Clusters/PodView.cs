@@ -36,6 +36,12 @@ public sealed record PodView(
     /// <summary>The IDs of the persistent data volumes that the pod has.</summary>
     public ImmutableSortedSet<int> Volumes { get; private init; } = [];
 
+    /// <summary>Whether Kafka has ended in this pod before.</summary>
+    public bool HasCrashed { get; private init; }
+
+    /// <summary>Null if the node is ready, or if its volumes did not explain its last crash.</summary>
+    public VolumeReport? VolumeReport { get; private init; }
+
     /// <summary>The image of the Kafka container.</summary>
     public string? Image { get; init; }
 
@@ -198,6 +204,10 @@ public sealed record PodView(
         {
             Image = KafkaContainerOf(pod).Text("image"),
             IdOffset = IdOffsetOf(pod),
+            HasCrashed = KafkaPodState.LastTerminationOf(pod) is not null,
+            VolumeReport = pod.IsConditionTrue("Ready")
+                ? null
+                : VolumeReport.Parse(KafkaPodState.LastTerminationOf(pod)?.Text("message")),
             Volumes =
             [
                 .. pod.At("spec", "volumes")

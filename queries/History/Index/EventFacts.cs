@@ -164,7 +164,7 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
             return facts with { Origin = new ChangeOrigin(operation, risk, "commit") };
         }
 
-        var origin = new ChangeOrigin(operation, risk, cause.Kind == "drift" ? "drift" : "kubectl");
+        var origin = new ChangeOrigin(operation, risk, cause.Kind is "drift" or "automatic" ? cause.Kind : "kubectl");
         return this with { Origin = origin, Person = Join(cause.Managers) };
     }
 

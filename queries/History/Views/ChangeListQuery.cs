@@ -24,7 +24,7 @@ public sealed class ChangeListQuery(AuditIndex index)
     public static ImmutableArray<string> StateNames { get; } = [OpenStates, .. QueryParameters.NamesOf<ChangeState>()];
 
     /// <summary>The values of the cause filter.</summary>
-    public static ImmutableArray<string> Causes { get; } = ["commit", "kubectl", "drift"];
+    public static ImmutableArray<string> Causes { get; } = ["commit", "kubectl", "drift", "automatic"];
 
     public ChangeListView Run(Viewer viewer, ListRequest list, string? resource, string? state, string? cause)
     {

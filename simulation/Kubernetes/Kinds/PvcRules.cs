@@ -23,6 +23,8 @@ internal static class PvcRules
             yield return "spec.accessModes: Required value: at least 1 access mode is required";
         if (old is null || JsonNode.DeepEquals(old["spec"], json["spec"]))
             yield break;
+        if (old["spec"]?["volumeName"] is null && json["spec"]?["volumeName"] is not null)
+            yield break;
         if (
             !JsonNode.DeepEquals(ImmutableFields(old), ImmutableFields(json))
             || old.GetOrAddObject("status").Text("phase") != "Bound"

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
@@ -29,6 +31,12 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
     public KubeObject Live => Find(ResourceKinds.Clusters, Key.Name)!;
 
     public string Status => Live.At("status").ToString()!;
+
+    public IReadOnlyList<AutomaticAction> Actions =>
+        ResourceJson.Read<KafkaCluster>(Live.Json).Status?.Automation?.Actions ?? [];
+
+    public IEnumerable<PlatformEvent.ChangeRequested> AutomaticChanges =>
+        platform.Events.OfType<PlatformEvent.ChangeRequested>().Where(request => request.Cause.Kind == "automatic");
 
     public IEnumerable<string> Steps =>
         platform.Events.OfType<PlatformEvent.ChangeProgressed>().Select(progress => progress.Step);
@@ -88,6 +96,15 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
         }
     }
 
+    public Task WaitAsync(int minutes) => platform.WaitAsync(TimeSpan.FromMinutes(minutes));
+
+    public Task AnnotateAsync(string name, string value) =>
+        Kubernetes.ApplyAsync(
+            Live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = new JsonObject { [name] = value } }),
+            new ApplyOptions("kubectl-annotate"),
+            default
+        );
+
     public KubeObject? Find(ResourceType type, string name) =>
         Kubernetes.Store.Find(new ObjectKey(type, Key.Namespace, name))?.Object;
 
@@ -105,7 +122,15 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
         var events = platform.Events.TakeLast(12).Select(data => $"{data.EventType} {EventText.Describe(data)}");
         var conditions = Find(ResourceKinds.Clusters, Key.Name)
             ?.Status.Conditions.Select(condition => $"{condition.Type} {condition.Reason}: {condition.Message}");
-        return string.Join('\n', [.. platform.Violations.Take(1), .. events, .. conditions ?? []]);
+        return string.Join(
+            '\n',
+            [
+                .. platform.Violations.Take(1),
+                .. events,
+                .. conditions ?? [],
+                .. conditions is null ? [] : Actions.Select(action => $"{action}"),
+            ]
+        );
     }
 
     private static ImmutableSortedDictionary<string, string> FilesOf(string spec) =>

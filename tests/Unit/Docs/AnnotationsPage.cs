@@ -76,6 +76,12 @@ internal static class AnnotationsPage
             "Each new value makes the reconciler [fetch the source](../guides/operations.md#apply-a-commit-now) now.",
         ],
         [
+            "gitopskafka.io/replace",
+            "KafkaCluster",
+            "Requests the [replacement](../guides/node-maintenance.md#replace-a-node) of the node with this "
+                + "ID. GitOpsKafka removes the annotation when the old PVCs are gone.",
+        ],
+        [
             "gitopskafka.io/restart-for",
             "Kafka pod, KafkaConnector",
             "Requests one restart. The value is the reason. For a connector, each new value triggers one " + "restart.",
@@ -131,12 +137,15 @@ internal static class AnnotationsPage
             "Secret of a KafkaUser",
             "The name of the credential that is in its grace period.",
         ],
+        ["gitopskafka.io/rebalance-reason", "KafkaCluster", "Why the worker has requested a rebalance."],
         [
             "gitopskafka.io/removed-volumes",
             "ConfigMap of a role",
             "The [removed volumes](../guides/storage.md#replace-add-or-remove-a-volume) that are being "
                 + "emptied, and those that no node uses any longer.",
         ],
+        ["gitopskafka.io/replace-reason", "KafkaCluster", "Why self-healing has requested a replacement."],
+        ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/ca-rotated-for", "Secret with a CA key", "The last rotation request that was handled."],
@@ -261,6 +270,7 @@ internal static class AnnotationsPage
         ["gitopskafka-deletion", "The value `deleting` of `gitopskafka.io/desired-hash`."],
         ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
         ["gitopskafka-pod-owner", "The owner reference of a pod that its StatefulSet does not control."],
+        ["gitopskafka-rebalance", "An automatic request to move replicas."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
         [
             "gitopskafka-certificates",
@@ -270,6 +280,10 @@ internal static class AnnotationsPage
         ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
         ["gitopskafka-cli-run", "The annotation `gitopskafka.io/run-heartbeat`."],
         ["gitopskafka-cli-suspend", "The annotation `gitopskafka.io/suspend` when the CLI sets it."],
+        [
+            "gitopskafka-replace",
+            "The annotations of a replacement, and the reclaim policy of the old PersistentVolumes.",
+        ],
         ["gitopskafka-setup", "The GitSource of a Helm release, and the label on its namespace."],
         ["gitopskafka-install", "The objects that `gitopskafka bootstrap` and `gitopskafka install` apply."],
         [

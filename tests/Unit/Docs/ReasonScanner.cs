@@ -86,6 +86,7 @@ internal static partial class ReasonScanner
         "OnDelete",
         "OnRootMismatch",
         "PartitionsHealthy",
+        "PersistentVolume",
         "PersistentVolumeClaim",
         "PodDisruptionBudget",
         "PodScheduled",

@@ -1719,6 +1719,31 @@ spec:
                       - to
                     maxItems: 16
                     x-kubernetes-list-type: atomic
+              selfHealing:
+                description: Replaces nodes whose disks are gone, and drains brokers that stay down. Disabled by default.
+                type: object
+                properties:
+                  drainAfter:
+                    description: How long a broker must be down before its replicas move to the other brokers. After it has been up again for as long, it gets its share back.
+                    default: "30m"
+                    type: string
+                    minLength: 2
+                    maxLength: 16
+                    pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                  mode:
+                    description: With Recommend, the worker only reports what it would do, in status.automation.
+                    default: Apply
+                    type: string
+                    enum:
+                    - Apply
+                    - Recommend
+                  replaceAfter:
+                    description: How long the machine or a disk of a node must be gone before the node gets new, empty volumes.
+                    default: "10m"
+                    type: string
+                    minLength: 2
+                    maxLength: 16
+                    pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               tenants:
                 description: Other namespaces whose topics and users can reference this cluster, and their limits. If omitted, only resources in the namespace of the cluster can reference it.
                 type: array
@@ -2150,6 +2175,52 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              automation:
+                description: The actions of self-healing, volume growth and automatic rebalancing.
+                type: object
+                properties:
+                  actions:
+                    description: For each feature, the last requested action and the action that is due next.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        action:
+                          description: What the worker does, such as replace orders-brokers-1.
+                          type: string
+                        feature:
+                          description: The feature that the action belongs to.
+                          type: string
+                          enum:
+                          - SelfHealing
+                          - VolumeGrowth
+                          - Rebalancing
+                        reason:
+                          description: Why the action is needed.
+                          type: string
+                        since:
+                          description: When the action entered its state.
+                          type: string
+                          format: date-time
+                        state:
+                          description: Pending until its delay ends, Waiting while it is unsafe or impossible, Recommended in the mode Recommend, and Requested once it has become a change.
+                          type: string
+                          enum:
+                          - Pending
+                          - Waiting
+                          - Recommended
+                          - Requested
+                        waitingFor:
+                          description: What the action waits for.
+                          type: string
+                    x-kubernetes-list-type: atomic
+                  drainedBrokers:
+                    description: Brokers that self-healing has drained. They get replicas again after they return.
+                    type: array
+                    items:
+                      type: integer
+                      format: int32
+                    x-kubernetes-list-type: atomic
               clusterId:
                 description: Kafka cluster ID, which is also stored on the cluster's volumes.
                 type: string

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
@@ -27,6 +28,7 @@ internal static class ClusterPlanning
         var settings = SettingPlanning.Plan(cluster, uid, observed);
         var restarts = NodeRestarts.Plan(cluster, uid, children, observed);
         var voters = VoterChange.Plan(cluster, difference.Live);
+        var repairs = RepairPlanning.EffectsOf(difference.Live, observed);
         var isPending = PendingSettings.Exist(cluster, observed);
         if (
             !difference.MustApply
@@ -37,6 +39,11 @@ internal static class ClusterPlanning
             && voters is null
         )
         {
+            if (RepairPlanning.ToChange(difference, repairs) is { } repair)
+                return repair with
+                {
+                    Effects = [.. repairs, .. RebalancePlanning.ConcurrentEffects(difference.Live, cluster, observed)],
+                };
             // Only a worker can confirm the configuration and remove the record.
             if (isPending && ClusterNodes.Of(cluster, observed).IsSettled)
                 return difference.ToChange([], ExternalDifferences.None, null);
@@ -52,6 +59,7 @@ internal static class ClusterPlanning
         var settingDrift = SettingPlanning.Deltas(isPending ? null : settings);
         var change = difference.ToChange(
             [
+                .. repairs,
                 .. ScalingEffects(cluster, observed),
                 .. UpgradeEffects(cluster, difference),
                 .. children.Where(child => !child.RequiresReplacement).Select(child => child.ToEffect()),
@@ -71,7 +79,9 @@ internal static class ClusterPlanning
                         .Of(scale.IsNew ? ClusterObjects.Of(cluster, uid, observed).Outdated : children, observed)
                         .With([.. VolumeExpansion.Deltas(objects.Pvcs), .. settingDrift])
                     : ExternalDifferences.None
-            ).With(voters),
+            )
+                .With(voters)
+                .With(repairs.FirstOrDefault()),
             ClusterGuards.Check(
                 cluster,
                 objects,
@@ -81,7 +91,9 @@ internal static class ClusterPlanning
                 ?? scale.Blocked
                 ?? VolumeRetirement.CheckFit(volumes)
         );
-        return MissedRemovals.MarkAsDue(change, objects);
+        return change.Blocked is null
+            ? MissedRemovals.MarkAsDue(change, objects)
+            : RepairPlanning.ToChange(difference, repairs) ?? change;
     }
 
     /// <summary>

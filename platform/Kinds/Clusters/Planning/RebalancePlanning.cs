@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -13,8 +14,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 /// </summary>
 internal static class RebalancePlanning
 {
-    private const string Path = $"metadata.annotations[{MetadataKeys.Rebalance}]";
-
     /// <summary>
     /// The length of each half of a change id. The first half identifies the request, and the second half its time.
     /// </summary>
@@ -44,13 +43,13 @@ internal static class RebalancePlanning
             // Repeating a request is a new change, so the id includes the time of the write. But any write by the same
             // field manager updates that time, so a change that has started keeps its id.
             difference.ChangeId
-                ?? requestHash + Planner.Hash([FieldOwners.LastWriteTime(live, Path)])[..IdPartLength],
+                ?? requestHash + Planner.Hash([ClusterRequest.Rebalance.OccurrenceIn(live)])[..IdPartLength],
             difference.Desired.Key,
             ChangeOperation.Update,
-            difference.KubectlCause(Path),
+            ClusterRequest.Rebalance.CauseOf(difference),
             difference.Desired,
             difference.Desired.Manifest.Json,
-            [new FieldDelta(Path, null, JsonSerializer.SerializeToElement(annotation))],
+            [new FieldDelta(ClusterRequest.Rebalance.Path, null, JsonSerializer.SerializeToElement(annotation))],
             [moves],
             PartitionMovePlanning.CheckDrainable(moves)
         )
@@ -84,6 +83,9 @@ internal static class RebalancePlanning
                 cluster,
                 ScalePlan.PlacementOf(cluster, live!.Uid, observed),
                 observed
-            )
+            ) with
+            {
+                Reason = ClusterRequest.Rebalance.FindAutomatic(live)?.Action.Reason,
+            }
             : null;
 }

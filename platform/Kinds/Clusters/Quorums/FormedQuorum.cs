@@ -17,6 +17,14 @@ public static class FormedQuorum
     /// </summary>
     internal static string FileOf(string uid) => $"formed-{uid}";
 
+    /// <summary>Returns whether the marker exists, or is not needed because the storage is ephemeral.</summary>
+    internal static bool ProtectsEmptyControllers(KafkaCluster cluster, KubeObject live, ObservedState observed)
+    {
+        var voters = new ClusterIdentity(cluster, live.Uid).Voters;
+        var configMap = observed.Find(voters.Identity.Key(ResourceType.ConfigMaps, voters.ConfigMapName));
+        return voters.Spec.Storage is null || configMap?.At("data", FileOf(live.Uid)) is not null;
+    }
+
     /// <summary>
     /// Creates the marker. Controllers without persistent volumes get none: every restart erases their data, so a node
     /// drain would remove voters faster than the worker can add them again.

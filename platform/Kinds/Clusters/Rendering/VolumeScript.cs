@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
+
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
 /// <summary>
@@ -6,7 +8,19 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// </summary>
 internal static class VolumeScript
 {
-    public const string Text = Helpers + MoveFolder + MoveMetadataLog + FindNewPartitions + ChooseDirectories;
+    public const string Text =
+        ReportFailedVolume + Helpers + MoveFolder + MoveMetadataLog + FindNewPartitions + ChooseDirectories;
+
+    /// <summary>Leaves a <see cref="VolumeReport"/> for the errors of a failed disk, and not for others.</summary>
+    private const string ReportFailedVolume = """
+        for volume in /var/lib/kafka/data-*; do
+          case $(LC_ALL=C touch "$volume/.writable" 2>&1) in
+            *"Input/output error"* | *"I/O error"* | *"Read-only file system"*)
+              echo "volume ${volume##*/} has failed" > /dev/termination-log ;;
+          esac
+        done || true
+
+        """;
 
     /// <summary>
     /// At its start, Kafka replaces a replica with its incomplete copy if the controller has the directory ID of that

@@ -13,6 +13,8 @@ internal static class QuorumSafety
     /// </summary>
     private static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(2);
 
+    public static bool HasCaughtUp(VoterView voter) => voter.SinceCaughtUp <= MaxLag;
+
     /// <summary>
     /// Checks the quorum before a node restarts. A broker that is not a voter also waits for a leader, because without
     /// a leader its partitions cannot fail over and it cannot register again.
@@ -42,7 +44,7 @@ internal static class QuorumSafety
     /// </summary>
     public static bool LacksHeadroom(QuorumView quorum, int controllers, int losses)
     {
-        var caughtUp = quorum.Voters.Count(voter => voter.SinceCaughtUp <= MaxLag);
+        var caughtUp = quorum.Voters.Count(HasCaughtUp);
         return caughtUp < controllers && caughtUp - losses <= controllers / 2;
     }
 
@@ -81,7 +83,7 @@ internal static class QuorumSafety
     )
     {
         var others = voters.Where(voter => voter.Id != node.NodeId).ToList();
-        var lagging = others.Where(voter => !(voter.SinceCaughtUp <= MaxLag)).ToList();
+        var lagging = others.Where(voter => !HasCaughtUp(voter)).ToList();
         var needed = Math.Min((voters.Length / 2) + 1, voters.Length - 1);
         return Math.Min(others.Count, voters.Length - 1) - lagging.Count >= needed
             ? null

@@ -1,7 +1,10 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -9,7 +12,7 @@ using GitOpsKafka.Platform.Rules.General;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
-/// <summary>GEN-09 and KC-139: the annotations that request an operation on a cluster.</summary>
+/// <summary>GEN-09, KC-139 and KC-169: the annotations that request an operation on a cluster.</summary>
 internal static class ClusterAnnotationRules
 {
     /// <summary>The suffixes that follow the cluster name in the names of its StatefulSets.</summary>
@@ -66,6 +69,13 @@ internal static class ClusterAnnotationRules
                 + "If the annotation were in Git, it would be restored and start the rebalance again.",
             CheckRebalance
         ),
+        Rule.State<KafkaCluster>(
+            "KC-169",
+            Severity.Deny,
+            "The annotations of a repair are valid and are set only on an existing cluster",
+            "The worker removes them after the repair. If they were in Git, they would repeat it forever.",
+            CheckRepairs
+        ),
     ];
 
     private static IEnumerable<Finding> CheckRequestValues(KafkaCluster cluster, RuleInput input)
@@ -111,5 +121,25 @@ internal static class ClusterAnnotationRules
                 "requests a one-time operation on an existing cluster; "
                     + "remove it, and run gitopskafka rebalance apply instead"
             );
+    }
+
+    private static IEnumerable<Finding> CheckRepairs(KafkaCluster cluster, RuleInput input)
+    {
+        var names = ClusterRequest
+            .All.SelectMany(request => new[] { request.Annotation, request.ReasonAnnotation })
+            .Append(NodeReplacement.Annotation);
+        foreach (var name in names.Where(name => name != MetadataKeys.Rebalance))
+        {
+            if (cluster.Metadata.Annotations.GetValueOrDefault(name) is not { Length: > 0 } value)
+                continue;
+            var path = FieldPath.Metadata.Field("annotations").Key(name);
+            if (input.Old is null || input.IsFromGit)
+                yield return Finding.Forbidden(
+                    path,
+                    "belongs to a one-time operation on an existing cluster; remove it"
+                );
+            else if (name == ClusterRequest.Replace.Annotation && NumberList.ParseOne(value) is null)
+                yield return Finding.Invalid(path, Print.Value(value), "must be the ID of one broker or controller");
+        }
     }
 }

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -85,6 +86,7 @@ public static class ClusterStatus
             Listeners = ListenerAddresses.Of(identity, nodes, observed),
             Nodes = statuses,
             Sla = cluster.Canary() is null ? null : sla ?? cluster.Status?.Sla,
+            Automation = AutomationReports.For(cluster, cluster.Status?.Automation),
         };
     }
 
@@ -145,6 +147,7 @@ public static class ClusterStatus
         var cluster = ReadableClusters.Read(live);
         return live.Annotation(MetadataKeys.Scaling) is null
             && RebalancePlanning.RequestOf(live) is null
+            && RepairPlanning.EffectsOf(live, observed).IsEmpty
             && ClusterNodes.Of(cluster, observed).IsSettled
             && !HasOutdatedObjects(cluster, live, observed)
             && NodeRestarts.Plan(cluster, live.Uid, [], observed) is null

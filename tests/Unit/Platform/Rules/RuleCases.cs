@@ -16,6 +16,7 @@ internal static class RuleCases
         .. OAuthListenerCases.All,
         .. RackCases.All,
         .. PoolCases.All,
+        .. AutomationCases.All,
         .. TemplateCases.All,
         .. ZooKeeperCases.All,
         .. TopicCases.All,

@@ -1,0 +1,97 @@
+using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Clusters.Automation;
+
+/// <summary>
+/// Reports the <see cref="Advice"/> of one automatic feature, and requests the action when it is due. The loop changes
+/// nothing else, so each action is planned, applied and audited like a user's request. See decision 0074.
+/// </summary>
+internal abstract class AutomationLoop(AutomationFeature feature, AutomationContext context) : ClusterLoop
+{
+    protected AutomationContext Context => context;
+
+    public sealed override bool Selects(KubeObject live, ObservedState observed) =>
+        base.Selects(live, observed) && (ReadableClusters.Read(live).IsEnabled(feature) || OwnRequests(live).Any());
+
+    public sealed override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        foreach (var (request, automatic) in OwnRequests(item.Live))
+        {
+            context.Statuses.Update(item.Live, status => status.WithRequest(automatic));
+            if (MustWithdraw(item, automatic))
+                await context.Requests.TryRemoveAsync(item.Live, request, cancellationToken);
+        }
+
+        var advice = await FindNextAsync(item, cancellationToken);
+        if (advice is { State: ActionState.Requested })
+        {
+            // The caches may not show the result of the last action yet.
+            item.Observed = await context.Reader.ObserveClusterAsync(item.Live.Key, cancellationToken);
+            if (item.Observed.Find(item.Live.Key)?.ResourceVersion != item.Live.ResourceVersion)
+                return LoopResult.Retry;
+            advice = await FindNextAsync(item, cancellationToken);
+        }
+
+        var action = advice?.ToAction(feature, context.Time.GetUtcNow());
+        if (advice is not { State: ActionState.Requested })
+        {
+            context.Statuses.Update(item.Live, status => status.WithNext(feature, action));
+            return LoopResult.Done;
+        }
+
+        var requested = new AutomaticRequest(advice.Value, action!);
+        if (!await context.Requests.TrySetAsync(item.Live, advice.Request, requested, cancellationToken))
+            return LoopResult.Retry;
+        context.Statuses.Update(item.Live, status => status.WithNext(feature, null).WithRequest(requested));
+        return LoopResult.Done;
+    }
+
+    public override Task ReleaseAsync(WorkItem item)
+    {
+        context.Statuses.Remove(item.Live.Uid);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Observes a cluster that has the feature. It can be called twice in immediate succession.</summary>
+    /// <returns>Null if nothing needs to be done.</returns>
+    protected abstract Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken);
+
+    /// <summary>Returns whether a request of this loop is no longer wanted. The feature may be disabled.</summary>
+    protected abstract bool MustWithdraw(WorkItem item, AutomaticRequest request);
+
+    /// <summary>Returns whether the advice includes an unfinished request, and so may overwrite it.</summary>
+    protected virtual bool ExtendsRequests => false;
+
+    private async Task<Advice?> FindNextAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var live = item.Live;
+        if (
+            !ReadableClusters.Read(live).IsEnabled(feature)
+            || await AdviseAsync(item, cancellationToken) is not { } advice
+        )
+            return null;
+        if (Suspension.IsActive(live))
+            return advice with { Obstacle = "the cluster to be resumed" };
+        if (advice.Request.ValueIn(live) is not { } pending)
+            return advice;
+        if (pending == advice.Value)
+            return null;
+        return ExtendsRequests
+            ? advice
+            : advice with
+            {
+                Obstacle = advice.Obstacle ?? $"the request in {advice.Request.Annotation} to be completed",
+            };
+    }
+
+    private IEnumerable<(ClusterRequest Request, AutomaticRequest Automatic)> OwnRequests(KubeObject live) =>
+        from request in ClusterRequest.All
+        let automatic = request.FindAutomatic(live)
+        where automatic?.Action.Feature == feature
+        select (request, automatic!);
+}

@@ -1,0 +1,18 @@
+using GitOpsKafka.Controllers.Clusters.Healing;
+using GitOpsKafka.Controllers.Scheduling;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Clusters.Automation;
+
+/// <summary>Registers the automatic features of a cluster, and the steps that apply their requests.</summary>
+internal static class AutomationServices
+{
+    public static IServiceCollection AddAutomation(this IServiceCollection services) =>
+        services
+            .AddSingleton<AutomationContext>()
+            .AddSingleton<AutomationStatusCache>()
+            .AddSingleton<ClusterRequestWriter>()
+            .AddSingleton<FailureObserver>()
+            .AddSingleton<NodeReplacementStep>()
+            .AddLoop<SelfHealingLoop>();
+}

@@ -1,0 +1,97 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Automation;
+
+/// <summary>
+/// Writes and removes the annotations of a <see cref="ClusterRequest"/>. Each method returns false if the cluster has
+/// changed since it was read, because the change may be a user's request. Thread-safe.
+/// </summary>
+internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
+{
+    public Task<bool> TrySetAsync(
+        KubeObject live,
+        ClusterRequest request,
+        AutomaticRequest automatic,
+        CancellationToken cancellationToken
+    )
+    {
+        var annotations = new JsonObject
+        {
+            [request.Annotation] = automatic.Value,
+            [request.ReasonAnnotation] = JsonSerializer.Serialize(automatic, ResourceJson.Options),
+        };
+        return TryApplyAsync(live, request, annotations, cancellationToken);
+    }
+
+    /// <summary>An automatic request has the same field manager as the record, so the write repeats it.</summary>
+    public Task<bool> TryRecordAsync(KubeObject live, NodeReplacement record, CancellationToken cancellationToken)
+    {
+        var request = ClusterRequest.Replace;
+        var annotations = new JsonObject
+        {
+            [NodeReplacement.Annotation] = JsonSerializer.Serialize(record, ResourceJson.Options),
+        };
+        if (request.FindAutomatic(live) is not null)
+        {
+            annotations[request.Annotation] = request.ValueIn(live);
+            annotations[request.ReasonAnnotation] = live.Annotation(request.ReasonAnnotation);
+        }
+        return TryApplyAsync(live, request, annotations, cancellationToken);
+    }
+
+    /// <summary>Only the owner of an annotation can remove it, so a user's request is first set to an empty value.</summary>
+    public async Task<bool> TryRemoveAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken)
+    {
+        if (request.ValueIn(live) is null || request.FindAutomatic(live) is not null)
+            return await TryApplyAsync(live, request, annotations: null, cancellationToken);
+        if (!await TryApplyAsync(live, request, new JsonObject { [request.Annotation] = "" }, cancellationToken))
+            return false;
+        await kubernetes.ApplyAsync(
+            live.ToApplyPatch("metadata", []),
+            new ApplyOptions(request.Manager),
+            cancellationToken
+        );
+        return true;
+    }
+
+    /// <summary>Removes the reason of a request that a user has withdrawn, or an empty value after a crash.</summary>
+    public async Task RemoveLeftoversAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken)
+    {
+        if (
+            request.ValueIn(live) is null
+            && (live.Annotation(request.Annotation) ?? live.Annotation(request.ReasonAnnotation)) is not null
+        )
+            await TryApplyAsync(live, request, annotations: null, cancellationToken);
+    }
+
+    private async Task<bool> TryApplyAsync(
+        KubeObject live,
+        ClusterRequest request,
+        JsonObject? annotations,
+        CancellationToken cancellationToken
+    )
+    {
+        var metadata = new JsonObject { ["resourceVersion"] = live.ResourceVersion };
+        if (annotations is not null)
+            metadata["annotations"] = annotations;
+        try
+        {
+            await kubernetes.ApplyAsync(
+                live.ToApplyPatch("metadata", metadata),
+                new ApplyOptions(request.Manager),
+                cancellationToken
+            );
+            return true;
+        }
+        catch (KubernetesApiException failure) when (failure.IsConflict)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using System.Net;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Healing;
+
+/// <summary>Finds the failed nodes of a cluster, and reads whether their machines and disks exist. Thread-safe.</summary>
+internal sealed class FailureObserver(IKubernetesApi kubernetes)
+{
+    public async Task<ImmutableArray<NodeFailure>> ObserveAsync(
+        KubeObject live,
+        ObservedState observed,
+        Observed<KafkaHealthView> health,
+        CancellationToken cancellationToken
+    )
+    {
+        var failures = ImmutableArray.CreateBuilder<NodeFailure>();
+        var logDirs = (health as Observed<KafkaHealthView>.Known)?.Value.LogDirs;
+        foreach (var node in NodeObjects.Of(ReadableClusters.Read(live), observed))
+        {
+            var directories = (logDirs?.GetValueOrDefault(node.Id) as Observed<ImmutableArray<LogDirView>>.Known)?.Value
+                ?? [];
+            if (!node.IsUp)
+                failures.Add(await ObserveDownNodeAsync(node, cancellationToken));
+            else if (directories.FirstOrDefault(directory => directory.IsOffline) is { } offline)
+                failures.Add(
+                    new NodeFailure(node, node.Pod!.NodeName, $"{offline.Path} of {node.Name} is offline")
+                    {
+                        Doubt = "you to check that the disk is not merely full, and to run gitopskafka replace",
+                    }
+                );
+        }
+        return failures.ToImmutable();
+    }
+
+    /// <returns>Null if the PVC is not bound, or if its PersistentVolume no longer exists.</returns>
+    public async Task<KubeObject?> FindVolumeAsync(KubeObject pvc, CancellationToken cancellationToken) =>
+        pvc.At("spec")?.Text("volumeName") is { Length: > 0 } name
+            ? await kubernetes.GetAsync(new ObjectKey(ResourceType.PersistentVolumes, "", name), cancellationToken)
+            : null;
+
+    private async Task<NodeFailure> ObserveDownNodeAsync(NodeObjects node, CancellationToken cancellationToken)
+    {
+        var loss = node.Pod?.VolumeReport is { IsFull: false } report
+            ? $"volume {report.Volume} of {node.Name} has failed"
+            : null;
+        var failure = new NodeFailure(node, node.Pod?.NodeName, loss);
+        try
+        {
+            foreach (var pvc in node.Pvcs)
+            {
+                var volume = await FindVolumeAsync(pvc, cancellationToken);
+                if (pvc.Status.Phase == "Lost")
+                    failure = failure with { Loss = $"the volume of PVC {pvc.Key.Name} was deleted" };
+                if (volume is null || LocalVolume.Of(volume) is not { } local)
+                    continue;
+                var machine = await FindMachineAsync(local, cancellationToken);
+                if (machine is null)
+                    return new NodeFailure(
+                        node,
+                        local.Machine,
+                        $"machine {local.Machine} with the disk of {node.Name} was deleted"
+                    );
+                failure = failure with { Machine = machine.Key.Name };
+            }
+            return failure;
+        }
+        catch (KubernetesApiException denial) when (denial.Status == HttpStatusCode.Forbidden)
+        {
+            return node.Pod is { IsVolumeStranded: true }
+                ? failure with
+                {
+                    Loss = $"no machine can reach the disk of {node.Name}",
+                    Doubt = "the worker's role to allow get on PersistentVolumes and list on Nodes",
+                }
+                : failure;
+        }
+    }
+
+    private async Task<KubeObject?> FindMachineAsync(LocalVolume volume, CancellationToken cancellationToken)
+    {
+        // A Node that has just registered again still lacks the labels of its storage driver.
+        var named = await kubernetes.GetAsync(new ObjectKey(ResourceType.Nodes, "", volume.Machine), cancellationToken);
+        if (named is not null || volume.Label is null)
+            return named;
+        var labeled = await kubernetes.ListAsync(
+            ResourceType.Nodes,
+            null,
+            $"{volume.Label}={volume.Machine}",
+            cancellationToken
+        );
+        return labeled.Items.FirstOrDefault();
+    }
+}

@@ -1,0 +1,165 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Healing;
+
+/// <summary>
+/// Replaces the volumes of one node. It checks the safety immediately before the first deletion, and keeps the old
+/// PersistentVolumes bound to their deleted PVCs, so that no other node can get them.
+/// </summary>
+internal sealed class NodeReplacementStep(
+    IKubernetesApi kubernetes,
+    ClusterReader reader,
+    FailureObserver observer,
+    ClusterRequestWriter requests,
+    OutcomeReporter reporter
+) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
+            return new ClusterStepResult.Continue(snapshot);
+        if (snapshot.FindEffect<ClusterEffect.ReplaceNode>() is not { } effect)
+        {
+            await requests.RemoveLeftoversAsync(live, ClusterRequest.Replace, cancellationToken);
+            return new ClusterStepResult.Continue(snapshot);
+        }
+
+        if (effect.Pod is null)
+            return await EndAsync(run, live, effect.Describe(), cancellationToken);
+        var node = NodeObjects
+            .Of(ReadableClusters.Read(live), snapshot.Observed)
+            .First(node => node.Id == effect.NodeId);
+        return NodeReplacement.RecordedIn(live) is { } record && record.HasBegun(node)
+            ? await DeleteAsync(run, live, effect, node, record, cancellationToken)
+            : await BeginAsync(run, snapshot, effect, node, cancellationToken);
+    }
+
+    private async Task<ClusterStepResult> BeginAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ClusterEffect.ReplaceNode effect,
+        NodeObjects node,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
+        var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), cancellationToken);
+        if (!await IsStillRequestedAsync(live, snapshot.Observed, node, health, cancellationToken))
+            return await EndAsync(run, live, $"cancel the replacement of {node.Name}", cancellationToken);
+        var obstacle = ReplacementSafety.FindObstacle(node, live, health, snapshot.Observed)
+            ?? await RetainVolumesAsync(run, node, cancellationToken);
+        if (obstacle is not null)
+        {
+            // The later steps may remove the obstacle.
+            run.RepairWaits.Add($"{obstacle}, before {node.Name} is replaced");
+            return new ClusterStepResult.Continue(snapshot);
+        }
+
+        var record = NodeReplacement.Of(node);
+        if (!await requests.TryRecordAsync(live, record, cancellationToken))
+            return new ClusterStepResult.Replan();
+        await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
+        return await DeleteAsync(run, live, effect, node, record, cancellationToken);
+    }
+
+    /// <summary>An automatic request can be old, so self-healing must still come to the same decision.</summary>
+    private async Task<bool> IsStillRequestedAsync(
+        KubeObject live,
+        ObservedState observed,
+        NodeObjects node,
+        Observed<KafkaHealthView> health,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ClusterRequest.Replace.FindAutomatic(live) is null)
+            return ClusterRequest.Replace.ValueIn(live) == $"{node.Id}";
+        var failures = await observer.ObserveAsync(live, observed, health, cancellationToken);
+        return ReadableClusters.Read(live).Spec.SelfHealing is { Mode: AutomationMode.Apply }
+            && failures.FirstOrDefault(failure => failure.Node.Id == node.Id) is { Loss: not null } lost
+            && new HealingDecision(live, observed, health, failures).FindReplacementObstacle(lost) is null;
+    }
+
+    /// <returns>What the replacement must wait for, or null.</returns>
+    private async Task<string?> RetainVolumesAsync(
+        ClusterRun run,
+        NodeObjects node,
+        CancellationToken cancellationToken
+    )
+    {
+        const string Policy = "persistentVolumeReclaimPolicy";
+        try
+        {
+            foreach (var pvc in node.Pvcs)
+            {
+                if (
+                    await observer.FindVolumeAsync(pvc, cancellationToken) is not { } volume
+                    || volume.At("spec")?.Text(Policy) == "Retain"
+                )
+                    continue;
+                var patch = volume.ToApplyPatch("spec", new JsonObject { [Policy] = "Retain" });
+                await kubernetes.ApplyAsync(patch, new ApplyOptions(MetadataKeys.ReplaceManager), cancellationToken);
+                run.CompletedSteps.Add($"retain PersistentVolume {volume.Key.Name} of PVC {pvc.Key.Name}");
+            }
+            return null;
+        }
+        catch (KubernetesApiException denial) when (denial.Status == HttpStatusCode.Forbidden)
+        {
+            return "its PersistentVolumes to have the reclaim policy Retain, which the worker's role cannot set or read";
+        }
+    }
+
+    /// <summary>Deletes the PVCs before the pod, because a new pod would otherwise use them again.</summary>
+    private async Task<ClusterStepResult> DeleteAsync(
+        ClusterRun run,
+        KubeObject live,
+        ClusterEffect.ReplaceNode effect,
+        NodeObjects node,
+        NodeReplacement record,
+        CancellationToken cancellationToken
+    )
+    {
+        run.RepairedPods.Add(node.Name);
+        foreach (var pvc in record.OldPvcsOf(node).Where(pvc => !pvc.IsTerminating))
+        {
+            await kubernetes.DeleteAsync(pvc.Key, pvc.Uid, cancellationToken);
+            run.RecordOnce(new Effect.DeleteObject(pvc.Key, pvc.Uid));
+        }
+
+        if (record.MustDeletePod(node))
+            await kubernetes.DeleteAsync(
+                new ObjectKey(ResourceType.Pods, live.Key.Namespace, node.Name),
+                node.Pod!.Uid,
+                cancellationToken
+            );
+        else if (!record.OldPvcsOf(node).Any() && node.Pod is not { IsTerminating: true })
+            return await EndAsync(run, live, effect.Describe(), cancellationToken);
+        return new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
+    }
+
+    private async Task<ClusterStepResult> EndAsync(
+        ClusterRun run,
+        KubeObject live,
+        string step,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await requests.TryRemoveAsync(live, ClusterRequest.Replace, cancellationToken))
+            run.CompletedSteps.Add(step);
+        return new ClusterStepResult.Replan();
+    }
+}

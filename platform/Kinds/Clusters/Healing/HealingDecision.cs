@@ -1,0 +1,116 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+
+/// <summary>Chooses the next action of self-healing for a cluster that has failed nodes. Pure.</summary>
+/// <param name="failures">The failed nodes, with the controllers first.</param>
+public sealed class HealingDecision(
+    KubeObject live,
+    ObservedState observed,
+    Observed<KafkaHealthView> health,
+    ImmutableArray<NodeFailure> failures
+)
+{
+    private readonly KafkaCluster _cluster = ReadableClusters.Read(live);
+
+    private SelfHealingPolicy Policy => _cluster.Spec.SelfHealing!;
+
+    /// <summary>Returns the first action that can be taken, or else the first one that waits.</summary>
+    public Advice? Next()
+    {
+        var options = failures
+            .Where(failure => failure.Loss is not null)
+            .Select(Replace)
+            .Concat(failures.Where(NeedsDrain).Select(Drain))
+            .ToList();
+        return options.Find(advice => advice is { Delay: null, Obstacle: null }) ?? options.FirstOrDefault();
+    }
+
+    /// <summary>Returns what the automatic replacement of a node must wait for, or null.</summary>
+    public string? FindReplacementObstacle(NodeFailure failure) =>
+        NodeFailure.FindCommonOutage(failures)
+        ?? FindHold(failure)
+        ?? failure.Doubt
+        ?? ReplacementSafety.FindObstacle(failure.Node, live, health, observed)
+        ?? FindOtherRecovery();
+
+    private Advice Replace(NodeFailure failure) =>
+        new(ClusterRequest.Replace, $"{failure.Node.Id}", $"replace {failure.Node.Name}", failure.Loss!, Policy.Mode)
+        {
+            Delay = Advice.DescribeDelay(failure.LostFor, Policy.ReplaceAfter),
+            Obstacle = FindReplacementObstacle(failure),
+        };
+
+    private Advice Drain(NodeFailure failure)
+    {
+        var request = new BalanceRequest([failure.Node.Id], []);
+        return new(
+            ClusterRequest.Rebalance,
+            $"{request}",
+            $"drain {failure.Node.Name}",
+            $"{failure.Node.Name} is down",
+            Policy.Mode
+        )
+        {
+            Delay = Advice.DescribeDelay(failure.DownFor, Policy.DrainAfter),
+            Obstacle = NodeFailure.FindCommonOutage(failures)
+                ?? FindHold(failure)
+                ?? FindDrainObstacle(failure.Node, request),
+        };
+    }
+
+    /// <summary>A broker that leaves is drained anyway, and a restart is too short to be worth a report.</summary>
+    private bool NeedsDrain(NodeFailure failure) =>
+        failure.Node is { IsBroker: true, IsUp: false }
+        && _cluster.BrokerIds().Contains(failure.Node.Id)
+        && (failure.Node.Pod?.IsFailing == true || Advice.DescribeDelay(failure.DownFor, Policy.DrainAfter) is null)
+        && (
+            health is not Observed<KafkaHealthView>.Known known
+            || known.Value.WithoutCanary().Partitions.Any(entry => entry.Partition.Replicas.Contains(failure.Node.Id))
+        );
+
+    private string? FindDrainObstacle(NodeObjects broker, BalanceRequest request)
+    {
+        if (broker.Pod is { IsStarting: true, IsFailing: false, HasCrashed: false })
+            return $"{broker.Name} to finish its start";
+        if (
+            health is not Observed<KafkaHealthView>.Known known
+            || ScalePlan.PlacementOf(_cluster, live.Uid, observed) is not { } placement
+        )
+            return "Kafka to report its partitions";
+        var moves = PartitionMovePlanning.Of(request, request, _cluster, placement, observed);
+        return ReplacementSafety.FindPartitionObstacle(broker, NodeObjects.Of(_cluster, observed), known.Value)
+            ?? (
+                moves.CannotDrain ? $"another broker or more disk space ({moves.Plan!.Blocked.FirstOrDefault()})" : null
+            )
+            ?? (
+                moves.UnavailableBrokers.IsEmpty
+                    ? null
+                    : $"{ScalingText.DescribeBrokers(moves.UnavailableBrokers)} to be up"
+            );
+    }
+
+    private string? FindHold(NodeFailure failure) =>
+        RollingRestartHold.Of(live).Contains(failure.Node.Name)
+            ? $"annotation {RollingRestartHold.Annotation} to be removed"
+            : null;
+
+    /// <summary>One node is repaired at a time, and a repair lasts until the node has its replicas again.</summary>
+    private string? FindOtherRecovery()
+    {
+        var partitions = (health as Observed<KafkaHealthView>.Known)?.Value.WithoutCanary().Partitions ?? [];
+        var lagging = partitions
+            .SelectMany(entry => entry.Partition.Replicas.Except(entry.Partition.InSyncReplicas))
+            .Except(failures.Select(failure => failure.Node.Id))
+            .ToList();
+        return lagging.Count == 0 ? null : $"{ScalingText.DescribeBrokers(lagging)} to catch up";
+    }
+}

@@ -1,0 +1,75 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+
+/// <summary>
+/// The pod and the PVCs that a replacement deletes. They are recorded first, because their successors have the same
+/// names, and a repeated step must not delete those. Immutable.
+/// </summary>
+/// <param name="Pvcs">The UIDs of the PVCs.</param>
+/// <param name="Sizes">The requested sizes of the PVCs, by name.</param>
+public sealed record NodeReplacement(
+    int NodeId,
+    string? PodUid,
+    IReadOnlyList<string> Pvcs,
+    IReadOnlyDictionary<string, Quantity> Sizes
+)
+{
+    public const string Annotation = MetadataKeys.Prefix + "replacing";
+
+    public static NodeReplacement? RecordedIn(KubeObject live) =>
+        AnnotationJson.TryRead<NodeReplacement>(live.Annotation(Annotation))
+            is { Pvcs: not null, Sizes: not null } record
+            ? record
+            : null;
+
+    public static NodeReplacement Of(NodeObjects node) =>
+        new(
+            node.Id,
+            node.Pod?.Uid,
+            [.. node.Pvcs.Select(pvc => pvc.Uid)],
+            node.Pvcs.ToDictionary(pvc => pvc.Key.Name, pvc => VolumeClaims.RequestOf(pvc.Json))
+        );
+
+    /// <summary>Returns whether something is deleted. From then on, the replacement must be completed.</summary>
+    public bool HasBegun(NodeObjects node) =>
+        Pvcs.Count == 0
+            ? node.Pod is not { IsTerminating: false } pod || pod.Uid != PodUid
+            : OldPvcsOf(node).Count(pvc => !pvc.IsTerminating) < Pvcs.Count;
+
+    public IEnumerable<KubeObject> OldPvcsOf(NodeObjects node) => node.Pvcs.Where(pvc => Pvcs.Contains(pvc.Uid));
+
+    /// <summary>
+    /// Returns whether the pod must be deleted: it is the old one, it holds an old PVC, or it was created while its PVC
+    /// was terminating. An older StatefulSet controller never creates that PVC again (Kubernetes issue 74374).
+    /// </summary>
+    public bool MustDeletePod(NodeObjects node) =>
+        node.Pod is { IsTerminating: false } pod
+        && (
+            pod.Uid == PodUid
+            || (
+                OldPvcsOf(node).Any()
+                    ? pod.NodeName is not null
+                    : pod.NodeName is null && node.Pvcs.Length < pod.Volumes.Count
+            )
+        );
+
+    internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed)
+    {
+        if (
+            (RecordedIn(live)?.NodeId ?? NumberList.ParseOne(ClusterRequest.Replace.ValueIn(live))) is not { } id
+            || !ReadableClusters.Contains(live)
+        )
+            yield break;
+        var node = NodeObjects.Of(ReadableClusters.Read(live), observed).FirstOrDefault(node => node.Id == id);
+        yield return new ClusterEffect.ReplaceNode(id, node?.Name)
+        {
+            Reason = ClusterRequest.Replace.FindAutomatic(live)?.Action.Reason,
+        };
+    }
+}

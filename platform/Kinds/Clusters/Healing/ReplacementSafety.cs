@@ -1,0 +1,99 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+
+/// <summary>Decides whether the volumes of a node can be given up without the loss of a record. Pure.</summary>
+public static class ReplacementSafety
+{
+    /// <returns>What the replacement must wait for, as a phrase that follows "waiting for", or null.</returns>
+    public static string? FindObstacle(
+        NodeObjects node,
+        KubeObject live,
+        Observed<KafkaHealthView> health,
+        ObservedState observed
+    )
+    {
+        if (node.Pod is { IsMachineNotReady: true } pod)
+            return $"machine {pod.NodeName} to return, or for you to power it off and delete its Node object";
+        if (health is not Observed<KafkaHealthView>.Known { Value: var view })
+            return "Kafka to report its partitions and its quorum";
+        var cluster = ReadableClusters.Read(live);
+        var nodes = NodeObjects.Of(cluster, observed);
+        return FindQuorumObstacle(node, nodes, view.Quorum)
+            ?? (node.IsBroker ? FindPartitionObstacle(node, nodes, view) : null)
+            ?? (
+                node.IsBroker || FormedQuorum.ProtectsEmptyControllers(cluster, live, observed)
+                    ? null
+                    : "the controllers to form a dynamic quorum"
+            );
+    }
+
+    /// <summary>
+    /// Every acknowledged record is on each in-sync replica, so one such replica suffices. Its broker must respond,
+    /// because Kafka counts a broker that has just failed as in sync.
+    /// </summary>
+    internal static string? FindPartitionObstacle(
+        NodeObjects node,
+        ImmutableArray<NodeObjects> nodes,
+        KafkaHealthView health
+    )
+    {
+        var running = nodes
+            .Where(other => other.Id != node.Id && other.IsUp && HasWorkingDisks(other, health))
+            .Select(other => other.Id)
+            .ToHashSet();
+        var partitions = health
+            .WithoutCanary()
+            .Partitions.RemoveAll(entry => !entry.Partition.Replicas.Contains(node.Id));
+        var unique = partitions
+            .Where(entry => entry.IsOffline || !running.Overlaps(entry.Partition.InSyncReplicas))
+            .ToList();
+        if (unique.Count > 0)
+            return $"another in-sync replica of {PartitionsCheck.FormatNames(unique)}, because only {node.Name} may have "
+                + "the records; bring its disk back, or delete those topics";
+        var served = partitions.RemoveAll(entry => !entry.Partition.InSyncReplicas.Contains(node.Id));
+        return PartitionSafety.FindAtRisk([node.Id], served) is { Count: > 0 } atRisk
+            ? $"more replicas of {PartitionsCheck.FormatNames(atRisk)} to be in sync"
+            : null;
+    }
+
+    private static bool HasWorkingDisks(NodeObjects broker, KafkaHealthView health) =>
+        health.LogDirs.GetValueOrDefault(broker.Id) is Observed<ImmutableArray<LogDirView>>.Known known
+        && !known.Value.Any(directory => directory.IsOffline);
+
+    /// <summary>
+    /// Without a leader, the in-sync replicas that a broker reports are outdated. An empty controller returns as an
+    /// observer, so it needs a majority. A combined node returns as a voter, so all the others must have the whole log.
+    /// </summary>
+    private static string? FindQuorumObstacle(
+        NodeObjects node,
+        ImmutableArray<NodeObjects> nodes,
+        Observed<QuorumView>? observed
+    )
+    {
+        if (observed is null)
+            return null;
+        if (observed is not Observed<QuorumView>.Known { Value: { Leader: not null } quorum })
+            return "the quorum to have a leader";
+        if (!node.IsVoter)
+            return null;
+        var voters = nodes.Count(other => other.IsVoter);
+        var needed = Math.Max((voters / 2) + 1, node.IsBroker ? voters - 1 : 0);
+        var caughtUp = quorum.Voters.Count(voter =>
+            voter.Id != node.Id
+            && QuorumSafety.HasCaughtUp(voter)
+            && nodes.Any(other => other.Id == voter.Id && other.IsUp)
+        );
+        return caughtUp >= needed
+            ? null
+            : $"{Print.Count(needed, "other voter")} to have the metadata log, which {caughtUp} of {voters - 1} have";
+    }
+}

@@ -1,0 +1,34 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
+
+/// <summary>Configures the repair of nodes that do not return. Immutable.</summary>
+public sealed record SelfHealingPolicy
+{
+    [DefaultValue(AutomationMode.Apply)]
+    [Description("With Recommend, the worker only reports what it would do, in status.automation.")]
+    public AutomationMode Mode { get; init; } = AutomationMode.Apply;
+
+    [
+        DefaultValue("10m"),
+        MinLength(2),
+        MaxLength(16),
+        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
+    ]
+    [Description("How long the machine or a disk of a node must be gone before the node gets new, empty volumes.")]
+    public string ReplaceAfter { get; init; } = "10m";
+
+    [
+        DefaultValue("30m"),
+        MinLength(2),
+        MaxLength(16),
+        RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
+    ]
+    [Description(
+        "How long a broker must be down before its replicas move to the other brokers. "
+            + "After it has been up again for as long, it gets its share back."
+    )]
+    public string DrainAfter { get; init; } = "30m";
+}

@@ -1,0 +1,41 @@
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
+
+/// <summary>The next action that an automatic feature has found. Immutable.</summary>
+/// <param name="Value">The value of the request's annotation.</param>
+/// <param name="Action">An imperative phrase, such as <c>replace orders-brokers-1</c>.</param>
+/// <param name="Reason">A phrase that follows "because".</param>
+public sealed record Advice(ClusterRequest Request, string Value, string Action, string Reason, AutomationMode Mode)
+{
+    /// <summary>The configured delay that has not passed, as a phrase that follows "waiting for", or null.</summary>
+    public string? Delay { get; init; }
+
+    /// <summary>What makes the action unsafe or impossible, as a phrase that follows "waiting for", or null.</summary>
+    public string? Obstacle { get; init; }
+
+    public ActionState State =>
+        this switch
+        {
+            { Delay: not null } => ActionState.Pending,
+            { Obstacle: not null } => ActionState.Waiting,
+            { Mode: AutomationMode.Recommend } => ActionState.Recommended,
+            _ => ActionState.Requested,
+        };
+
+    public AutomaticAction ToAction(AutomationFeature feature, DateTimeOffset now) =>
+        new()
+        {
+            Feature = feature,
+            State = State,
+            Action = Action,
+            Reason = Reason,
+            WaitingFor = Delay ?? Obstacle,
+            Since = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds()),
+        };
+
+    /// <summary>Returns the value of <see cref="Delay"/> for a delay in the spec.</summary>
+    public static string? DescribeDelay(TimeSpan elapsed, string delay) =>
+        elapsed < DurationText.Parse(delay) ? $"the delay of {delay} to pass" : null;
+}

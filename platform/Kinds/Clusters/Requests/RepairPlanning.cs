@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
+
+/// <summary>
+/// Plans the requests that repair a cluster. They follow from the live resource, so that a blocked commit does not
+/// delay them, and any change that is in progress performs them too. Pure.
+/// </summary>
+internal static class RepairPlanning
+{
+    public static ImmutableArray<ClusterEffect.Repair> EffectsOf(KubeObject? live, ObservedState observed) =>
+        live is null ? [] : [.. NodeReplacement.Plan(live, observed)];
+
+    /// <summary>Returns a change that consists only of the repairs, or null if there are none.</summary>
+    public static Change? ToChange(ResourceDifference difference, ImmutableArray<ClusterEffect.Repair> repairs)
+    {
+        if (repairs.IsEmpty)
+            return null;
+        var (live, request) = (difference.Live!, repairs[0].Request);
+        var value = request.ValueIn(live) ?? "";
+        return new Change(
+            difference.ChangeId ?? Planner.Hash([request.Annotation, live.Uid, value, request.OccurrenceIn(live)]),
+            difference.Desired.Key,
+            ChangeOperation.Update,
+            request.CauseOf(difference),
+            difference.Desired,
+            difference.Desired.Manifest.Json,
+            [new FieldDelta(request.Path, null, JsonSerializer.SerializeToElement(value))],
+            [.. repairs],
+            Blocked: null
+        )
+        {
+            HasFixedId = true,
+        };
+    }
+}

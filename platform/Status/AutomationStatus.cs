@@ -1,0 +1,57 @@
+using System.ComponentModel;
+
+namespace GitOpsKafka.Platform.Status;
+
+/// <summary>What the worker does for a resource without a commit. Immutable.</summary>
+public sealed record AutomationStatus
+{
+    [Description("For each feature, the last requested action and the action that is due next.")]
+    public IReadOnlyList<AutomaticAction>? Actions { get; init; }
+
+    [Description("Brokers that self-healing has drained. They get replicas again after they return.")]
+    public IReadOnlyList<int>? DrainedBrokers { get; init; }
+}
+
+/// <summary>One automatic action. Immutable.</summary>
+public sealed record AutomaticAction
+{
+    [Description("The feature that the action belongs to.")]
+    public AutomationFeature Feature { get; init; }
+
+    [Description(
+        "Pending until its delay ends, Waiting while it is unsafe or impossible, Recommended in the mode "
+            + "Recommend, and Requested once it has become a change."
+    )]
+    public ActionState State { get; init; }
+
+    [Description("What the worker does, such as replace orders-brokers-1.")]
+    public string Action { get; init; } = "";
+
+    [Description("Why the action is needed.")]
+    public string Reason { get; init; } = "";
+
+    [Description("What the action waits for.")]
+    public string? WaitingFor { get; init; }
+
+    [Description("When the action entered its state.")]
+    public DateTimeOffset Since { get; init; }
+
+    /// <summary>Returns the action, its reason and what it waits for, in one line.</summary>
+    public string Describe() =>
+        $"{Action}, because {Reason}{(WaitingFor is null ? "" : $"; waiting for {WaitingFor}")}";
+}
+
+public enum AutomationFeature
+{
+    SelfHealing,
+    VolumeGrowth,
+    Rebalancing,
+}
+
+public enum ActionState
+{
+    Pending,
+    Waiting,
+    Recommended,
+    Requested,
+}
