@@ -110,7 +110,8 @@ internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvid
         };
     }
 
-    private async Task<KubeObject?> FindStorageClassAsync(string name, CancellationToken cancellationToken)
+    /// <returns>Null if the StorageClass does not exist or is not readable.</returns>
+    public async Task<KubeObject?> FindStorageClassAsync(string name, CancellationToken cancellationToken)
     {
         try
         {

@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
@@ -28,6 +29,7 @@ internal sealed class ClusterStatusLoop(
     HealthResultCache health,
     SlaEvaluator sla,
     AutomationStatusCache automation,
+    DiskHistory disks,
     StatusWriter status,
     PodProblemLoop podProblems,
     TimeProvider time,
@@ -48,6 +50,7 @@ internal sealed class ClusterStatusLoop(
         health.Changed += OnChanged;
         sla.Changed += OnChanged;
         automation.Changed += OnChanged;
+        disks.Changed += OnChanged;
 
         void OnChanged(string uid) => trigger(live => live.Uid == uid);
     }
@@ -104,6 +107,7 @@ internal sealed class ClusterStatusLoop(
         ) with
         {
             Automation = AutomationReports.For(ReadableClusters.Read(live), automation.Get(live)),
+            DiskForecast = disks.ForecastOf(live.Uid),
         };
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Configuration;
+using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Rolling;
@@ -11,6 +12,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>The steps of a cluster change. A step runs only when all earlier steps have nothing to do.</summary>
 internal sealed class ClusterSteps(
+    VolumeGrowthStep growVolumes,
     NodeReplacementStep replaceNode,
     DowngradeGuard downgradeGuard,
     RecentRequestStep requireRecentRequest,
@@ -34,6 +36,7 @@ internal sealed class ClusterSteps(
     public ImmutableArray<IClusterStep> InOrder { get; } =
     [
         // A repair depends only on the live resource, and every other step may be waiting for it.
+        growVolumes,
         replaceNode,
         // The checks come before other writes, so that a rejected change leaves objects that nodes can start with.
         downgradeGuard,

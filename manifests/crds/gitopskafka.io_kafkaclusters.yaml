@@ -183,6 +183,34 @@ spec:
                                 description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
                                 type: string
                                 maxLength: 253
+                              growth:
+                                description: Expands each node's PVC before it is full. If omitted, only a larger size expands it.
+                                type: object
+                                properties:
+                                  maxSize:
+                                    description: The size beyond which a PVC does not grow, such as 1Ti.
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    maxLength: 32
+                                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                    x-kubernetes-int-or-string: true
+                                  mode:
+                                    description: With Recommend, the worker only reports what it would do, in status.automation.
+                                    default: Apply
+                                    type: string
+                                    enum:
+                                    - Apply
+                                    - Recommend
+                                  thresholdPercent:
+                                    description: The usage at which a PVC grows. It grows earlier if it would be full within 30 minutes.
+                                    default: 75
+                                    type: integer
+                                    format: int32
+                                    minimum: 50
+                                    maximum: 95
+                                required:
+                                - maxSize
                               id:
                                 description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. To shrink a volume or to change its class, give it a new ID.
                                 type: integer
@@ -509,6 +537,34 @@ spec:
                               description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
                               type: string
                               maxLength: 253
+                            growth:
+                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it.
+                              type: object
+                              properties:
+                                maxSize:
+                                  description: The size beyond which a PVC does not grow, such as 1Ti.
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-int-or-string: true
+                                mode:
+                                  description: With Recommend, the worker only reports what it would do, in status.automation.
+                                  default: Apply
+                                  type: string
+                                  enum:
+                                  - Apply
+                                  - Recommend
+                                thresholdPercent:
+                                  description: The usage at which a PVC grows. It grows earlier if it would be full within 30 minutes.
+                                  default: 75
+                                  type: integer
+                                  format: int32
+                                  minimum: 50
+                                  maximum: 95
+                              required:
+                              - maxSize
                             id:
                               description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. To shrink a volume or to change its class, give it a new ID.
                               type: integer
@@ -835,6 +891,34 @@ spec:
                               description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
                               type: string
                               maxLength: 253
+                            growth:
+                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it.
+                              type: object
+                              properties:
+                                maxSize:
+                                  description: The size beyond which a PVC does not grow, such as 1Ti.
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-int-or-string: true
+                                mode:
+                                  description: With Recommend, the worker only reports what it would do, in status.automation.
+                                  default: Apply
+                                  type: string
+                                  enum:
+                                  - Apply
+                                  - Recommend
+                                thresholdPercent:
+                                  description: The usage at which a PVC grows. It grows earlier if it would be full within 30 minutes.
+                                  default: 75
+                                  type: integer
+                                  format: int32
+                                  minimum: 50
+                                  maximum: 95
+                              required:
+                              - maxSize
                             id:
                               description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. To shrink a volume or to change its class, give it a new ID.
                               type: integer
@@ -1941,6 +2025,34 @@ spec:
                               description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
                               type: string
                               maxLength: 253
+                            growth:
+                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it.
+                              type: object
+                              properties:
+                                maxSize:
+                                  description: The size beyond which a PVC does not grow, such as 1Ti.
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  maxLength: 32
+                                  pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-int-or-string: true
+                                mode:
+                                  description: With Recommend, the worker only reports what it would do, in status.automation.
+                                  default: Apply
+                                  type: string
+                                  enum:
+                                  - Apply
+                                  - Recommend
+                                thresholdPercent:
+                                  description: The usage at which a PVC grows. It grows earlier if it would be full within 30 minutes.
+                                  default: 75
+                                  type: integer
+                                  format: int32
+                                  minimum: 50
+                                  maximum: 95
+                              required:
+                              - maxSize
                             id:
                               description: Volume ID, from 0 to 999. Must be unique in the list. The ID is part of the PVC name. To shrink a volume or to change its class, give it a new ID.
                               type: integer
@@ -2265,6 +2377,21 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              diskForecast:
+                description: The broker volume that will be full first. Absent if none will be full within seven days.
+                type: object
+                properties:
+                  fullAt:
+                    description: When the volume will be full at its current size and at the rate of the last hour.
+                    type: string
+                    format: date-time
+                  pod:
+                    description: The pod of the broker.
+                    type: string
+                  volume:
+                    description: The ID of the volume.
+                    type: integer
+                    format: int32
               listeners:
                 description: Bootstrap addresses of each listener.
                 type: array

@@ -90,6 +90,21 @@ tests:
               summary: The metadata quorum of KafkaCluster streaming/orders has no majority or cannot tolerate the loss of another voter
               description: Without a majority, Kafka cannot elect partition leaders or change topics and configuration. The QuorumHealthy condition lists the missing voters.
 
+  - name: A disk will be full within hours
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_cluster_disk_until_full_seconds{namespace="streaming",cluster="orders",node="orders-brokers-1"}', values: '7200x20'}
+      - {series: 'gitopskafka_cluster_disk_until_full_seconds{namespace="streaming",cluster="orders",node="orders-brokers-2"}', values: '86400x20'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: KafkaDiskFillingUp, exp_alerts: []}
+      - eval_time: 15m
+        alertname: KafkaDiskFillingUp
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, cluster: orders, node: orders-brokers-1}
+            exp_annotations:
+              summary: A disk of streaming/orders-brokers-1 will be full in 2h 0m 0s
+              description: The forecast uses the rate of the last hour. Raise size or growth.maxSize of the volume in KafkaCluster orders, or reduce the retention of large topics.
+
   - name: A disk fills up, and a certificate is not renewed
     interval: 1m
     input_series:

@@ -46,6 +46,13 @@ groups:
         annotations:
           summary: The disk of {{ $labels.namespace }}/{{ $labels.node }} is {{ $value | humanizePercentage }} full
           description: A broker shuts down when its disk is full. Expand the volumes of KafkaCluster {{ $labels.cluster }} (spec.brokers.storage), or reduce the retention of large topics.
+      - alert: KafkaDiskFillingUp
+        expr: min by (namespace, cluster, node) (gitopskafka_cluster_disk_until_full_seconds) < 4 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: A disk of {{ $labels.namespace }}/{{ $labels.node }} will be full in {{ $value | humanizeDuration }}
+          description: The forecast uses the rate of the last hour. Raise size or growth.maxSize of the volume in KafkaCluster {{ $labels.cluster }}, or reduce the retention of large topics.
       - alert: KafkaReplicasMissing
         expr: max by (namespace, cluster) (gitopskafka_cluster_partitions{state="under_replicated"}) > 0
         for: 30m

@@ -10,7 +10,14 @@ public sealed record KafkaHealthView(
     ImmutableArray<PartitionHealth> Partitions,
     Observed<QuorumView>? Quorum,
     ImmutableSortedDictionary<int, Observed<ImmutableArray<LogDirView>>> LogDirs
-);
+)
+{
+    /// <returns>Null if the broker has not reported the directory.</returns>
+    public LogDirView? FindLogDir(int broker, string path) =>
+        (LogDirs.GetValueOrDefault(broker) as Observed<ImmutableArray<LogDirView>>.Known)?.Value.FirstOrDefault(
+            directory => directory.Path == path
+        );
+}
 
 /// <summary>The replication state of one partition. Immutable.</summary>
 /// <param name="MinInSyncReplicas">

@@ -38,6 +38,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the request and the record of a node's replacement.</summary>
     public const string ReplaceManager = "gitopskafka-replace";
 
+    /// <summary>The field manager of the request to grow volumes.</summary>
+    public const string GrowthManager = "gitopskafka-growth";
+
     /// <summary>The field manager of the certificate annotations on pods.</summary>
     public const string CertificateManager = "gitopskafka-certificates";
 
@@ -92,6 +95,7 @@ public static class MetadataKeys
         VolumeManager,
         RebalanceManager,
         ReplaceManager,
+        GrowthManager,
         CertificateManager,
         ScalingManager,
         EvictionManager,

@@ -123,6 +123,13 @@ public sealed class SimulatedKafkaCluster
             Groups.SetTraffic(topic, recordsPerSecond, since);
     }
 
+    /// <summary>Replaces the sizes that the brokers report for their log directories.</summary>
+    public void MeasureDisksWith(DiskMeter meter)
+    {
+        lock (_lock)
+            Placement.MeasureDisk = meter;
+    }
+
     /// <summary>Adds a consumer group, or replaces the group that has the same id.</summary>
     public void SetGroup(SimulatedGroup group)
     {

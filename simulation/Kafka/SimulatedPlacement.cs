@@ -20,6 +20,10 @@ internal sealed class SimulatedPlacement(
 
     private readonly Dictionary<int, SimulatedLogDirs> _logDirs = [];
 
+    /// <summary>By default, every disk is so large that a simulation never fills it.</summary>
+    public DiskMeter MeasureDisk { get; set; } =
+        static (_, path, _) => new LogDirView(path, TotalBytes: 1L << 40, UsableBytes: 1L << 39, IsOffline: false);
+
     /// <inheritdoc cref="SimulatedLogDirs.AbandonedReplicas"/>
     public int AbandonedReplicas => _logDirs.Values.Sum(directories => directories.AbandonedReplicas);
 
@@ -130,9 +134,8 @@ internal sealed class SimulatedPlacement(
         );
     }
 
-    /// <summary>Returns a log directory that is so large that a simulation never fills it.</summary>
-    private static LogDirContents Describe(MountedVolume volume, ImmutableArray<ReplicaSize> replicas) =>
-        new(new LogDirView(volume.Path, TotalBytes: 1L << 40, UsableBytes: 1L << 39, IsOffline: false), replicas);
+    private LogDirContents Describe(MountedVolume volume, ImmutableArray<ReplicaSize> replicas) =>
+        new(MeasureDisk(volume.PvcUid, volume.Path, replicas.Sum(replica => replica.Bytes)), replicas);
 
     private ImmutableArray<PartitionError> ForEachPartition<T>(
         IEnumerable<T> requests,

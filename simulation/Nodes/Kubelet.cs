@@ -20,6 +20,9 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
     /// </summary>
     public Func<KubeObject, bool> CanStart { get; set; } = static _ => true;
 
+    /// <summary>The termination message of the pods that cannot start, or null.</summary>
+    public string? CrashMessage { get; set; }
+
     /// <summary>
     /// Selects the pods that are still recovering their logs. They keep running and are checked again after the startup
     /// time.
@@ -222,6 +225,16 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
                 status.SetDefault("startTime", Timestamps.Format(clock.GetUtcNow()));
                 status["conditions"] = Conditions(status, isReady);
                 status["containerStatuses"] = ContainerStatuses(json, isReady, restarts, isCrashLooping);
+                if (isCrashLooping && CrashMessage is not null)
+                    status["containerStatuses"]![0]!["lastState"] = new JsonObject
+                    {
+                        ["terminated"] = new JsonObject
+                        {
+                            ["exitCode"] = 1,
+                            ["reason"] = "Error",
+                            ["message"] = CrashMessage,
+                        },
+                    };
                 AddMachineFacts(json, status);
             })
         );

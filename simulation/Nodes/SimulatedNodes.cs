@@ -30,7 +30,8 @@ public sealed class SimulatedNodes
     /// Selects the pods that can become Ready. The others stay down, as with an image that does not exist. By default,
     /// all pods can start.
     /// </summary>
-    public void StartOnly(Func<KubeObject, bool> canStart) => _kubelet.CanStart = canStart;
+    public void StartOnly(Func<KubeObject, bool> canStart, string? terminationMessage = null) =>
+        (_kubelet.CanStart, _kubelet.CrashMessage) = (canStart, terminationMessage);
 
     /// <summary>Selects the PVCs that are not bound or expanded, and whose pods are not scheduled.</summary>
     /// <param name="findProblem">Returns the scheduler's message for such a PVC, and otherwise null.</param>

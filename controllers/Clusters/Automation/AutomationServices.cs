@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
@@ -14,5 +15,8 @@ internal static class AutomationServices
             .AddSingleton<ClusterRequestWriter>()
             .AddSingleton<FailureObserver>()
             .AddSingleton<NodeReplacementStep>()
-            .AddLoop<SelfHealingLoop>();
+            .AddLoop<SelfHealingLoop>()
+            .AddSingleton<DiskHistory>()
+            .AddSingleton<VolumeGrowthStep>()
+            .AddLoop<VolumeGrowthLoop>();
 }

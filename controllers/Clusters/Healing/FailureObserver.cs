@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
+using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Objects;
@@ -10,7 +11,7 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Controllers.Clusters.Healing;
 
 /// <summary>Finds the failed nodes of a cluster, and reads whether their machines and disks exist. Thread-safe.</summary>
-internal sealed class FailureObserver(IKubernetesApi kubernetes)
+internal sealed class FailureObserver(IKubernetesApi kubernetes, DiskHistory disks)
 {
     public async Task<ImmutableArray<NodeFailure>> ObserveAsync(
         KubeObject live,
@@ -31,7 +32,9 @@ internal sealed class FailureObserver(IKubernetesApi kubernetes)
                 failures.Add(
                     new NodeFailure(node, node.Pod!.NodeName, $"{offline.Path} of {node.Name} is offline")
                     {
-                        Doubt = "you to check that the disk is not merely full, and to run gitopskafka replace",
+                        Doubt = disks.Find(live.Uid, node.Name, offline.Path) is { MayBeFull: false }
+                            ? null
+                            : "you to check that the disk is not merely full, and to run gitopskafka replace",
                     }
                 );
         }

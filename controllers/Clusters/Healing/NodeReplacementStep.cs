@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
@@ -10,6 +11,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Clusters.Healing;
 
@@ -22,7 +24,8 @@ internal sealed class NodeReplacementStep(
     ClusterReader reader,
     FailureObserver observer,
     ClusterRequestWriter requests,
-    OutcomeReporter reporter
+    OutcomeReporter reporter,
+    TimeProvider time
 ) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(
@@ -45,7 +48,7 @@ internal sealed class NodeReplacementStep(
             .Of(ReadableClusters.Read(live), snapshot.Observed)
             .First(node => node.Id == effect.NodeId);
         return NodeReplacement.RecordedIn(live) is { } record && record.HasBegun(node)
-            ? await DeleteAsync(run, live, effect, node, record, cancellationToken)
+            ? await DeleteAsync(run, snapshot.Observed, effect, node, record, cancellationToken)
             : await BeginAsync(run, snapshot, effect, node, cancellationToken);
     }
 
@@ -74,7 +77,7 @@ internal sealed class NodeReplacementStep(
         if (!await requests.TryRecordAsync(live, record, cancellationToken))
             return new ClusterStepResult.Replan();
         await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
-        return await DeleteAsync(run, live, effect, node, record, cancellationToken);
+        return await DeleteAsync(run, snapshot.Observed, effect, node, record, cancellationToken);
     }
 
     /// <summary>An automatic request can be old, so self-healing must still come to the same decision.</summary>
@@ -126,13 +129,14 @@ internal sealed class NodeReplacementStep(
     /// <summary>Deletes the PVCs before the pod, because a new pod would otherwise use them again.</summary>
     private async Task<ClusterStepResult> DeleteAsync(
         ClusterRun run,
-        KubeObject live,
+        ObservedState observed,
         ClusterEffect.ReplaceNode effect,
         NodeObjects node,
         NodeReplacement record,
         CancellationToken cancellationToken
     )
     {
+        var live = observed.Find(run.Desired.Manifest.Key)!;
         run.RepairedPods.Add(node.Name);
         foreach (var pvc in record.OldPvcsOf(node).Where(pvc => !pvc.IsTerminating))
         {
@@ -147,7 +151,14 @@ internal sealed class NodeReplacementStep(
                 cancellationToken
             );
         else if (!record.OldPvcsOf(node).Any() && node.Pod is not { IsTerminating: true })
-            return await EndAsync(run, live, effect.Describe(), cancellationToken);
+        {
+            if (GrowthRequest.AfterReplacement(live, record, observed) is not { } growth)
+                return await EndAsync(run, live, effect.Describe(), cancellationToken);
+            var action = growth.ToAction(AutomationFeature.VolumeGrowth, time.GetUtcNow());
+            await requests.TrySetAsync(live, growth.Request, new(growth.Value, action), cancellationToken);
+            return new ClusterStepResult.Replan();
+        }
+
         return new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
     }
 

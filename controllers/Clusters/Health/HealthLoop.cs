@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
@@ -24,6 +25,7 @@ internal sealed class HealthLoop(
     HealthResultCache resultCache,
     HealthReporter reporter,
     HealthMetrics metrics,
+    DiskHistory disks,
     EvictionGuard evictions,
     SlaEvaluator sla,
     IOptions<HealthOptions> options,
@@ -56,7 +58,8 @@ internal sealed class HealthLoop(
         );
         if (await sla.EvaluateAsync(live, cluster, cancellationToken) is { } serviceLevel)
             results = results.Add(serviceLevel);
-        metrics.Set(cluster.Key, HealthMeasurements.Of(cluster, nodes, view), results);
+        disks.Record(live.Uid, nodes, view);
+        metrics.Set(cluster.Key, HealthMeasurements.Of(cluster, nodes, view, disks.TrendsOf(live.Uid)), results);
         await reporter.ReportAsync(live, results, cancellationToken);
         return LoopResult.Done;
     }
@@ -64,6 +67,7 @@ internal sealed class HealthLoop(
     public override Task ReleaseAsync(WorkItem item)
     {
         resultCache.Remove(item.Live.Uid);
+        disks.Remove(item.Live.Uid);
         sla.Remove(item.Live);
         metrics.Remove(item.Resource);
         return Task.CompletedTask;

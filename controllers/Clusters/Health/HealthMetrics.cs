@@ -56,6 +56,12 @@ internal sealed class HealthMetrics
             "Used fraction of a broker's fullest log directory file system"
         );
         meter.CreateObservableGauge(
+            "gitopskafka.cluster.disk.until_full",
+            () => Measure(cluster => MeasureByNode(cluster.Figures.SecondsUntilFull)),
+            "s",
+            "Time until a volume of a broker is full at the rate of the last hour. Absent if none is filling"
+        );
+        meter.CreateObservableGauge(
             "gitopskafka.resources",
             MeasureResources,
             description: "Resources by kind and by the status of their Ready condition"

@@ -1,7 +1,7 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
@@ -57,10 +57,7 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeRepo
         var toExpand = expansion.Pvcs.Where(pvc => pvc.NeedsResizeRequest).ToList();
         foreach (var pvc in toExpand)
         {
-            var requests = new JsonObject { ["storage"] = pvc.Desired.ToString() };
-            var expanded = observed
-                .Find(pvc.Pvc)!
-                .ToApplyPatch("spec", new JsonObject { ["resources"] = new JsonObject { ["requests"] = requests } });
+            var expanded = VolumeClaims.ToResizePatch(observed.Find(pvc.Pvc)!, pvc.Desired);
             await kubernetes.ApplyAsync(expanded, ObjectWriter.Options, cancellationToken);
             run.CompletedSteps.Add($"expand PVC {pvc}");
         }

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -89,6 +91,18 @@ public abstract record ClusterEffect : Effect
         public override RiskClass Risk => Pod is null ? RiskClass.Safe : RiskClass.Restart;
 
         public override int CountRestarts() => Pod is null ? 0 : 1;
+    }
+
+    /// <summary>Expands PVCs beyond the size in the spec, and restarts a node for which that came too late.</summary>
+    /// <param name="Sizes">The new sizes, by the name of the PVC.</param>
+    public sealed record GrowVolumes(ImmutableSortedDictionary<string, Quantity> Sizes) : Repair(ClusterRequest.Grow)
+    {
+        public override string Describe() =>
+            Sizes.IsEmpty
+                ? "discard a request to grow volumes that the spec does not allow"
+                : GrowthRequest.Describe(Sizes) + Because;
+
+        public override RiskClass Risk => RiskClass.Safe;
     }
 
     /// <summary>Changes the number of nodes of one role.</summary>

@@ -94,6 +94,7 @@ public sealed class ClusterKind
             ),
             .. QuorumRules.All,
             .. PoolRules.All,
+            .. GrowthRules.All,
             .. ReplicationRules.All,
             .. VersionRules.All,
             .. ImageRules.All,

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -227,6 +228,9 @@ public sealed record Volume
 
     [Description("Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.")]
     public LabelSelector? Selector { get; init; }
+
+    [Description("Expands each node's PVC before it is full. If omitted, only a larger size expands it.")]
+    public GrowthPolicy? Growth { get; init; }
 }
 
 public sealed record RollingPolicy
@@ -329,4 +333,7 @@ public sealed record KafkaClusterStatus
 
     [Description("The actions of self-healing, volume growth and automatic rebalancing.")]
     public AutomationStatus? Automation { get; init; }
+
+    [Description("The broker volume that will be full first. Absent if none will be full within seven days.")]
+    public DiskForecast? DiskForecast { get; init; }
 }

@@ -128,6 +128,12 @@ internal static class AnnotationsPage
                 + "broker](../guides/scaling.md#retire-a-broker).",
         ],
         [
+            "gitopskafka.io/grow",
+            "KafkaCluster",
+            "The PVCs that must [grow](../guides/storage.md#grow-volumes-automatically), and their new " + "sizes.",
+        ],
+        ["gitopskafka.io/grow-reason", "KafkaCluster", "Why those PVCs must grow."],
+        [
             "gitopskafka.io/pool-spec",
             "StatefulSet and ConfigMap of a broker pool",
             "The spec with which the pool runs while it is being removed.",
@@ -269,6 +275,7 @@ internal static class AnnotationsPage
         ["gitopskafka-blocks", "The condition `Blocked`."],
         ["gitopskafka-deletion", "The value `deleting` of `gitopskafka.io/desired-hash`."],
         ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
+        ["gitopskafka-growth", "The annotations that request the growth of volumes."],
         ["gitopskafka-pod-owner", "The owner reference of a pod that its StatefulSet does not control."],
         ["gitopskafka-rebalance", "An automatic request to move replicas."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],

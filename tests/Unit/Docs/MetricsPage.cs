@@ -48,6 +48,7 @@ internal static class MetricsPage
         ["change.duration"] = "`kind`",
         ["changes"] = "`kind`, `outcome` (`applied`, `unchanged`, `superseded`, `failed`)",
         ["cluster.condition"] = $"{Cluster}, `condition`, `status` (`True`, `False`, `Unknown`)",
+        ["cluster.disk.until_full"] = $"{Cluster}, `node`",
         ["cluster.disk.used.ratio"] = $"{Cluster}, `node`",
         ["cluster.nodes"] = $"{Cluster}, `state` (`ready`, `unready`)",
         ["cluster.partitions"] = $"{Cluster}, `state` (`all`, `offline`, `under_min_isr`, `under_replicated`)",

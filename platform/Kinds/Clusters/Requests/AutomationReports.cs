@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -10,6 +11,7 @@ public static class AutomationReports
         feature switch
         {
             AutomationFeature.SelfHealing => cluster.Spec.SelfHealing is not null,
+            AutomationFeature.VolumeGrowth => GrowingVolume.PoliciesOf(cluster).Any(),
             _ => false,
         };
 

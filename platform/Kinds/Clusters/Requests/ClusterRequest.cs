@@ -18,6 +18,8 @@ public sealed record ClusterRequest(string Annotation, string ReasonAnnotation, 
     private const string RebalanceReason = MetadataKeys.Prefix + "rebalance-reason";
     private const string ReplaceRequest = MetadataKeys.Prefix + "replace";
     private const string ReplaceReason = MetadataKeys.Prefix + "replace-reason";
+    private const string GrowRequest = MetadataKeys.Prefix + "grow";
+    private const string GrowReason = MetadataKeys.Prefix + "grow-reason";
 
     public static ClusterRequest Rebalance { get; } =
         new(MetadataKeys.Rebalance, RebalanceReason, MetadataKeys.RebalanceManager);
@@ -25,7 +27,10 @@ public sealed record ClusterRequest(string Annotation, string ReasonAnnotation, 
     /// <summary>The value is the ID of the node.</summary>
     public static ClusterRequest Replace { get; } = new(ReplaceRequest, ReplaceReason, MetadataKeys.ReplaceManager);
 
-    public static ImmutableArray<ClusterRequest> All { get; } = [Rebalance, Replace];
+    /// <summary>The value is a <see cref="Growth.GrowthRequest"/>.</summary>
+    public static ClusterRequest Grow { get; } = new(GrowRequest, GrowReason, MetadataKeys.GrowthManager);
+
+    public static ImmutableArray<ClusterRequest> All { get; } = [Rebalance, Replace, Grow];
 
     public string Path => $"metadata.annotations[{Annotation}]";
 

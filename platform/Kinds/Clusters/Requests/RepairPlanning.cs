@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -13,7 +14,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 internal static class RepairPlanning
 {
     public static ImmutableArray<ClusterEffect.Repair> EffectsOf(KubeObject? live, ObservedState observed) =>
-        live is null ? [] : [.. NodeReplacement.Plan(live, observed)];
+        live is null ? [] : [.. NodeReplacement.Plan(live, observed), .. GrowthRequest.Plan(live, observed)];
 
     /// <summary>Returns a change that consists only of the repairs, or null if there are none.</summary>
     public static Change? ToChange(ResourceDifference difference, ImmutableArray<ClusterEffect.Repair> repairs)

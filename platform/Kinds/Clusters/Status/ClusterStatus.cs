@@ -87,6 +87,7 @@ public static class ClusterStatus
             Nodes = statuses,
             Sla = cluster.Canary() is null ? null : sla ?? cluster.Status?.Sla,
             Automation = AutomationReports.For(cluster, cluster.Status?.Automation),
+            DiskForecast = cluster.Status?.DiskForecast,
         };
     }
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -7,14 +8,14 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 
-/// <summary>Reads PVCs and their templates. Pure.</summary>
-internal static class VolumeClaims
+/// <summary>Reads PVCs and their templates, and resizes PVCs. Pure.</summary>
+public static class VolumeClaims
 {
     /// <summary>Returns whether a PVC is missing or has no volume yet, so that it cannot have data.</summary>
-    public static bool WasNeverBound(KubeObject? pvc) => pvc is null || pvc.Status.Phase == "Pending";
+    internal static bool WasNeverBound(KubeObject? pvc) => pvc is null || pvc.Status.Phase == "Pending";
 
     /// <summary>Returns the volume that a PVC or a template requests.</summary>
-    public static Volume ToVolume(int id, JsonElement claim) =>
+    internal static Volume ToVolume(int id, JsonElement claim) =>
         new()
         {
             Id = id,
@@ -23,20 +24,26 @@ internal static class VolumeClaims
             Selector = claim.At("spec", "selector")?.Deserialize<LabelSelector>(ResourceJson.Options),
         };
 
-    public static Quantity RequestOf(JsonElement claim) =>
+    internal static Quantity RequestOf(JsonElement claim) =>
         Quantity.Parse($"{claim.At("spec", "resources", "requests", "storage")}");
 
-    public static IEnumerable<Volume> TemplatesOf(KubeObject? statefulSet) =>
+    internal static IEnumerable<Volume> TemplatesOf(KubeObject? statefulSet) =>
         from template in StatefulSetPods.TemplatesOf(statefulSet)
         let id = StatefulSetPods.VolumeIdOf(template)
         where id is not null
         select ToVolume(id.Value, template);
 
     /// <summary>Returns the existing PVCs of one volume of the nodes of a role.</summary>
-    public static IEnumerable<KubeObject> Of(NodeRoleView role, int volume, ObservedState observed) =>
+    internal static IEnumerable<KubeObject> Of(NodeRoleView role, int volume, ObservedState observed) =>
         role
             .Ordinals.Union(PodView.FindByRole(role, observed).Select(pod => pod.Ordinal))
             .Order()
             .Select(ordinal => observed.FindIfObserved(role.PvcKey(volume, ordinal)))
             .OfType<KubeObject>();
+
+    public static KubeObject ToResizePatch(KubeObject pvc, Quantity size)
+    {
+        var requests = new JsonObject { ["storage"] = size.ToString() };
+        return pvc.ToApplyPatch("spec", new JsonObject { ["resources"] = new JsonObject { ["requests"] = requests } });
+    }
 }

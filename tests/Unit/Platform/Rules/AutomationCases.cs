@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RuleCase;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
 
@@ -22,7 +23,24 @@ internal static class AutomationCases
                 + "must be the ID of one broker or controller",
             Update(Prod, Replacing("1001"))
         ),
+        Denies(
+            "KC-170",
+            Create(Growing("50Gi")),
+            "spec.brokers.storage.volumes[0].growth.maxSize: Invalid value: \"50Gi\": must be at least the size of 100Gi",
+            Create(Growing("100Gi"))
+        ),
     ];
+
+    private static KafkaCluster Growing(string maxSize)
+    {
+        var volume = new Volume
+        {
+            Size = Quantity.Parse("100Gi"),
+            Growth = new() { MaxSize = Quantity.Parse(maxSize) },
+        };
+        var brokers = Prod.Spec.Brokers with { Storage = new() { Volumes = [volume] } };
+        return Prod with { Spec = Prod.Spec with { Brokers = brokers } };
+    }
 
     private static KafkaCluster Replacing(string node) =>
         Prod with

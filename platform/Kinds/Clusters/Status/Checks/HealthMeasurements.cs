@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Observation;
 
@@ -10,15 +11,22 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 /// <param name="DiskUsage">
 /// The used fraction of the fullest file system with log directories, from 0 to 1, by pod.
 /// </param>
+/// <param name="SecondsUntilFull">The forecast for the volume that fills first, by pod.</param>
 public sealed record HealthMeasurements(
     int ReadyNodes,
     int UnreadyNodes,
     PartitionCounts? Partitions,
     ImmutableSortedDictionary<string, double> VoterLag,
-    ImmutableSortedDictionary<string, double> DiskUsage
+    ImmutableSortedDictionary<string, double> DiskUsage,
+    ImmutableSortedDictionary<string, double> SecondsUntilFull
 )
 {
-    public static HealthMeasurements Of(KafkaCluster cluster, ClusterNodes nodes, KafkaHealthView? view)
+    public static HealthMeasurements Of(
+        KafkaCluster cluster,
+        ClusterNodes nodes,
+        KafkaHealthView? view,
+        ImmutableArray<DiskTrend> disks
+    )
     {
         var identity = new ClusterIdentity(cluster, "");
         return new HealthMeasurements(
@@ -32,7 +40,11 @@ public sealed record HealthMeasurements(
                     StringComparer.Ordinal
                 )
                 : ImmutableSortedDictionary<string, double>.Empty,
-            DiskUsageByPod(identity, view).ToImmutableSortedDictionary(StringComparer.Ordinal)
+            DiskUsageByPod(identity, view).ToImmutableSortedDictionary(StringComparer.Ordinal),
+            disks
+                .Where(disk => disk.SecondsUntilFull is not null)
+                .GroupBy(disk => disk.Pod, disk => disk.SecondsUntilFull!.Value)
+                .ToImmutableSortedDictionary(pod => pod.Key, pod => pod.Min(), StringComparer.Ordinal)
         );
     }
 

@@ -1,0 +1,124 @@
+using System.Net;
+using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Clusters.Rolling;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Growth;
+
+/// <summary>
+/// Raises the storage requests of PVCs. It waits for an expansion only if a node must restart afterward, because Kafka
+/// never returns to a log directory that was full. No later step waits for this one.
+/// </summary>
+internal sealed class VolumeGrowthStep(
+    IKubernetesApi kubernetes,
+    DiskHistory disks,
+    ClusterRequestWriter requests,
+    RestartRequester restarts,
+    OutcomeReporter reporter
+) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
+            return new ClusterStepResult.Continue(snapshot);
+        if (snapshot.FindEffect<ClusterEffect.GrowVolumes>() is not { } effect)
+        {
+            await requests.RemoveLeftoversAsync(live, ClusterRequest.Grow, cancellationToken);
+            return new ClusterStepResult.Continue(snapshot);
+        }
+
+        var (waits, hasWritten) = (new List<string>(), false);
+        foreach (var volume in GrowingVolume.Of(ReadableClusters.Read(live), snapshot.Observed))
+        {
+            if (!effect.Sizes.TryGetValue(volume.Name, out var size))
+                continue;
+            var wait = volume switch
+            {
+                { Pvc: null } => $"PVC {volume.Name} to be bound",
+                _ when volume.Requested < size => await ResizeAsync(volume.Pvc, size, cancellationToken),
+                _ => await RecoverAsync(run, live, volume, cancellationToken),
+            };
+            hasWritten |= wait is null && volume.Requested < size;
+            if (wait is not null)
+                waits.Add(wait);
+        }
+
+        if (hasWritten)
+        {
+            run.RecordOnce(effect);
+            await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
+        }
+        else if (waits.Count == 0)
+            await requests.TryRemoveAsync(live, ClusterRequest.Grow, cancellationToken);
+        else
+        {
+            run.RepairWaits.Add(waits[0]);
+            return new ClusterStepResult.Continue(snapshot);
+        }
+
+        return new ClusterStepResult.Replan();
+    }
+
+    /// <returns>What the volume waits for, such as a larger quota, or null.</returns>
+    private async Task<string?> ResizeAsync(KubeObject pvc, Quantity size, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await kubernetes.ApplyAsync(VolumeClaims.ToResizePatch(pvc, size), ObjectWriter.Options, cancellationToken);
+            return null;
+        }
+        catch (KubernetesApiException denial)
+            when (denial.Status
+                    is HttpStatusCode.Forbidden
+                        or HttpStatusCode.UnprocessableEntity
+                        or HttpStatusCode.BadRequest
+            )
+        {
+            return $"Kubernetes to accept {size} for PVC {pvc.Key.Name} ({denial.Message})";
+        }
+    }
+
+    /// <summary>A new pod skips the back-off of a crash loop, and its mount completes a pending resize.</summary>
+    /// <returns>What the restart waits for, or null.</returns>
+    private async Task<string?> RecoverAsync(
+        ClusterRun run,
+        KubeObject live,
+        GrowingVolume volume,
+        CancellationToken cancellationToken
+    )
+    {
+        var node = volume.Node;
+        var isOffline =
+            node is { IsUp: true, Pod.RestartFor: null }
+            && !run.RepairedPods.Contains(node.Name)
+            && disks.Find(live.Uid, node.Name, volume.LogDir)?.IsOffline == true;
+        if (!isOffline && !(volume.HasStoppedNode && !RollingRestartHold.Of(live).Contains(node.Name)))
+            return null;
+        if (volume.IsExpanding && !volume.Pvc!.IsConditionTrue("FileSystemResizePending"))
+            return $"the storage driver to expand PVC {volume.Name}";
+
+        var key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, node.Name);
+        if (!isOffline)
+        {
+            await kubernetes.DeleteAsync(key, node.Pod!.Uid, cancellationToken);
+            run.RecordOnce(new Effect.DeleteObject(key, node.Pod.Uid));
+        }
+        else if (await kubernetes.GetAsync(key, cancellationToken) is { } pod)
+            await restarts.RequestAsync(pod, "a log directory that was full", cancellationToken);
+        run.RepairedPods.Add(node.Name);
+        return null;
+    }
+}
