@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
@@ -19,7 +20,8 @@ internal sealed class ClusterController(
     TeardownProgress teardowns,
     OutcomeReporter reporter,
     PendingSettingsWriter pendingSettings,
-    PauseGate pauses
+    PauseGate pauses,
+    ActionResultRecorder actionResults
 ) : IKindController
 {
     public string Kind => KafkaCluster.KindName;
@@ -49,6 +51,8 @@ internal sealed class ClusterController(
         else if (clusterRun.AreSettingsPending)
             await pendingSettings.SetAsync(clusterRun, snapshot, isPending: true, cancellationToken);
     }
+
+    public void RecordOutcome(ChangeRun run, Outcome outcome) => actionResults.RecordOutcome((ClusterRun)run, outcome);
 
     private async Task<StepResult> TakeStepAsync(ClusterRun run, CancellationToken cancellationToken)
     {

@@ -30,6 +30,7 @@ internal static class ClusterModule
             .AddCanary()
             .AddSlaMonitoring()
             .AddAutomation()
+            .AddSingleton<ActionResultRecorder>()
             .AddSingleton<ClusterReader>()
             .AddSingleton<ClusterPlanner>()
             .AddSingleton<ClusterSteps>()

@@ -9,7 +9,6 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -106,7 +105,7 @@ internal sealed class ClusterStatusLoop(
             sla.GetStatus(live.Uid)
         ) with
         {
-            Automation = AutomationReports.For(ReadableClusters.Read(live), automation.Get(live)),
+            Automation = automation.GetEnabled(live),
             DiskForecast = disks.ForecastOf(live.Uid),
         };
     }

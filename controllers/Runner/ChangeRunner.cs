@@ -49,7 +49,7 @@ internal sealed class ChangeRunner(
             new RunContext(request, resource, dependency, time.GetUtcNow(), supersededToken),
             desired
         );
-        return await impact.MeasureAsync(run, Dependencies.Of(desired.Manifest), () =>
+        var outcome = await impact.MeasureAsync(run, Dependencies.Of(desired.Manifest), () =>
             RunAsync(
                 run,
                 new RunWaiter(controller, run, parent, deadlines, cache, reporter, time),
@@ -62,6 +62,8 @@ internal sealed class ChangeRunner(
                 stoppingToken
             )
         );
+        controller.RecordOutcome(run, outcome);
+        return outcome;
     }
 
     /// <summary>Deletes a resource that was removed from Git.</summary>

@@ -46,4 +46,7 @@ internal interface IKindController
 
     /// <summary>Reports in the status why the change waits or has failed.</summary>
     Task ReportAsync(Run run, Health health, CancellationToken cancellationToken);
+
+    /// <summary>Receives the outcome of a run, with its client impact, before the outcome is published.</summary>
+    void RecordOutcome(ChangeRun run, Outcome outcome) { }
 }

@@ -1,15 +1,50 @@
 using System.ComponentModel;
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Status;
 
 /// <summary>What the worker does for a resource without a commit. Immutable.</summary>
 public sealed record AutomationStatus
 {
+    private const int MaxResultsPerFeature = 3;
+
     [Description("For each feature, the last requested action and the action that is due next.")]
     public IReadOnlyList<AutomaticAction>? Actions { get; init; }
 
     [Description("Brokers that self-healing has drained. They get replicas again after they return.")]
     public IReadOnlyList<int>? DrainedBrokers { get; init; }
+
+    [Description("The outcomes of the last three requested actions of each feature, newest first.")]
+    public IReadOnlyList<AutomaticActionResult>? Results { get; init; }
+
+    /// <returns>Null if the resource reports none, or if a newer worker has written an unknown value.</returns>
+    public static AutomationStatus? Of(KubeObject live)
+    {
+        try
+        {
+            return live.Status.Read<AutomationStatus>("automation");
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Adds a result, or replaces the earlier result of the same action.</summary>
+    public AutomationStatus WithResult(AutomaticActionResult result) =>
+        this with
+        {
+            Results =
+            [
+                .. (Results ?? [])
+                    .Where(other => !other.IsSameAction(result))
+                    .Prepend(result)
+                    .GroupBy(other => other.Feature)
+                    .SelectMany(results => results.Take(MaxResultsPerFeature))
+                    .OrderByDescending(other => other.RequestedAt),
+            ],
+        };
 }
 
 /// <summary>One automatic action. Immutable.</summary>

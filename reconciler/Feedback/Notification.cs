@@ -57,6 +57,7 @@ internal sealed record Notification(
             ProblemType.Blocked => "blocked change",
             ProblemType.Drift => "drifted resource",
             ProblemType.Scheduled => "scheduled deletion",
+            ProblemType.Automatic => "automatic action",
             _ => "resolved problem",
         };
 }

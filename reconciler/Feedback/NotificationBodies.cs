@@ -8,6 +8,10 @@ internal static class NotificationBodies
 {
     private const int MaxSlackProblems = 10;
     private const int MaxSlackLineLength = 300;
+
+    /// <summary>The line of an automatic action also has its reason and its client impact.</summary>
+    private const int MaxSlackActionLength = 600;
+
     private const int MaxMessageLength = 1_000;
 
     /// <summary>The length after which no problem is added, because Slack splits long messages.</summary>
@@ -28,7 +32,8 @@ internal static class NotificationBodies
         {
             if (text.Length > MaxSlackLength)
                 break;
-            text.Append(EscapeForSlack(FeedbackText.ToLine(problem.Describe(), MaxSlackLineLength))).Append('\n');
+            var maxLength = problem.Type == ProblemType.Automatic ? MaxSlackActionLength : MaxSlackLineLength;
+            text.Append(EscapeForSlack(FeedbackText.ToLine(problem.Describe(), maxLength))).Append('\n');
             listed++;
         }
 
@@ -50,9 +55,10 @@ internal static class NotificationBodies
         var counts = new JsonObject();
         foreach (var type in Enum.GetValues<ProblemType>())
             counts[NameOf(type)] = notification.Counts.GetValueOrDefault(type);
-        // A receiver that alerts on every entry of "problems" must not alert on a recovery.
+        // A receiver that alerts on every entry of "problems" must not alert on a recovery or an action.
         var listed = notification.Listed.ToLookup(
-            problem => problem.Type == ProblemType.Recovered,
+            problem =>
+                problem.Type is ProblemType.Recovered or ProblemType.Automatic ? NameOf(problem.Type) : "problems",
             JsonNode? (problem) => ToJson(problem, links)
         );
         var json = new JsonObject
@@ -65,8 +71,9 @@ internal static class NotificationBodies
             ["commit"] = notification.Commit?.Sha,
             ["summary"] = notification.Summary,
             ["counts"] = counts,
-            ["problems"] = new JsonArray(listed[false].ToArray()),
-            ["recovered"] = new JsonArray(listed[true].ToArray()),
+            ["problems"] = new JsonArray(listed["problems"].ToArray()),
+            ["recovered"] = new JsonArray(listed["recovered"].ToArray()),
+            ["automatic"] = new JsonArray(listed["automatic"].ToArray()),
             ["omitted"] = notification.Total - notification.Listed.Count,
         };
         if (links is not null && notification.Commit is { } commit)

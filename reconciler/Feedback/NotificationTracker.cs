@@ -19,6 +19,7 @@ internal sealed class NotificationTracker(
 {
     private readonly Dictionary<Subject, Incident> _incidents = [];
     private readonly DriftCollector _drift = new(time);
+    private readonly ActionCollector _actions = new(time);
     private readonly List<(Commit? Commit, Problem Problem)> _unsentDrift = [];
     private long? _batchStartedAt;
     private long? _sentAt;
@@ -79,7 +80,8 @@ internal sealed class NotificationTracker(
                 End(incident, subject.IsAboutSource ? latest?.Commit : progress?.Commit);
         }
 
-        if (_unsentDrift.Count == 0 && !_incidents.Values.Any(incident => incident.HasUnsent || HasRecovered(incident)))
+        var hasUnsent = _unsentDrift.Count > 0 || _actions.HasUnsent;
+        if (!hasUnsent && !_incidents.Values.Any(incident => incident.HasUnsent || HasRecovered(incident)))
         {
             _batchStartedAt = null;
             return;
@@ -102,6 +104,7 @@ internal sealed class NotificationTracker(
         if (progress is null)
             return present;
 
+        _actions.Update(progress);
         AddAll(Aspect.Applying, progress.Problems, progress.Commit);
         AddAll(Aspect.Observing, progress.Unapplied, progress.Commit);
         AddAll(Aspect.DelayedDeletion, progress.Scheduled, progress.Commit);
@@ -149,7 +152,7 @@ internal sealed class NotificationTracker(
 
     private void Send()
     {
-        List<(Commit? Commit, Problem Problem)> batch = [.. _unsentDrift];
+        List<(Commit? Commit, Problem Problem)> batch = [.. _unsentDrift, .. _actions.TakeUnsent()];
         HashSet<ResourceKey> recovered = [];
         foreach (var (subject, incident) in _incidents)
         {

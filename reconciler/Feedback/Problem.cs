@@ -6,7 +6,7 @@ namespace GitOpsKafka.Reconciler.Feedback;
 
 /// <summary>One reason why the live state does not match the repository. Immutable.</summary>
 /// <param name="Resource">The affected resource, or the source if the problem concerns the repository.</param>
-/// <param name="Reason">A rule id or the reason of a condition. Empty for drift.</param>
+/// <param name="Reason">A rule id, the reason of a condition or an automatic feature. Empty for drift.</param>
 /// <param name="Message">May contain users' text.</param>
 internal sealed record Problem(ProblemType Type, ResourceKey Resource, string Reason, string Message)
 {
@@ -62,6 +62,9 @@ internal enum ProblemType
 
     /// <summary>A deletion that waits for the end of its delay.</summary>
     Scheduled,
+
+    /// <summary>An action that a worker has requested without a commit, or its outcome.</summary>
+    Automatic,
 
     /// <summary>The end of a problem that was notified.</summary>
     Recovered,

@@ -34,6 +34,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
         {
             Unapplied = Sorted(unapplied),
             Scheduled = Sorted(findings.Scheduled.Values),
+            Actions = findings.Actions,
             Deferred = findings.Deferred,
             Unsettled = findings.Unsettled,
             Risks = planned.Risks,
@@ -121,6 +122,8 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
         foreach (var live in ResourcesOf(revision.Commit.Source, observed))
         {
             var key = ResourceKinds.ResourceOf(live.Key);
+            foreach (var action in ActionSummary.Of(AutomationStatus.Of(live)))
+                findings.Actions.Add((key, action));
             if (findings.Assessed.Contains(key))
                 continue;
             // A plan lacks a block while the server is not observed, so only the status shows when the block ends.
@@ -180,6 +183,8 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
         public Dictionary<ResourceKey, Problem> Problems { get; } = [];
 
         public Dictionary<ResourceKey, Problem> Scheduled { get; } = [];
+
+        public List<(ResourceKey Resource, ActionSummary Action)> Actions { get; } = [];
 
         public int Deferred { get; set; }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 
@@ -22,6 +23,9 @@ internal sealed record RevisionProgress(
 
     /// <summary>The deletions that wait for the end of their delay. They fail no commit.</summary>
     public IReadOnlyList<Problem> Scheduled { get; init; } = [];
+
+    /// <summary>The automatic actions that the statuses report. They belong to no commit.</summary>
+    public IReadOnlyList<(ResourceKey Resource, ActionSummary Action)> Actions { get; init; } = [];
 
     /// <summary>The number of changes that follow the scheduled deletions, such as the deletion of a cluster.</summary>
     public int Deferred { get; init; }

@@ -24,7 +24,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         {
             context.Statuses.Update(item.Live, status => status.WithRequest(automatic));
             if (MustWithdraw(item, automatic))
-                await context.Requests.TryRemoveAsync(item.Live, request, cancellationToken);
+                await context.Requests.TryWithdrawAsync(item.Live, request, cancellationToken);
         }
 
         var advice = await FindNextAsync(item, cancellationToken);

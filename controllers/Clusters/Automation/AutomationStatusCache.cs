@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Status;
 
@@ -18,6 +19,16 @@ internal sealed class AutomationStatusCache
     {
         lock (_lock)
             return _statuses.GetValueOrDefault(live.Uid) ?? ReadableClusters.Read(live).Status?.Automation ?? new();
+    }
+
+    /// <summary>Returns the part of the newest status that belongs to enabled features, or null if there is none.</summary>
+    public AutomationStatus? GetEnabled(KubeObject live)
+    {
+        var cluster = ReadableClusters.Read(live);
+        var status = Get(live);
+        var results = status.Results?.Where(result => cluster.IsEnabled(result.Feature)).ToList();
+        var enabled = AutomationReports.For(cluster, status);
+        return results is { Count: > 0 } ? (enabled ?? new()) with { Results = results } : enabled;
     }
 
     /// <param name="update">Returns the same instance if nothing changes.</param>

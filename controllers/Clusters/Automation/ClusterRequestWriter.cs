@@ -12,7 +12,7 @@ namespace GitOpsKafka.Controllers.Clusters.Automation;
 /// Writes and removes the annotations of a <see cref="ClusterRequest"/>. Each method returns false if the cluster has
 /// changed since it was read, because the change may be a user's request. Thread-safe.
 /// </summary>
-internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
+internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes, ActionResultRecorder results)
 {
     public Task<bool> TrySetAsync(
         KubeObject live,
@@ -49,9 +49,10 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
     public async Task<bool> TryRemoveAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken)
     {
         if (request.ValueIn(live) is null || request.FindAutomatic(live) is not null)
-            return await TryApplyAsync(live, request, annotations: null, cancellationToken);
+            return await TryClearAsync(live, request, isWithdrawn: false, cancellationToken);
         if (!await TryApplyAsync(live, request, new JsonObject { [request.Annotation] = "" }, cancellationToken))
             return false;
+        results.RecordRemoval(live, request, isWithdrawn: false);
         await kubernetes.ApplyAsync(
             live.ToApplyPatch("metadata", []),
             new ApplyOptions(request.Manager),
@@ -60,6 +61,10 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
         return true;
     }
 
+    /// <summary>Removes an automatic request that is no longer needed.</summary>
+    public Task<bool> TryWithdrawAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken) =>
+        TryClearAsync(live, request, isWithdrawn: true, cancellationToken);
+
     /// <summary>Removes the reason of a request that a user has withdrawn, or an empty value after a crash.</summary>
     public async Task RemoveLeftoversAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken)
     {
@@ -67,7 +72,20 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
             request.ValueIn(live) is null
             && (live.Annotation(request.Annotation) ?? live.Annotation(request.ReasonAnnotation)) is not null
         )
-            await TryApplyAsync(live, request, annotations: null, cancellationToken);
+            await TryWithdrawAsync(live, request, cancellationToken);
+    }
+
+    private async Task<bool> TryClearAsync(
+        KubeObject live,
+        ClusterRequest request,
+        bool isWithdrawn,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!await TryApplyAsync(live, request, annotations: null, cancellationToken))
+            return false;
+        results.RecordRemoval(live, request, isWithdrawn);
+        return true;
     }
 
     private async Task<bool> TryApplyAsync(

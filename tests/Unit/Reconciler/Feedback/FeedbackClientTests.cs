@@ -208,12 +208,13 @@ public sealed class FeedbackClientTests : IAsyncLifetime, IDisposable
                 "counts",
                 "problems",
                 "recovered",
+                "automatic",
                 "omitted",
             ],
             json.EnumerateObject().Select(field => field.Name)
         );
         Assert.Equal(
-            """{"rejected":0,"failed":1000,"blocked":0,"drift":0,"scheduled":0,"recovered":0}""",
+            """{"rejected":0,"failed":1000,"blocked":0,"drift":0,"scheduled":0,"automatic":0,"recovered":0}""",
             json.GetProperty("counts").GetRawText()
         );
         Assert.Equal(
