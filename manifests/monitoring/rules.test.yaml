@@ -105,6 +105,30 @@ tests:
               summary: A disk of streaming/orders-brokers-1 will be full in 2h 0m 0s
               description: The forecast uses the rate of the last hour. Raise size or growth.maxSize of the volume in KafkaCluster orders, or reduce the retention of large topics.
 
+  - name: Automatic actions are not started
+    interval: 1m
+    input_series:
+      - {series: 'gitopskafka_cluster_automatic_action{namespace="streaming",cluster="orders",feature="SelfHealing",state="Waiting"}', values: '1x20'}
+      - {series: 'gitopskafka_cluster_automatic_action{namespace="streaming",cluster="clicks",feature="SelfHealing",state="Pending"}', values: '1x20'}
+      - {series: 'gitopskafka_cluster_automatic_action{namespace="streaming",cluster="orders",feature="Rebalancing",state="Recommended"}', values: '1x1440'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: KafkaRepairNotStarted, exp_alerts: []}
+      - eval_time: 15m
+        alertname: KafkaRepairNotStarted
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, cluster: orders, feature: SelfHealing}
+            exp_annotations:
+              summary: An action of SelfHealing in KafkaCluster streaming/orders is waiting or only recommended
+              description: Run gitopskafka status kafkacluster/orders -n streaming to see the action, its reason and the remedy.
+      - {eval_time: 23h, alertname: KafkaRebalanceNotStarted, exp_alerts: []}
+      - eval_time: 24h
+        alertname: KafkaRebalanceNotStarted
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: streaming, cluster: orders}
+            exp_annotations:
+              summary: A rebalance of KafkaCluster streaming/orders is waiting or only recommended
+              description: Run gitopskafka status kafkacluster/orders -n streaming to see its reason and the remedy.
+
   - name: A disk fills up, and a certificate is not renewed
     interval: 1m
     input_series:

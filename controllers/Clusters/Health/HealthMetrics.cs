@@ -62,6 +62,11 @@ internal sealed class HealthMetrics
             "Time until a volume of a broker is full at the rate of the last hour. Absent if none is filling"
         );
         meter.CreateObservableGauge(
+            "gitopskafka.cluster.automatic_action",
+            MeasureActions,
+            description: "1 for an automatic action that has not been requested, with its state. Absent if there is none"
+        );
+        meter.CreateObservableGauge(
             "gitopskafka.resources",
             MeasureResources,
             description: "Resources by kind and by the status of their Ready condition"
@@ -84,6 +89,23 @@ internal sealed class HealthMetrics
         select new Measurement<double>(
             measured.Value,
             [new("namespace", cluster.Key.Namespace), new("cluster", cluster.Key.Name), .. measured.Labels]
+        );
+
+    private IEnumerable<Measurement<double>> MeasureActions() =>
+        from cluster in _clusters.Keys
+        let key = ResourceKinds.ObjectOf(cluster)
+        let live = _caches.Of(key.Type).Snapshot.GetValueOrDefault(key)
+        where live is not null
+        from action in AutomationStatus.Of(live)?.Actions ?? []
+        where action.State != ActionState.Requested
+        select new Measurement<double>(
+            1,
+            Labels(
+                ("namespace", cluster.Namespace),
+                ("cluster", cluster.Name),
+                ("feature", $"{action.Feature}"),
+                ("state", $"{action.State}")
+            )
         );
 
     private IEnumerable<Measurement<double>> MeasureResources() =>

@@ -54,6 +54,21 @@ groups:
         annotations:
           summary: A disk of {{ $labels.namespace }}/{{ $labels.node }} will be full in {{ $value | humanizeDuration }}
           description: The forecast uses the rate of the last hour. Raise size or growth.maxSize of the volume in KafkaCluster {{ $labels.cluster }}, or reduce the retention of large topics.
+      - alert: KafkaRepairNotStarted
+        expr: max by (namespace, cluster, feature) (gitopskafka_cluster_automatic_action{feature!="Rebalancing",state=~"Waiting|Recommended"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: An action of {{ $labels.feature }} in KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} is waiting or only recommended
+          description: Run gitopskafka status kafkacluster/{{ $labels.cluster }} -n {{ $labels.namespace }} to see the action, its reason and the remedy.
+      # A rebalance is not urgent, and it may wait for a maintenance window.
+      - alert: KafkaRebalanceNotStarted
+        expr: max by (namespace, cluster) (gitopskafka_cluster_automatic_action{feature="Rebalancing",state=~"Waiting|Recommended"}) == 1
+        for: 1d
+        labels: {severity: warning}
+        annotations:
+          summary: A rebalance of KafkaCluster {{ $labels.namespace }}/{{ $labels.cluster }} is waiting or only recommended
+          description: Run gitopskafka status kafkacluster/{{ $labels.cluster }} -n {{ $labels.namespace }} to see its reason and the remedy.
       - alert: KafkaReplicasMissing
         expr: max by (namespace, cluster) (gitopskafka_cluster_partitions{state="under_replicated"}) > 0
         for: 30m

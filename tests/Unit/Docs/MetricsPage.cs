@@ -47,6 +47,9 @@ internal static class MetricsPage
             + "`gitopskafka-operator`, or the name of a pod or listener)",
         ["change.duration"] = "`kind`",
         ["changes"] = "`kind`, `outcome` (`applied`, `unchanged`, `superseded`, `failed`)",
+        ["cluster.automatic_action"] =
+            $"{Cluster}, `feature` (`SelfHealing`, `VolumeGrowth`, `Rebalancing`), "
+            + "`state` (`Pending`, `Waiting`, `Recommended`)",
         ["cluster.condition"] = $"{Cluster}, `condition`, `status` (`True`, `False`, `Unknown`)",
         ["cluster.disk.until_full"] = $"{Cluster}, `node`",
         ["cluster.disk.used.ratio"] = $"{Cluster}, `node`",

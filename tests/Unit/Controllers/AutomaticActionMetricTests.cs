@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using System.Diagnostics.Metrics;
+using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Tests.Unit.Ui.Resources;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers;
+
+/// <summary>Uses the console's fixture for its watch caches.</summary>
+public sealed class AutomaticActionMetricTests : ResourceConsole
+{
+    [Fact]
+    public async Task Only_an_action_that_is_not_requested_is_exported()
+    {
+        await ApplyAsync(
+            $"{Orders}",
+            """ "version": "4.2.1", "brokers": { "replicas": 3 } """,
+            """
+            "automation": { "actions": [{ "feature": "SelfHealing", "state": "Waiting" },
+                                        { "feature": "SelfHealing", "state": "Requested" }] }
+            """
+        );
+        await using var services = new ServiceCollection().AddMetrics().BuildServiceProvider();
+        var meters = services.GetRequiredService<IMeterFactory>();
+        var none = ImmutableSortedDictionary<string, double>.Empty;
+        new HealthMetrics(meters, Host.Caches).Set(Orders, new HealthMeasurements(3, 0, null, none, none, none), []);
+        List<string> series = [];
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, _) =>
+        {
+            if (instrument.Meter.Scope == meters && instrument.Name == "gitopskafka.cluster.automatic_action")
+                listener.EnableMeasurementEvents(instrument);
+        };
+        listener.SetMeasurementEventCallback<double>(
+            (_, value, labels, _) =>
+                series.Add($"{string.Join(' ', labels.ToArray().Select(label => label.Value))} {value}")
+        );
+        listener.Start();
+
+        listener.RecordObservableInstruments();
+
+        Assert.Equal(["streaming orders SelfHealing Waiting 1"], series);
+    }
+}
