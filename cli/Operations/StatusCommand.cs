@@ -19,7 +19,7 @@ internal static class StatusCommand
         """,
         """
         0  Nothing needs attention
-        1  Something is blocked, failing, suspended, in progress, missing or unknown
+        1  Something is blocked, failing, suspended, in progress, missing or unknown, or a cluster needs an action
         2  Invalid usage, or the request to the cluster failed
         """
     );

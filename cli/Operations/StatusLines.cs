@@ -18,6 +18,8 @@ internal static class StatusLines
             yield return Field("commit", EventText.ShortId(commit));
         foreach (var line in diagnosis.Sla is { } sla ? ServiceLevelLines(sla) : [])
             yield return line;
+        foreach (var line in diagnosis.Cluster is { } cluster ? ClusterLines(cluster, now) : [])
+            yield return line;
         foreach (var line in Of(diagnosis.Findings, now))
             yield return line;
     }
@@ -53,6 +55,25 @@ internal static class StatusLines
             yield return Field("budget", string.Join(", ", budgets));
         if (sla.LastChange is { } lastChange)
             yield return Field("change", lastChange);
+    }
+
+    private static IEnumerable<StyledLine> ClusterLines(ClusterFacts cluster, DateTimeOffset now)
+    {
+        foreach (var pool in cluster.Pools)
+        {
+            var brokers = pool.Brokers.IsEmpty ? "" : $" ({string.Join(", ", pool.Brokers)})";
+            var storage = pool.Storage ?? "being removed";
+            yield return Field(
+                "pool",
+                $"{pool.Name}: {pool.Ready} of {pool.Desired} brokers ready{brokers}, {storage}"
+            );
+        }
+
+        if (cluster.DescribeForecast(now) is { } forecast)
+            yield return Field("disk", forecast);
+        // The other actions are among the findings.
+        foreach (var action in cluster.Actions.Where(action => !ClusterFacts.NeedsAttention(action)))
+            yield return Field("action", $"{action.Describe()} ({Durations.Format(now - action.Since)} ago)");
     }
 
     private static StyledLine Field(string name, string value) =>

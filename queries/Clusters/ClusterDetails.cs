@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Sla;
 
@@ -41,6 +42,9 @@ public sealed record ClusterDetails(
 
     /// <summary>Null unless a change is in progress.</summary>
     public ClusterProgress? Progress { get; init; }
+
+    /// <summary>Null if the cluster has no pools, no automatic actions and no disk forecast.</summary>
+    public ClusterFacts? Facts { get; init; }
 
     /// <summary>Null if the cluster has no canary.</summary>
     public SlaSummary? Sla { get; init; }

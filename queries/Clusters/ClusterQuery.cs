@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.KafkaState;
@@ -87,6 +88,7 @@ public sealed class ClusterQuery(
     private static ChangeMark MarkOf(ChangeItem change, DateTimeOffset startedAt)
     {
         var title = change.CommitSubject ?? (change.Cause == "drift" ? "Drift correction" : null);
+        title ??= change.Reason is null ? null : $"Automatic action, because {change.Reason}";
         var fields = string.Join(", ", change.Fields.Take(2).Select(field => field.Path));
         title ??= fields.Length > 0 ? $"Change of {fields}" : "Change";
         return new ChangeMark(change.Id, startedAt, change.EndedAt, change.State, title);
@@ -143,6 +145,7 @@ public sealed class ClusterQuery(
             ClusterId = cluster.Status?.ClusterId,
             HasAuthorizer = cluster.Spec.Authorization is not null,
             Listeners = cluster.Status?.Listeners ?? [],
+            Facts = ClusterFacts.Of(entry.Live),
             Progress = ClusterProgressReader.Read(cluster, entry.Live, pods, state, running),
         };
     }

@@ -29,7 +29,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             return await DiagnoseMissingAsync(key, cancellationToken);
 
         var isSource = ResourceKinds.Get(key.Kind).Category == KindCategory.Source;
-        var findings = ResourceFindings.Of(live);
+        var findings = OwnFindingsOf(live);
         List<KubeObject> sources = isSource ? [live] : [];
         findings.AddRange(await _namespaces.ExplainAsync(sources.SelectMany(MissingFindings.Of), cancellationToken));
         await AddReferencesAsync(live, findings, [key], cancellationToken);
@@ -58,6 +58,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
         return new ResourceDiagnosis(key, state, source, commit, [.. findings])
         {
             Sla = live.Status.Read<SlaStatus>("sla"),
+            Cluster = ClusterFacts.Of(live),
         };
     }
 
@@ -75,7 +76,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             resources.AddRange(list.Items.OrderBy(live => live.Key));
         }
 
-        var findings = resources.SelectMany(ResourceFindings.Of).ToList();
+        var findings = resources.SelectMany(OwnFindingsOf).ToList();
         var sources = resources.FindAll(live => live.Key.Type.Kind == LiveResources.SourceKind);
         if (@namespace is null)
             sources.AddRange(await ListOwnRepositoriesAsync(findings, cancellationToken));
@@ -134,6 +135,9 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
 
     private static ResourceKey SourcesIn(string @namespace) =>
         ResourceKey.Of(LiveResources.SourceKind, @namespace, "*");
+
+    private List<StatusFinding> OwnFindingsOf(KubeObject live) =>
+        [.. ResourceFindings.Of(live), .. ClusterFacts.FindingsOf(live, time.GetUtcNow())];
 
     /// <summary>A resource that does not exist has no status, so only a source can have the cause.</summary>
     private async Task<ResourceDiagnosis> DiagnoseMissingAsync(ResourceKey key, CancellationToken cancellationToken)

@@ -21,4 +21,8 @@ public sealed record ResourceDiagnosis(
     /// <summary>The service levels of a cluster that has a canary. Absent for all other resources.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SlaStatus? Sla { get; init; }
+
+    /// <summary>Absent unless the resource is a KafkaCluster with pools, automatic actions or a disk forecast.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ClusterFacts? Cluster { get; init; }
 }

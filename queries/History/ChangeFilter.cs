@@ -19,7 +19,7 @@ public sealed record ChangeFilter
     /// <summary>A prefix of the change id.</summary>
     public string? Id { get; init; }
 
-    /// <summary><c>commit</c>, <c>kubectl</c> or <c>drift</c>.</summary>
+    /// <summary><c>commit</c>, <c>kubectl</c>, <c>drift</c> or <c>automatic</c>.</summary>
     public string? Cause { get; init; }
 
     public ImmutableArray<ChangeState> States { get; init; } = [];

@@ -19,8 +19,13 @@ public sealed record ChangeItem(string Id, ResourceKey Resource, ChangeState Sta
     /// <summary>The highest risk among the effects.</summary>
     public RiskClass Risk { get; init; }
 
-    /// <summary><c>commit</c>, <c>kubectl</c> or <c>drift</c>; null if the request precedes the indexed events.</summary>
+    /// <summary>
+    /// <c>commit</c>, <c>kubectl</c>, <c>drift</c> or <c>automatic</c>; null if the request precedes the indexed events.
+    /// </summary>
     public string? Cause { get; init; }
+
+    /// <summary>Why a worker has requested an automatic change; null for the other causes.</summary>
+    public string? Reason { get; init; }
 
     /// <summary>The SHA of the commit that caused the change; null for drift and for manual changes.</summary>
     public string? Commit { get; init; }

@@ -23,6 +23,9 @@ public enum AttentionType
 
     /// <summary>The resource has waited unusually long for a worker or for its deletion.</summary>
     Waiting,
+
+    /// <summary>An automatic action is waiting or only recommended, or a volume will soon be full.</summary>
+    Advisory,
     Suspended,
 }
 

@@ -79,13 +79,15 @@ public sealed partial class AttentionScanner(
     private AttentionItem? Describe(ResourceEntry entry, ChangeItem? blocked, ChangeItem? overdue)
     {
         var all = _findings.GetValue(entry.Live, ResourceFindings.Of);
-        if (all.Count == 0)
+        var advice = ClusterFacts.FindingsOf(entry.Live, time.GetUtcNow());
+        if (all.Count == 0 && advice.Count == 0)
             return null;
         // The list shows each reason of a resource once, even if several health checks report it.
         var classified = all.DistinctBy(finding => finding.Reason, StringComparer.Ordinal)
             .Select(finding => finding with { Since = finding.Since ?? overdue?.RequestedAt })
             .Select(finding => (Finding: finding, Type: Classify(entry, finding, blocked)))
             .Where(pair => pair.Type is not null)
+            .Concat(advice.Select(finding => (Finding: finding, Type: (AttentionType?)AttentionType.Advisory)))
             .OrderBy(pair => pair.Type)
             .ToList();
         if (classified is not [{ Type: { } type }, ..])

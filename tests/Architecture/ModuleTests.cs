@@ -44,6 +44,8 @@ public sealed partial class ModuleTests
         ("import/", [AnyModule]),
         // The risk that the retention of a mirror adds to a plan.
         ("cli/Commands/PlanHandler.cs", ["Mirrors"]),
+        // The status of a cluster shows its pools and its disk forecast.
+        ("queries/Diagnosis/ClusterFacts.cs", ["Clusters"]),
         // The page of a topic shows its backups.
         ("queries/Topics/", ["Backups"]),
         // The overview of the console shows clusters with their topics, and sources.

@@ -81,6 +81,9 @@ internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
         var step = history.Progress?.Data as PlatformEvent.ChangeProgressed;
         return item with
         {
+            Reason = summary.Cause is { Kind: "automatic", Reason: { } reason }
+                ? ShortText.Of(reason, MaxTextLength)
+                : null,
             Remark = summary.Remark is { } remark ? ShortText.Of(remark, Math.Max(MaxTextLength, 1000)) : null,
             Progress = step is null ? null : new ChangeStep(step.Step, step.Done, step.Total),
             IsPaused = item.State == ChangeState.Running && step?.Pause is { Until: null },

@@ -39,7 +39,7 @@ internal enum EventRole : byte
 internal sealed record CommitFacts(ResourceKey Source, string Sha, string Author, string Subject);
 
 /// <summary>The searchable fields of a change, which its request or its block provides. Immutable.</summary>
-/// <param name="Cause"><c>commit</c>, <c>kubectl</c> or <c>drift</c>.</param>
+/// <param name="Cause"><c>commit</c>, <c>kubectl</c>, <c>drift</c> or <c>automatic</c>.</param>
 internal sealed record ChangeOrigin(ChangeOperation Operation, RiskClass Risk, string Cause);
 
 /// <summary>The fields of a record that the index keeps in memory. Text is truncated. Immutable.</summary>

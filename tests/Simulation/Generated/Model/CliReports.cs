@@ -5,6 +5,7 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Diagnosis;
 
@@ -67,14 +68,18 @@ internal static class CliReports
         }
     }
 
-    /// <summary>Returns each finding that is not a note, as <c>KEY REASON: MESSAGE. REMEDY</c>.</summary>
+    /// <summary>Returns each finding that is not a note or advice, as <c>KEY REASON: MESSAGE. REMEDY</c>.</summary>
     public static async Task<ImmutableArray<string>> FindProblemsAsync(IKubernetesApi kubernetes, TimeProvider time) =>
         [
             .. from finding in await new ResourceDiagnoser(kubernetes, time).DiagnoseAllAsync(
                 null,
                 CancellationToken.None
             )
-            where finding.Level != StatusLevel.Neutral
+            where
+                finding.Level != StatusLevel.Neutral
+                && finding.Reason != "DiskFillingUp"
+                && !Enum.GetNames<AutomationFeature>()
+                    .Any(feature => finding.Reason.StartsWith(feature, StringComparison.Ordinal))
             select $"{finding.Resource} {finding.Reason}: {finding.Message}. {finding.Remedy}".TrimEnd(),
         ];
 
