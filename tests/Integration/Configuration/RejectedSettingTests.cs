@@ -106,11 +106,7 @@ public sealed class RejectedSettingTests
         var desired = Cluster(version, ("metric.reporters", MissingReporter));
         var live = await _api.GetAsync(desired.Manifest.Key, default);
         var identity = new ClusterIdentity((KafkaCluster)desired.Value, live!.Uid);
-        await _api.ApplyAsync(
-            ConfigMapRenderer.Render(identity, identity.Brokers),
-            new(MetadataKeys.FieldManager),
-            default
-        );
+        await _api.ApplyAsync(ConfigMapRenderer.Render(identity.Brokers), new(MetadataKeys.FieldManager), default);
         Assert.Contains(MissingReporter, await ReadPropertiesAsync(), StringComparison.Ordinal);
 
         var failed = Assert.IsType<PlatformEvent.ChangeFailed>(await ApplyAsync(worker, desired));

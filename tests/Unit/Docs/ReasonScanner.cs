@@ -43,6 +43,7 @@ internal static partial class ReasonScanner
         "CreateContainerConfigError",
         "CreateContainerError",
         "CreateTime",
+        "FileSystemResizePending",
         "CustomResourceDefinition",
         "DescribeConfigs",
         "DirectoryConfigProvider",
