@@ -54,6 +54,6 @@ internal sealed class RebalancePlanHandler(CliServices services)
         services.Console.Note($"measuring partition write rates for {WriteRates.MinSampleInterval.TotalSeconds}s");
         await Task.Delay(WriteRates.MinSampleInterval, services.Time, cancellationToken);
         var view = await kafka.DescribePlacementAsync(cancellationToken);
-        return view with { WriteRates = WriteRates.Between(first, view, services.Time.GetElapsedTime(started)) };
+        return view with { Rates = WriteRates.Between(first, view, services.Time.GetElapsedTime(started)) };
     }
 }

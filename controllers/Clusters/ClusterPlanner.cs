@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>Observes a cluster and plans the remaining change. Thread-safe.</summary>
-internal sealed class ClusterPlanner(ClusterReader observer)
+internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traffic)
 {
     public async Task<ClusterSnapshot> ObserveAsync(ClusterRun run, CancellationToken cancellationToken)
     {
@@ -17,6 +17,9 @@ internal sealed class ClusterPlanner(ClusterReader observer)
         // A run may outlast a rebalance request by days. The next request must measure the write rates again.
         if (moves is not { Scaling: null, Request.IsRebalance: true })
             run.WriteMeter = new WriteRateMeter();
+        // A worker that has taken over has no rates. It must not measure only the writes, which may undo the moves.
+        else if (moves.Reason is not null)
+            run.WriteMeter.Adopt(() => traffic.RatesOf(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid));
         // Query the replica placement only if partitions must move.
         if (snapshot.Change?.Effects.Any(ClusterEffect.NeedsPlacement) == true)
             snapshot = CreateSnapshot(

@@ -55,7 +55,7 @@ internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvid
     }
 
     /// <summary>Adds the placement of all replicas, or leaves it unknown if Kafka does not respond.</summary>
-    /// <param name="rates">The write rates that were measured earlier; null if there are none.</param>
+    /// <param name="rates">The rates that were measured earlier; null if there are none.</param>
     public async Task<ObservedState> WithPlacementIfKnownAsync(
         ObservedState observed,
         ResourceKey cluster,
@@ -66,7 +66,7 @@ internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvid
         try
         {
             var view = await kafka.For(cluster).DescribePlacementAsync(cancellationToken);
-            return observed.WithView(cluster, view with { WriteRates = rates ?? view.WriteRates });
+            return observed.WithView(cluster, view with { Rates = rates ?? view.Rates });
         }
         catch (ServerApiException)
         {

@@ -1721,6 +1721,38 @@ spec:
                 default: {}
                 type: object
                 properties:
+                  automatic:
+                    description: Rebalances the cluster when its disk usage, leaders or traffic are skewed. Disabled if omitted.
+                    type: object
+                    properties:
+                      after:
+                        description: How long the load must be skewed before a rebalance.
+                        default: "30m"
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                      minInterval:
+                        description: The minimum time between the starts of two automatic rebalances.
+                        default: "2h"
+                        type: string
+                        minLength: 2
+                        maxLength: 16
+                        pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+                      mode:
+                        description: With Recommend, the worker only reports what it would do, in status.automation.
+                        default: Apply
+                        type: string
+                        enum:
+                        - Apply
+                        - Recommend
+                      thresholdPercent:
+                        description: How far the bytes, the leaders or the traffic of a broker, or the bytes of one of its volumes, may deviate from their share.
+                        default: 20
+                        type: integer
+                        format: int32
+                        minimum: 10
+                        maximum: 100
                   onScaleOut:
                     description: With Auto, partitions are moved to new brokers automatically. With Manual, run gitopskafka rebalance apply to move them.
                     default: Auto
@@ -2332,6 +2364,47 @@ spec:
                     items:
                       type: integer
                       format: int32
+                    x-kubernetes-list-type: atomic
+                  results:
+                    description: The outcomes of the last three requested actions of each feature, newest first.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        action:
+                          description: What the worker has requested, such as replace orders-brokers-1.
+                          type: string
+                        clientImpact:
+                          description: What the canary measured during the change that took the action.
+                          type: string
+                        endedAt:
+                          description: When the action has ended. Absent while the change that took it is still in progress.
+                          type: string
+                          format: date-time
+                        feature:
+                          description: The feature that the action belongs to.
+                          type: string
+                          enum:
+                          - SelfHealing
+                          - VolumeGrowth
+                          - Rebalancing
+                        message:
+                          description: Why the action has failed.
+                          type: string
+                        outcome:
+                          description: How the action has ended. A failed action can be retried, which replaces its result.
+                          type: string
+                          enum:
+                          - Completed
+                          - Canceled
+                          - Failed
+                        reason:
+                          description: Why the action was needed.
+                          type: string
+                        requestedAt:
+                          description: When the action was requested.
+                          type: string
+                          format: date-time
                     x-kubernetes-list-type: atomic
               clusterId:
                 description: Kafka cluster ID, which is also stored on the cluster's volumes.

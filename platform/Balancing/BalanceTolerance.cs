@@ -25,4 +25,20 @@ public sealed record BalanceTolerance
     /// default is 0.2.
     /// </summary>
     public double BytesPerSecond { get; init; } = 0.2;
+
+    /// <summary>The deviation of the bytes on disk that is always tolerated. The default is 0.</summary>
+    public long MinBytes { get; init; }
+
+    /// <summary>
+    /// Returns one tolerance for all measures. The bytes of a nearly empty cluster are always uneven, so 1 GiB is
+    /// tolerated, or 2% of a small broker.
+    /// </summary>
+    public static BalanceTolerance Uniform(double fraction, Placement placement) =>
+        new()
+        {
+            Counts = fraction,
+            Bytes = fraction,
+            BytesPerSecond = fraction,
+            MinBytes = Math.Min(1L << 30, placement.Brokers.Min(broker => broker.Capacity / 50) ?? long.MaxValue),
+        };
 }

@@ -35,8 +35,7 @@ public static class Balancer
     /// </summary>
     public static MovePlan Plan(Placement placement, BalanceRequest request, BalanceTolerance tolerance)
     {
-        var balanced = placement.Partitions.RemoveAll(partition => partition.Topic == CanaryTopic.Name);
-        var draft = new MoveDraft(placement with { Partitions = balanced }, request, tolerance);
+        var draft = new MoveDraft(WithoutCanary(placement), request, tolerance);
         if (DistinctByTopic(HardGoals.CheckReplicationFactors(draft)) is { IsEmpty: false } overReplicated)
             return new MovePlan([], overReplicated);
         if (DistinctByTopic(HardGoals.Drain(draft)) is { IsEmpty: false } undrainable)
@@ -52,6 +51,12 @@ public static class Balancer
             .ThenBy(move => move.Partition);
         return new MovePlan([.. moves], blocked);
     }
+
+    internal static Placement WithoutCanary(Placement placement) =>
+        placement with
+        {
+            Partitions = placement.Partitions.RemoveAll(partition => partition.Topic == CanaryTopic.Name),
+        };
 
     /// <summary>
     /// Repeats the goals until none changes anything, because a later goal's moves may enable an earlier goal to

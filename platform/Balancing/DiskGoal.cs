@@ -13,7 +13,7 @@ internal static class DiskGoal
             broker => draft.Current.Bytes[broker],
             draft.ByteShare,
             draft.Tolerance.Bytes,
-            minDeviation: 0
+            draft.Tolerance.MinBytes
         );
         var exhaustedPairs = new HashSet<(int, int)>();
         var moved = false;

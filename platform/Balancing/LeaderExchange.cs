@@ -10,7 +10,7 @@ internal static class LeaderExchange
     /// The smallest significant rate, in bytes per second. A lower rate is negligible for any broker, so the leaders of
     /// an idle cluster do not move.
     /// </summary>
-    private const int MinRate = 1 << 20;
+    public const int MinRate = 1 << 20;
 
     /// <summary>
     /// The minimum gain of a swap, as a fraction of the tolerance. A swap interrupts the clients of both partitions.
@@ -39,7 +39,7 @@ internal static class LeaderExchange
         return changed;
     }
 
-    /// <summary>Swaps leaders to bring the write rate of each broker within the tolerance.</summary>
+    /// <summary>Swaps leaders to bring the traffic of each broker within the tolerance.</summary>
     /// <returns>Whether any leader changed.</returns>
     public static bool BalanceRates(MoveDraft draft)
     {

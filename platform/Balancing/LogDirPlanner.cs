@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Balancing;
@@ -5,6 +6,9 @@ namespace GitOpsKafka.Platform.Balancing;
 /// <summary>Places the replicas of one broker in its log directories. Pure. Source: KIP-113.</summary>
 public static class LogDirPlanner
 {
+    /// <summary>Kafka appends 40 characters to the folder of a copy, and a file name has at most 255.</summary>
+    public static bool CanMove(PartitionId partition) => $"{partition}".Length <= 215;
+
     /// <summary>Empties the sources. Large replicas go first, each to the target that has the most room.</summary>
     public static LogDirPlan Drain(IReadOnlyList<LogDirContents> sources, IReadOnlyList<LogDirContents> targets)
     {
@@ -41,6 +45,41 @@ public static class LogDirPlanner
             BytesCopied = CopiedBytesIn(targets),
         };
     }
+
+    /// <summary>
+    /// Evens out the usage of the directories if one is outside the tolerance. No move is planned during a copy.
+    /// </summary>
+    public static LogDirPlan Balance(IReadOnlyList<LogDirContents> directories, BalanceTolerance tolerance)
+    {
+        ImmutableArray<LogDirMove> copying = [.. CopiesIn(directories)];
+        var volumes = VolumeLoad.Of(directories).ToList();
+        if (!copying.IsEmpty || volumes.TrueForAll(volume => Math.Abs(volume.Surplus) <= volume.Tolerated(tolerance)))
+            return new LogDirPlan([], copying) { BytesCopied = CopiedBytesIn(directories) };
+
+        var room = directories.ToDictionary(directory => directory.LogDir.Path, RoomIn);
+        var moves = ImmutableArray.CreateBuilder<LogDirMove>();
+        foreach (var replica in ReplicasIn(directories).Where(replica => CanMove(replica.Partition)))
+        {
+            var (from, to) = (
+                volumes.First(volume => volume.Path == replica.From),
+                volumes.MinBy(volume => volume.Surplus)!
+            );
+            if (replica.Bytes > room[to.Path] || !IsWorthMoving(replica.Bytes, from, to, tolerance))
+                continue;
+            var move = replica with { To = to.Path };
+            moves.Add(move);
+            room[to.Path] -= move.Bytes;
+            volumes = volumes.ConvertAll(volume => volume.After([move]));
+        }
+        return new LogDirPlan(moves.ToImmutable(), []);
+    }
+
+    /// <summary>A move must bring both volumes clearly closer to their shares, so that it is never reversed.</summary>
+    private static bool IsWorthMoving(long bytes, VolumeLoad from, VolumeLoad to, BalanceTolerance tolerance) =>
+        from.Surplus > 0
+        && (from.Surplus > from.Tolerated(tolerance) / 2 || -to.Surplus > to.Tolerated(tolerance) / 2)
+        && bytes > 0
+        && bytes <= 1.8 * Math.Min(from.Surplus, -to.Surplus);
 
     private static long RoomIn(LogDirContents directory) =>
         PlacementReader.UsableBytesOf(directory.LogDir.TotalBytes)

@@ -56,6 +56,6 @@ public sealed record PlacedPartition(string Topic, int Id, ImmutableArray<int> R
     /// <summary>The size of one replica. Null means unknown and counts as 0.</summary>
     public long? Bytes { get; init; }
 
-    /// <summary>The rate at which clients write to the leader. Null means unknown and counts as 0.</summary>
+    /// <summary>The traffic of the leader's clients. Null means unknown and counts as 0.</summary>
     public long? BytesPerSecond { get; init; }
 }

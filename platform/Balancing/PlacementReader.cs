@@ -37,7 +37,7 @@ public static class PlacementReader
                 )
                 {
                     Bytes = sizes.TryGetValue(placed.Partition, out var bytes) ? bytes : null,
-                    BytesPerSecond = view.WriteRates.TryGetValue(placed.Partition, out var rate) ? rate : null,
+                    BytesPerSecond = view.Rates.TryGetValue(placed.Partition, out var rate) ? rate : null,
                 }),
             ]
         );

@@ -16,9 +16,16 @@ public sealed record KafkaPlacementView(
 )
 {
     /// <summary>
-    /// The bytes per second that clients write to each partition. Kafka does not report these rates, so the dictionary
-    /// is empty unless they were measured.
+    /// The bytes per second that clients write to each partition, plus their reads for an automatic rebalance. Kafka
+    /// does not report these rates, so the dictionary is empty unless they were measured.
     /// </summary>
-    public ImmutableDictionary<PartitionId, long> WriteRates { get; init; } =
-        ImmutableDictionary<PartitionId, long>.Empty;
+    public ImmutableDictionary<PartitionId, long> Rates { get; init; } = ImmutableDictionary<PartitionId, long>.Empty;
+
+    /// <summary>Whether a replica is being copied to another broker or to another log directory.</summary>
+    public bool IsMoving =>
+        !Reassignments.IsEmpty
+        || LogDirs
+            .Values.OfType<Observed<ImmutableArray<LogDirContents>>.Known>()
+            .SelectMany(broker => broker.Value)
+            .Any(directory => directory.Replicas.Any(replica => replica.IsFuture));
 }

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Resources;
 
-/// <summary>Configures how partitions are reassigned when brokers are added or removed. Immutable.</summary>
+/// <summary>Configures when and how fast partitions are reassigned. Immutable.</summary>
 public sealed record RebalancePolicy
 {
     [DefaultValue(ScaleOutRebalance.Auto)]
@@ -20,6 +20,9 @@ public sealed record RebalancePolicy
             + "receives, as a Kubernetes quantity such as 50Mi. 0 disables the throttle."
     )]
     public Quantity ThrottleBytesPerSecond { get; init; } = Quantity.Parse("50Mi");
+
+    [Description("Rebalances the cluster when its disk usage, leaders or traffic are skewed. Disabled if omitted.")]
+    public AutoRebalancePolicy? Automatic { get; init; }
 }
 
 public enum ScaleOutRebalance

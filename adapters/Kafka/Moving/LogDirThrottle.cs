@@ -7,6 +7,11 @@ namespace GitOpsKafka.Adapters.Kafka.Moving;
 /// <summary>Sets and removes the throttle for moves between the log directories of a broker.</summary>
 public static class LogDirThrottle
 {
+    public static async Task<bool> IsSetAsync(IKafkaAdmin kafka, CancellationToken cancellationToken) =>
+        (await kafka.DescribeBrokerConfigsAsync(cancellationToken)).Brokers.Values.Any(settings =>
+            settings.GetValueOrDefault(MoveThrottle.LogDirRate)?.PerBroker is not null
+        );
+
     /// <summary>Sets the rate on all live brokers that have another.</summary>
     /// <param name="bytesPerSecond">Null removes the throttle.</param>
     public static async Task SetAsync(IKafkaAdmin kafka, long? bytesPerSecond, CancellationToken cancellationToken)

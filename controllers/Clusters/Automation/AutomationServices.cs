@@ -1,5 +1,7 @@
 using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Healing;
+using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -18,5 +20,8 @@ internal static class AutomationServices
             .AddLoop<SelfHealingLoop>()
             .AddSingleton<DiskHistory>()
             .AddSingleton<VolumeGrowthStep>()
-            .AddLoop<VolumeGrowthLoop>();
+            .AddLoop<VolumeGrowthLoop>()
+            .AddSingleton<TrafficHistory>()
+            .AddSingleton<VolumeBalancer>()
+            .AddLoop<AutoRebalanceLoop>();
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Planning;
@@ -8,10 +9,11 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 
 /// <summary>
 /// Moves a share of the partitions to new brokers when all nodes are ready, and cancels the remaining moves of a
-/// reverted scale-in. It also performs the rebalances that users request.
+/// reverted scale-in. It also performs the requested rebalances.
 /// </summary>
 internal sealed class RebalanceStep(
     PartitionReassigner reassigner,
+    VolumeBalancer volumes,
     ScalingAnnotationWriter annotations,
     ClusterRequestWriter requests
 ) : IClusterStep
@@ -37,8 +39,16 @@ internal sealed class RebalanceStep(
 
         try
         {
-            if (await reassigner.AdvanceAsync(run, snapshot, moves, cancellationToken) is { } result)
+            var isMovingVolumes = moves.VolumePlans is not null && run.LogDirs.IsThrottled;
+            if (
+                !isMovingVolumes && await reassigner.AdvanceAsync(run, snapshot, moves, cancellationToken) is { } result
+            )
                 return result;
+            if (
+                moves.VolumePlans is { } plans
+                && await volumes.AdvanceAsync(run, snapshot, plans, moves.Reason, cancellationToken) is { } wait
+            )
+                return wait;
         }
         // A requested rebalance can be withdrawn, so it also waits if Kafka rejects the request.
         catch (ServerApiException failure) when (!failure.IsRejection || moves.Scaling is null)

@@ -48,19 +48,19 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
         {
             if (
                 !await throttle.IsSetAsync(cancellationToken)
-                || !(await admin.ListReassignmentsAsync(cancellationToken)).IsEmpty
+                && !await LogDirThrottle.IsSetAsync(admin, cancellationToken)
             )
+                return false;
+            var view = await admin.DescribePlacementAsync(cancellationToken);
+            if (view.IsMoving)
                 return false;
             if (!wasIdle)
                 return true;
-            await throttle.RemoveAsync(
-                [
-                    .. (await admin.DescribePlacementAsync(cancellationToken))
-                        .Partitions.Select(placement => placement.Partition.Topic)
-                        .Distinct(StringComparer.Ordinal),
-                ],
-                cancellationToken
-            );
+            var topics = view
+                .Partitions.Select(placement => placement.Partition.Topic)
+                .Distinct(StringComparer.Ordinal);
+            await throttle.RemoveAsync([.. topics], cancellationToken);
+            await LogDirThrottle.SetAsync(admin, bytesPerSecond: null, cancellationToken);
             logger.ThrottleRemoved(cluster);
             return false;
         }

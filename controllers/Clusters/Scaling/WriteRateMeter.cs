@@ -19,8 +19,11 @@ internal sealed class WriteRateMeter
     private (KafkaPlacementView View, long At)? _firstSample;
     private bool _hasRestarted;
 
-    /// <summary>The rates as in <see cref="KafkaPlacementView.WriteRates"/>; null until they are measured.</summary>
+    /// <summary>The rates as in <see cref="KafkaPlacementView.Rates"/>; null until they are measured.</summary>
     public ImmutableDictionary<PartitionId, long>? Rates { get; private set; }
+
+    /// <summary>Uses rates that were measured elsewhere, unless this rebalance already has its rates.</summary>
+    public void Adopt(Func<ImmutableDictionary<PartitionId, long>> rates) => Rates ??= rates();
 
     /// <summary>Adds a sample. Call it in each pass until the rates are available.</summary>
     public void AddSample(KafkaPlacementView view, TimeProvider time)

@@ -32,18 +32,21 @@ internal sealed class LogDirMover(IKafkaAdminProvider kafka, OutcomeReporter rep
         progress.Total = Math.Max(progress.Total, remaining);
         if (!run.CompletedSteps.Contains(step))
             run.CompletedSteps.Add(step);
-        if (!progress.IsThrottled)
+        // ThrottleLoop removes a throttle that is idle for minutes.
+        if (!progress.IsThrottled || plans.Values.Any(plan => plan.Copying.IsEmpty))
             await LogDirThrottle.SetAsync(admin, MoveThrottle.RateLimit(run.Cluster.Spec.Rebalance), cancellationToken);
         progress.IsThrottled = true;
 
         string? failure = null;
         foreach (var (broker, plan) in plans)
         {
-            var batch = NextBatch(plan, progress.HasStalled(broker, plan, time))
+            var moves = plan.Moves.OrderBy(move => progress.Rejected.Contains((broker, move.Partition)));
+            var batch = NextBatch(plan with { Moves = [.. moves] }, progress.HasStalled(broker, plan, time))
                 .ToDictionary(move => move.Partition, move => move.To);
             if (batch.Count == 0)
                 continue;
             var errors = await admin.MoveToLogDirsAsync(broker, batch, cancellationToken);
+            progress.Rejected.UnionWith(errors.Select(error => (broker, error.Partition)));
             if (errors.Length == batch.Count)
             {
                 failure = $"broker {broker} to move {errors[0].Message}";

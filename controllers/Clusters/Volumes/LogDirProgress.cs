@@ -23,6 +23,9 @@ internal sealed class LogDirProgress
 
     public bool IsThrottled { get; set; }
 
+    /// <summary>The moves that a broker has rejected. They are tried last, so that they delay no others.</summary>
+    public HashSet<(int Broker, PartitionId Partition)> Rejected { get; } = [];
+
     /// <summary>
     /// Returns whether only small partitions remain that were created during the drain. While topics are being created,
     /// a directory may never be empty.

@@ -139,6 +139,9 @@ public abstract record ClusterEffect : Effect
         /// <summary>Whether no other broker can take the replicas of the brokers to be removed.</summary>
         public bool CannotDrain { get; init; }
 
+        /// <summary>The moves within each broker that follow an automatic rebalance; null for other requests.</summary>
+        public ImmutableSortedDictionary<int, LogDirPlan>? VolumePlans { get; init; }
+
         /// <summary>Why the worker has requested the moves; null if a user or a commit has.</summary>
         public string? Reason { get; init; }
 

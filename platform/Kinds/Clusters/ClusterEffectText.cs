@@ -23,6 +23,10 @@ internal static class ClusterEffectText
             return isDrain ? $"move any replicas on {DescribeBrokers(request.Drain)} to the other brokers"
                 : request.IsRebalance ? "rebalance replicas between brokers"
                 : $"rebalance replicas onto {DescribeBrokers(request.Fill)}";
+        if (plan.Replicas == 0 && effect.VolumePlans is { IsEmpty: false } volumes)
+            return $"move {Print.Count(volumes.Values.Sum(volume => volume.Remaining.Count()), "replica")} between volumes";
+        if (plan.Replicas == 0 && request.IsRebalance && !plan.IsEmpty)
+            return $"change the preferred leaders of {Print.Count(plan.Moves.Length, "partition")}";
         if (plan.Replicas == 0)
             return $"move nothing {DescribeDirection(request)}";
         var moves = $"move {Print.Count(plan.Replicas, "replica")}";

@@ -1,11 +1,14 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
@@ -58,6 +61,16 @@ internal static class RebalancePlanning
         };
     }
 
+    /// <summary>Plans the drain of a broker that is down from the live resource, because a commit is blocked.</summary>
+    public static Change? PlanUrgentDrain(ResourceDifference difference, ObservedState observed)
+    {
+        if (difference.Live is not { } live || RequestOf(live) is not { } request || !ReadableClusters.Contains(live))
+            return null;
+        var cluster = ClusterLayout.AddTo(ReadableClusters.Read(live), observed);
+        var isUrgent = NodeObjects.Of(cluster, observed).Any(node => request.Drain.Contains(node.Id) && !node.IsUp);
+        return isUrgent && Plan(difference, cluster, observed) is { Blocked: null } drain ? drain : null;
+    }
+
     /// <summary>
     /// Returns the requested moves as part of another change. That change may deliberately wait for days, but a disk
     /// that is filling up cannot wait. Blocked moves are omitted, so that they block only their own change.
@@ -75,17 +88,16 @@ internal static class RebalancePlanning
         KubeObject? live,
         KafkaCluster cluster,
         ObservedState observed
-    ) =>
-        RequestOf(live) is { } request
-            ? PartitionMovePlanning.Of(
-                request,
-                request,
-                cluster,
-                ScalePlan.PlacementOf(cluster, live!.Uid, observed),
-                observed
-            ) with
-            {
-                Reason = ClusterRequest.Rebalance.FindAutomatic(live)?.Action.Reason,
-            }
-            : null;
+    )
+    {
+        if (RequestOf(live) is not { } request)
+            return null;
+        var automatic = ClusterRequest.Rebalance.FindAutomatic(live)?.Action;
+        var policy = automatic?.Feature == AutomationFeature.Rebalancing ? cluster.Spec.Rebalance.Automatic : null;
+        var view = ScalePlan.PlacementOf(cluster, live!.Uid, observed);
+        return PartitionMovePlanning.Of(request, request, cluster, view, observed, policy) with
+        {
+            Reason = automatic?.Reason,
+        };
+    }
 }

@@ -12,7 +12,7 @@ public static class AutomationReports
         {
             AutomationFeature.SelfHealing => cluster.Spec.SelfHealing is not null,
             AutomationFeature.VolumeGrowth => GrowingVolume.PoliciesOf(cluster).Any(),
-            _ => false,
+            _ => cluster.Spec.Rebalance.Automatic is not null,
         };
 
     public static AutomaticAction? LastRequested(this AutomationStatus status, AutomationFeature feature) =>

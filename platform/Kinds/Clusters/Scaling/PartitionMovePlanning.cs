@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 
@@ -30,12 +31,14 @@ internal static class PartitionMovePlanning
     /// </summary>
     /// <param name="nextRequest">The part of the request to plan now; null if nothing is due.</param>
     /// <param name="view">The placement; null if it was not queried.</param>
+    /// <param name="policy">The policy of an automatic rebalance; null for other moves.</param>
     public static ClusterEffect.MovePartitions Of(
         BalanceRequest request,
         BalanceRequest? nextRequest,
         KafkaCluster cluster,
         KafkaPlacementView? view,
-        ObservedState observed
+        ObservedState observed,
+        AutoRebalancePolicy? policy = null
     )
     {
         var placement =
@@ -74,12 +77,16 @@ internal static class PartitionMovePlanning
                 )
             ),
         };
-        var plan = nextRequest is null
-            ? new MovePlan([], [])
-            : Balancer.Plan(withAllBrokers, nextRequest, BalanceTolerance.Default);
+        var tolerance = policy is null ? BalanceTolerance.Default : AutoRebalance.TargetOf(policy, placement);
+        var plan = nextRequest is null ? new MovePlan([], []) : Balancer.Plan(withAllBrokers, nextRequest, tolerance);
         return effect with
         {
             Plan = plan,
+            // The directories of a removed volume must stay empty.
+            VolumePlans =
+                policy is null || view is null || !cluster.Layout.Volumes.IsEmpty
+                    ? null
+                    : AutoRebalance.PlanVolumes(policy, view),
             CannotDrain =
                 plan.IsEmpty && placement.Partitions.Any(partition => partition.Replicas.Any(request.Drain.Contains)),
         };

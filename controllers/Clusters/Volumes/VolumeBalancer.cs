@@ -1,0 +1,38 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Volumes;
+
+/// <summary>Performs the last part of an automatic rebalance: the moves within each broker. Thread-safe.</summary>
+internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)
+{
+    /// <returns>Null if no move is left.</returns>
+    /// <exception cref="ServerApiException">A request to Kafka failed.</exception>
+    public async Task<ClusterStepResult?> AdvanceAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ImmutableSortedDictionary<int, LogDirPlan> plans,
+        string? reason,
+        CancellationToken cancellationToken
+    )
+    {
+        if (plans.IsEmpty)
+        {
+            await mover.FinishAsync(run, cancellationToken);
+            return null;
+        }
+        var remaining = plans.Values.Sum(plan => plan.Remaining.Count());
+        var total = Math.Max(run.LogDirs.Total, remaining);
+        var since = run.LogDirs.IsThrottled ? run.ChangeStart : (DateTimeOffset?)null;
+        var next = new PausableStep("rebalance", since, total - remaining, total, _ => Task.FromResult(false));
+        if (
+            plans.Values.Any(plan => plan.Copying.IsEmpty)
+            && await pauses.CheckAsync(run, snapshot, next, cancellationToken) is { } pause
+        )
+            return pause;
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
+        return await mover.AdvanceAsync(run, live, $"balance the volumes, because {reason}", plans, cancellationToken);
+    }
+}
