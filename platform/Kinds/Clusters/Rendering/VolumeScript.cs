@@ -24,7 +24,7 @@ internal static class VolumeScript
 
     /// <summary>
     /// At its start, Kafka replaces a replica with its incomplete copy if the controller has the directory ID of that
-    /// copy (KAFKA-16082). The copies are therefore discarded before a replica or a directory ID moves.
+    /// copy (KAFKA-16082). That loses records after a crash, so the copies are discarded at each start.
     /// </summary>
     private const string Helpers = """
         metadata_log=__cluster_metadata-0
@@ -84,11 +84,14 @@ internal static class VolumeScript
           grep -v '^directory.id=' "$1/meta.properties" > "$staged/target.properties"
           [ ! -f "$2/meta.properties" ] || cp "$2/meta.properties" "$staged/target.properties"
           if [ "$(configured process.roles)" != broker ]; then
-            discard_future_replicas
             mv "$staged/target.properties" "$staged/source.properties"
             cp "$1/meta.properties" "$staged/target.properties"
           fi
           commit
+        }
+        set_aside_older() { # A retained PVC that is mounted again can have an old metadata log.
+          if [ "$1/$metadata_log" -nt "$2/$metadata_log" ]; then older=$2; else older=$1; fi
+          mv "$older/$metadata_log" "${older%/logs}/old-metadata-$(date +%s)"
         }
 
         """;
@@ -119,6 +122,7 @@ internal static class VolumeScript
     /// </summary>
     private const string ChooseDirectories = """
         finish_moves
+        discard_future_replicas || true
         log_dirs='' destination=''
         for folder in $(configured log.dirs | tr ',' ' '); do
           [ -d "${folder%/logs}" ] || continue
@@ -128,15 +132,18 @@ internal static class VolumeScript
         metadata_dir=$(configured metadata.log.dir)
         [ -n "$metadata_dir" ] || metadata_dir=$(configured log.dirs | cut -d, -f1)
         for folder in /var/lib/kafka/data-*/logs; do
-          [ -d "$folder/$metadata_log" ] && [ ! -d "$metadata_dir/$metadata_log" ] || continue
+          [ -d "$folder/$metadata_log" ] && [ "$folder" != "$metadata_dir" ] || continue
+          [ ! -d "$metadata_dir/$metadata_log" ] || set_aside_older "$folder" "$metadata_dir"
+          [ -d "$folder/$metadata_log" ] || continue
           if [ -d "${metadata_dir%/logs}" ]; then move_metadata_log "$folder" "$metadata_dir"; else metadata_dir=$folder; fi
         done
-        for folder in /var/lib/kafka/data-*/logs; do
+        for volume in /var/lib/kafka/data-*; do
+          folder=$volume/logs
           case $log_dirs, in *",$folder,"*) continue ;; esac
-          [ -d "$folder" ] || continue
+          entries=$(ls "$volume") # A volume that cannot be read must not count as empty.
+          echo "$entries" | grep -qx logs || continue
           if [ -n "$destination" ] && has_only_new_partitions "$folder"; then
             for partition in $(partitions_in "$folder"); do
-              discard_future_replicas
               stage "$folder/$partition" "$destination"
               commit
             done

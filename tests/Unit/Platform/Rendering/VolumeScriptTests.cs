@@ -79,6 +79,46 @@ public sealed class VolumeScriptTests
         Assert.True(operations > 10, $"The move had only {operations} operations.");
     }
 
+    [Fact]
+    public async Task Incomplete_copy_is_discarded_although_its_directory_stays()
+    {
+        using var node = Node("brokers");
+        node.Write($"{Old}/orders-0/0.log", "records");
+        node.Write($"{New}/orders-0.4567-future/0.log", "rec");
+
+        Assert.Equal(0, await node.RunAsync());
+
+        Assert.False(node.Exists($"{New}/orders-0.4567-future"));
+        Assert.Equal("records", node.Read($"{Old}/orders-0/0.log"));
+    }
+
+    [Fact]
+    public async Task Node_does_not_start_without_a_volume_that_cannot_be_read()
+    {
+        using var node = Node("brokers");
+        Directory.Delete(node.HostPath(Old), recursive: true);
+        node.WriteProgram("ls", "case $1 in */data-0) exit 2 ;; esac; exec /bin/ls \"$@\"");
+
+        Assert.NotEqual(0, await node.RunAsync());
+        Assert.DoesNotContain(node.Calls, call => call.Contains("kafka-server-start"));
+    }
+
+    [Theory]
+    [InlineData(Old, "newer")]
+    [InlineData(New, "records")]
+    public async Task Older_of_two_metadata_logs_is_set_aside(string older, string kept)
+    {
+        using var node = Node("brokers");
+        node.Write($"{New}/meta.properties", "node.id=1000\ndirectory.id=new\n");
+        node.Write($"{New}/__cluster_metadata-0/0.log", "newer");
+        Directory.SetLastWriteTimeUtc(node.HostPath($"{older}/__cluster_metadata-0"), DateTime.UnixEpoch);
+
+        Assert.Equal(0, await node.RunAsync());
+
+        Assert.Equal(kept, node.Read($"{New}/__cluster_metadata-0/0.log"));
+        Assert.False(node.Exists($"{Old}/__cluster_metadata-0"));
+    }
+
     private static StubContainer Node(string role)
     {
         var cluster = Clusters.Orders("4.3.1", 1);
