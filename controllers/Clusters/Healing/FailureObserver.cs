@@ -27,7 +27,9 @@ internal sealed class FailureObserver(IKubernetesApi kubernetes, DiskHistory dis
             var directories = (logDirs?.GetValueOrDefault(node.Id) as Observed<ImmutableArray<LogDirView>>.Known)?.Value
                 ?? [];
             if (!node.IsUp)
-                failures.Add(await ObserveDownNodeAsync(node, cancellationToken));
+                failures.Add(
+                    await AddDoubtAsync(await ObserveDownNodeAsync(node, cancellationToken), cancellationToken)
+                );
             else if (directories.FirstOrDefault(directory => directory.IsOffline) is { } offline)
                 failures.Add(
                     new NodeFailure(node, node.Pod!.NodeName, $"{offline.Path} of {node.Name} is offline")
@@ -46,6 +48,36 @@ internal sealed class FailureObserver(IKubernetesApi kubernetes, DiskHistory dis
         pvc.At("spec")?.Text("volumeName") is { Length: > 0 } name
             ? await kubernetes.GetAsync(new ObjectKey(ResourceType.PersistentVolumes, "", name), cancellationToken)
             : null;
+
+    /// <summary>Reads the Node, because a pod that was already failing does not show that its machine has stopped.</summary>
+    /// <returns>What the deletion of the pod would wait for, or null.</returns>
+    public async Task<string?> FindMachineObstacleAsync(NodeObjects node, CancellationToken cancellationToken)
+    {
+        if (node.Pod?.NodeName is not { } name)
+            return null;
+        try
+        {
+            var machine = await kubernetes.GetAsync(new ObjectKey(ResourceType.Nodes, "", name), cancellationToken);
+            return machine?.FindCondition("Ready") is { Status: not "True" }
+                ? ReplacementSafety.DescribeMachineWait(name)
+                : null;
+        }
+        catch (KubernetesApiException denial) when (denial.Status == HttpStatusCode.Forbidden)
+        {
+            // The status of the pod still shows most failed machines.
+            return null;
+        }
+    }
+
+    /// <summary>A node that is starting may have got its disk back since its crash.</summary>
+    private async Task<NodeFailure> AddDoubtAsync(NodeFailure failure, CancellationToken cancellationToken) =>
+        failure is not { Loss: not null, Doubt: null }
+            ? failure
+            : failure with
+            {
+                Doubt = await FindMachineObstacleAsync(failure.Node, cancellationToken)
+                    ?? (failure.Node.Pod is { IsStarting: true } ? $"{failure.Node.Name} to finish its start" : null),
+            };
 
     private async Task<NodeFailure> ObserveDownNodeAsync(NodeObjects node, CancellationToken cancellationToken)
     {

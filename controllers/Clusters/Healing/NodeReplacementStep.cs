@@ -48,7 +48,7 @@ internal sealed class NodeReplacementStep(
             .Of(ReadableClusters.Read(live), snapshot.Observed)
             .First(node => node.Id == effect.NodeId);
         return NodeReplacement.RecordedIn(live) is { } record && record.HasBegun(node)
-            ? await DeleteAsync(run, snapshot.Observed, effect, node, record, cancellationToken)
+            ? await ResumeAsync(run, snapshot, effect, node, record, cancellationToken)
             : await BeginAsync(run, snapshot, effect, node, cancellationToken);
     }
 
@@ -65,19 +65,50 @@ internal sealed class NodeReplacementStep(
         if (!await IsStillRequestedAsync(live, snapshot.Observed, node, health, cancellationToken))
             return await EndAsync(run, live, $"cancel the replacement of {node.Name}", cancellationToken);
         var obstacle = ReplacementSafety.FindObstacle(node, live, health, snapshot.Observed)
+            ?? await observer.FindMachineObstacleAsync(node, cancellationToken)
             ?? await RetainVolumesAsync(run, node, cancellationToken);
         if (obstacle is not null)
-        {
-            // The later steps may remove the obstacle.
-            run.RepairWaits.Add($"{obstacle}, before {node.Name} is replaced");
-            return new ClusterStepResult.Continue(snapshot);
-        }
+            return Postpone(run, snapshot, node, obstacle);
 
         var record = NodeReplacement.Of(node);
         if (!await requests.TryRecordAsync(live, record, cancellationToken))
             return new ClusterStepResult.Replan();
         await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
         return await DeleteAsync(run, snapshot.Observed, effect, node, record, cancellationToken);
+    }
+
+    /// <summary>A broker keeps running after its PVCs are deleted, and may since have become the last replica.</summary>
+    private async Task<ClusterStepResult> ResumeAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ClusterEffect.ReplaceNode effect,
+        NodeObjects node,
+        NodeReplacement record,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
+        var obstacle = await observer.FindMachineObstacleAsync(node, cancellationToken);
+        if (node.IsUp && record.MustDeletePod(node))
+        {
+            var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), cancellationToken);
+            obstacle ??= ReplacementSafety.FindObstacle(node, live, health, snapshot.Observed);
+        }
+        return obstacle is null
+            ? await DeleteAsync(run, snapshot.Observed, effect, node, record, cancellationToken)
+            : Postpone(run, snapshot, node, obstacle);
+    }
+
+    /// <summary>Lets the later steps run, because they may remove the obstacle.</summary>
+    private static ClusterStepResult.Continue Postpone(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        NodeObjects node,
+        string obstacle
+    )
+    {
+        run.RepairWaits.Add($"{obstacle}, before {node.Name} is replaced");
+        return new ClusterStepResult.Continue(snapshot);
     }
 
     /// <summary>An automatic request can be old, so self-healing must still come to the same decision.</summary>

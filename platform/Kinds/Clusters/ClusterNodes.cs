@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
@@ -54,7 +55,13 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
     private static List<ClusterNode> NodesOf(NodeRoleView role, KubeObject statefulSet, ObservedState observed) =>
         [
             .. from pod in PodView.Of(statefulSet, observed)
-            select new ClusterNode(pod, role.IdOffset + pod.Ordinal, role.IsBroker)
+            let lacksMachine = pod is { NodeName: null, IsFailing: true }
+                && IsDrained(role, role.IdOffset + pod.Ordinal, observed)
+            select new ClusterNode(
+                lacksMachine ? pod with { LacksMachine = true } : pod,
+                role.IdOffset + pod.Ordinal,
+                role.IsBroker
+            )
             {
                 IsVoter = role.IsVoter,
                 // This applies only to brokers, because the step that removes brokers waits for them to terminate.
@@ -64,6 +71,11 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
                     && !DetachedPods.MembersOf(statefulSet).Union(role.Ordinals).Contains(pod.Ordinal),
             },
         ];
+
+    private static bool IsDrained(NodeRoleView role, int broker, ObservedState observed) =>
+        observed.FindIfObserved(ResourceKinds.ObjectOf(role.Identity.Cluster.Key)) is { } live
+        && ReadableClusters.Contains(live)
+        && ReadableClusters.Read(live).Status?.Automation?.DrainedBrokers?.Contains(broker) == true;
 }
 
 /// <summary>The state of the nodes of one role. Immutable.</summary>

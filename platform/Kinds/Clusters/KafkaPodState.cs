@@ -88,6 +88,11 @@ public static class KafkaPodState
         && kafka.At("restartCount") is { ValueKind: JsonValueKind.Number } restarts
         && restarts.GetInt32() == 0;
 
+    /// <summary>Returns whether Kafka is running and has passed its startup probe.</summary>
+    internal static bool HasStarted(KubeObject pod) =>
+        KafkaContainerStatus(pod).At("state", "running") is not null
+        && KafkaContainerStatus(pod).At("started")?.ValueKind == JsonValueKind.True;
+
     /// <summary>Returns how the Kafka container last ended, or null if it never has.</summary>
     internal static JsonElement? LastTerminationOf(KubeObject pod) =>
         KafkaContainerStatus(pod).At("state", "terminated") ?? KafkaContainerStatus(pod).At("lastState", "terminated");

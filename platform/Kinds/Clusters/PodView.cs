@@ -39,7 +39,7 @@ public sealed record PodView(
     /// <summary>Whether Kafka has ended in this pod before.</summary>
     public bool HasCrashed { get; private init; }
 
-    /// <summary>Null if the node is ready, or if its volumes did not explain its last crash.</summary>
+    /// <summary>Null if the node has started since its last crash, or if its volumes did not explain that crash.</summary>
     public VolumeReport? VolumeReport { get; private init; }
 
     /// <summary>The image of the Kafka container.</summary>
@@ -81,7 +81,10 @@ public sealed record PodView(
     /// Whether the node is down because of its machine, which may never return. No restart or change of the spec can
     /// repair that, so other work must not wait for the node unless it needs its data or its vote.
     /// </summary>
-    public bool IsMachineLost => IsMachineNotReady || IsVolumeStranded;
+    public bool IsMachineLost => IsMachineNotReady || IsVolumeStranded || LacksMachine;
+
+    /// <summary>Whether self-healing has drained the broker, and no machine has room for its pod.</summary>
+    internal bool LacksMachine { get; init; }
 
     /// <summary>Whether the node is down for a cause that does not end by itself.</summary>
     public bool IsFailing => IsMachineNotReady || FailureReason is not null;
@@ -205,9 +208,10 @@ public sealed record PodView(
             Image = KafkaContainerOf(pod).Text("image"),
             IdOffset = IdOffsetOf(pod),
             HasCrashed = KafkaPodState.LastTerminationOf(pod) is not null,
-            VolumeReport = pod.IsConditionTrue("Ready")
-                ? null
-                : VolumeReport.Parse(KafkaPodState.LastTerminationOf(pod)?.Text("message")),
+            VolumeReport =
+                pod.IsConditionTrue("Ready") || KafkaPodState.HasStarted(pod)
+                    ? null
+                    : VolumeReport.Parse(KafkaPodState.LastTerminationOf(pod)?.Text("message")),
             Volumes =
             [
                 .. pod.At("spec", "volumes")

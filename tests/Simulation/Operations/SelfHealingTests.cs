@@ -128,6 +128,66 @@ public sealed class SelfHealingTests
             Assert.Empty(DeletedPvcs(cluster));
         });
 
+    [Fact]
+    public void Requested_replacement_waits_while_another_broker_has_just_stopped() =>
+        OperatedCluster.Run(Spec(controllers: 1, mode: "Recommend"), async cluster =>
+        {
+            await cluster.Admin.DeleteTopicAsync("clicks", default);
+            await cluster.Kubernetes.DeleteAsync(cluster.Pod("brokers-0")!.Key, null, default);
+            await cluster.AnnotateAsync(ClusterRequest.Replace.Annotation, "2");
+
+            await cluster.WaitUntilAsync(() => DeletedPvcs(cluster).Length > 0);
+
+            Assert.True(cluster.Pod("brokers-0") is { IsTerminating: false } pod && pod.IsConditionTrue("Ready"));
+            await cluster.AssertConvergesAsync();
+            Assert.Empty(cluster.Kafka.UnavailableWrites);
+        });
+
+    [Theory]
+    [InlineData("", 4)]
+    [InlineData(", brokerPools: [{name: clash, firstId: 4, replicas: 1}]", 5)]
+    public void Broker_that_stays_down_is_drained_during_a_scale_in_and_a_blocked_commit(string edit, int remaining) =>
+        OperatedCluster.Run(Spec(controllers: 1, brokers: 5), async cluster =>
+        {
+            cluster.Platform.Environment.Nodes.FailNode(cluster.Pod("brokers-1")!.Key);
+            await cluster.WaitAsync(minutes: 1);
+            await cluster.PushAsync(Spec(controllers: 1, brokers: 4) + edit);
+
+            await cluster.WaitUntilAsync(() => cluster.Kafka.TopicsOn(1).IsEmpty, minutes: 10);
+            await cluster.WaitUntilAsync(() => cluster.NamesOf(ResourceType.Pods, "brokers").Length == remaining);
+        });
+
+    [Fact]
+    public void Node_that_crashes_on_a_failed_disk_is_replaced() =>
+        OperatedCluster.Run(Spec(controllers: 1), async cluster =>
+        {
+            var (nodes, crashed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
+            nodes.StartOnly(pod => pod.Uid != crashed.Uid, "volume data-0 has failed\n");
+            nodes.Restart(crashed.Key);
+
+            await cluster.WaitUntilAsync(() => DeletedPvcs(cluster).Length > 0, minutes: 4);
+            await cluster.AssertConvergesAsync();
+
+            Assert.Equal(["data-0-orders-brokers-1"], DeletedPvcs(cluster));
+        });
+
+    [Theory]
+    [InlineData($"brokers: {{replicas: 3, {Storage}}}", "1")]
+    [InlineData($"zookeeper: {{replicas: 1, {Storage}}}, brokers: {{replicas: 3, {Storage}}}", "1")]
+    [InlineData(
+        $"controllers: {{replicas: 1, {Storage}}}, brokers: {{replicas: 3, {Storage}}}, retiredBrokers: [0]",
+        "2"
+    )]
+    public void Combined_node_ZooKeeper_broker_and_detached_pod_are_replaced_on_request(string spec, string node) =>
+        OperatedCluster.Run(spec, async cluster =>
+        {
+            await cluster.AnnotateAsync(ClusterRequest.Replace.Annotation, node);
+            await cluster.WaitUntilAsync(() => DeletedPvcs(cluster).Length > 0);
+            await cluster.AssertConvergesAsync();
+
+            Assert.Equal([$"data-0-orders-brokers-{node}"], DeletedPvcs(cluster));
+        });
+
     private static async Task AssertWaitsAsync(OperatedCluster cluster, string reason)
     {
         await cluster.WaitAsync(minutes: 7);

@@ -22,7 +22,7 @@ public static class ReplacementSafety
     )
     {
         if (node.Pod is { IsMachineNotReady: true } pod)
-            return $"machine {pod.NodeName} to return, or for you to power it off and delete its Node object";
+            return DescribeMachineWait(pod.NodeName);
         if (health is not Observed<KafkaHealthView>.Known { Value: var view })
             return "Kafka to report its partitions and its quorum";
         var cluster = ReadableClusters.Read(live);
@@ -35,6 +35,10 @@ public static class ReplacementSafety
                     : "the controllers to form a dynamic quorum"
             );
     }
+
+    /// <summary>Only a kubelet, or the deletion of its Node, confirms that a pod has stopped.</summary>
+    public static string DescribeMachineWait(string? machine) =>
+        $"machine {machine} to return, or for you to power it off and delete its Node object";
 
     /// <summary>
     /// Every acknowledged record is on each in-sync replica, so one such replica suffices. Its broker must respond,
@@ -60,7 +64,8 @@ public static class ReplacementSafety
             return $"another in-sync replica of {PartitionsCheck.FormatNames(unique)}, because only {node.Name} may have "
                 + "the records; bring its disk back, or delete those topics";
         var served = partitions.RemoveAll(entry => !entry.Partition.InSyncReplicas.Contains(node.Id));
-        return PartitionSafety.FindAtRisk([node.Id], served) is { Count: > 0 } atRisk
+        var down = nodes.Select(other => other.Id).Except(running);
+        return PartitionSafety.FindAtRisk([.. down], served) is { Count: > 0 } atRisk
             ? $"more replicas of {PartitionsCheck.FormatNames(atRisk)} to be in sync"
             : null;
     }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -93,12 +94,14 @@ internal static class ClusterPlanning
         );
         return change.Blocked is null
             ? MissedRemovals.MarkAsDue(change, objects)
-            : RepairPlanning.ToChange(difference, repairs) ?? change;
+            : RepairPlanning.ToChange(difference, repairs)
+                ?? RebalancePlanning.PlanUrgentDrain(difference, observed)
+                ?? change;
     }
 
     /// <summary>
     /// Returns the moves that are due, from either the scaling or a request. A requested drain precedes the moves of a
-    /// recorded scale-out, because those wait for every broker, and the drained one may never return.
+    /// recorded scaling, because those wait for every broker, and the drained one may never return.
     /// </summary>
     private static IEnumerable<Effect> MoveEffects(
         ResourceDifference difference,
@@ -107,15 +110,17 @@ internal static class ClusterPlanning
         ObservedState observed
     )
     {
-        if (
-            scale.Effects
-            is not ([] or [ClusterEffect.MovePartitions { Scaling: { IsRecorded: true, Leaving.IsEmpty: true } }])
-        )
+        var scaling = scale.Effects.OfType<ClusterEffect.MovePartitions>().FirstOrDefault();
+        if (scaling is { Scaling.IsRecorded: false } || RebalancePlanning.RequestOf(difference.Live) is not { } request)
             return scale.Effects;
-        var requested = RebalancePlanning.ConcurrentEffects(difference.Live, cluster, observed).ToList();
-        return scale.Effects.IsEmpty || requested is [ClusterEffect.MovePartitions { Request.Drain.IsEmpty: false }]
-            ? requested
-            : scale.Effects;
+        var isDue =
+            scaling is null || (scaling.Scaling!.Leaving.IsEmpty ? !request.Drain.IsEmpty : request.Drain.Any(IsDown));
+        var requested = isDue ? RebalancePlanning.ConcurrentEffects(difference.Live, cluster, observed).ToList() : [];
+        return requested.Count > 0 ? requested : scale.Effects;
+
+        bool IsDown(int broker) =>
+            cluster.BrokerIds().Contains(broker)
+            && NodeObjects.Of(cluster, observed).Any(node => node.Id == broker && !node.IsUp);
     }
 
     /// <summary>
