@@ -55,8 +55,16 @@ internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory di
         }
 
         offlineAt.TryAdd(volume.Name, volume.Capacity);
-        return trend.MayBeFull && offlineAt[volume.Name] == volume.Capacity && volume.Node.Pod!.RestartFor is null
-            ? GrowthNeed.OfFull(volume, $"{volume.LogDir} of {volume.Node.Name} is offline and may be full")
+        var reason = $"{volume.LogDir} of {volume.Node.Name} is offline and may be full";
+        // A worker that has never seen the directory online knows only the last request of its predecessor.
+        var hasGrown =
+            offlineAt[volume.Name] != volume.Capacity
+            || (
+                trend.Usage is null
+                && Context.Statuses.Get(item.Live).LastRequested(AutomationFeature.VolumeGrowth)?.Reason == reason
+            );
+        return trend.MayBeFull && !hasGrown && volume.Node.Pod!.RestartFor is null
+            ? GrowthNeed.OfFull(volume, reason)
             : null;
     }
 

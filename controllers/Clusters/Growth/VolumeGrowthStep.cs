@@ -101,10 +101,12 @@ internal sealed class VolumeGrowthStep(
     )
     {
         var node = volume.Node;
-        var isOffline =
-            node is { IsUp: true, Pod.RestartFor: null }
-            && !run.RepairedPods.Contains(node.Name)
-            && disks.Find(live.Uid, node.Name, volume.LogDir)?.IsOffline == true;
+        var mayBeOffline =
+            node is { IsUp: true, IsBroker: true, Pod.RestartFor: null } && !run.RepairedPods.Contains(node.Name);
+        var trend = disks.Find(live.Uid, node.Name, volume.LogDir);
+        if (mayBeOffline && trend is null or { Usage: null, IsOffline: false })
+            return $"{node.Name} to report its log directories";
+        var isOffline = mayBeOffline && trend!.IsOffline;
         if (!isOffline && !(volume.HasStoppedNode && !RollingRestartHold.Of(live).Contains(node.Name)))
             return null;
         if (volume.IsExpanding && !volume.Pvc!.IsConditionTrue("FileSystemResizePending"))
@@ -113,11 +115,19 @@ internal sealed class VolumeGrowthStep(
         var key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, node.Name);
         if (!isOffline)
         {
+            await reporter.ReportProgressAsync(
+                run.Request,
+                live,
+                $"restart {node.Name} because of its expanded volume",
+                1,
+                1,
+                cancellationToken
+            );
             await kubernetes.DeleteAsync(key, node.Pod!.Uid, cancellationToken);
             run.RecordOnce(new Effect.DeleteObject(key, node.Pod.Uid));
         }
         else if (await kubernetes.GetAsync(key, cancellationToken) is { } pod)
-            await restarts.RequestAsync(pod, "a log directory that was full", cancellationToken);
+            await restarts.RequestAsync(pod, GrowthRequest.RestartReason, cancellationToken);
         run.RepairedPods.Add(node.Name);
         return null;
     }

@@ -62,6 +62,8 @@ public sealed class VolumeGrowthTests
 
             await cluster.PushAsync(Spec("{maxSize: 30Gi}"));
             await cluster.WaitAsync(minutes: 4);
+            cluster.Platform.Kill("worker");
+            await cluster.WaitAsync(minutes: 3);
 
             Assert.Equal(15 * GiB, CapacityOf(cluster));
             Assert.Single(cluster.Platform.Writes, write =>

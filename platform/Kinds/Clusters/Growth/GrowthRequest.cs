@@ -11,6 +11,9 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Growth;
 /// <summary>Reads and writes the new sizes of PVCs, such as <c>data-0-orders-brokers-1=150Gi</c>. Pure.</summary>
 public static class GrowthRequest
 {
+    /// <summary>The reason with which the restart of a broker is requested after its volume has grown.</summary>
+    public const string RestartReason = "a log directory that was full";
+
     /// <summary>Returns the sizes by the name of the PVC. An entry that is malformed requests nothing.</summary>
     public static ImmutableSortedDictionary<string, Quantity> In(KubeObject live)
     {

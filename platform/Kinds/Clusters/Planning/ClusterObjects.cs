@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -36,7 +37,7 @@ internal sealed record ClusterObjects(
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => rendered.Compare(child, observed))
                     .Select(DetachedPods.RecreateIfDetaching)
-                    .Where(child => child.MustApply && !HasOnlyEarlierScript(child))
+                    .Where(child => child.MustApply && (!HasOnlyEarlierScript(child) || NeedsVolumeReports(cluster)))
                     .Where(child => changesSpec || !MissedRemovals.CanWait(child, cluster, observed)),
             ],
             [
@@ -67,6 +68,10 @@ internal sealed record ClusterObjects(
         && child.Live?.At("data", ConfigFiles.StartFile)?.GetString() is { } live
         && live != desired
         && StartScript.EarlierVersionsOf(desired).Contains(live);
+
+    /// <summary>These features act on the termination messages of the current start script.</summary>
+    private static bool NeedsVolumeReports(KafkaCluster cluster) =>
+        cluster.Spec.SelfHealing is not null || GrowingVolume.PoliciesOf(cluster).Any();
 
     /// <summary>
     /// Returns the objects that the cluster owns and no longer needs. A StatefulSet counts only if it is an empty pool.

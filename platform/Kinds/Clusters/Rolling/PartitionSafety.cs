@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
@@ -11,6 +12,23 @@ internal static class PartitionSafety
         ImmutableHashSet<int> brokers,
         ImmutableArray<PartitionHealth> partitions
     ) => [.. partitions.Where(partition => IsAtRisk(partition, brokers))];
+
+    /// <summary>
+    /// Only a restart brings back a directory that was full. If its partitions already reject writes, the restart may
+    /// briefly do that to others, because two such brokers would otherwise wait for each other.
+    /// </summary>
+    public static List<PartitionHealth> FindAtRisk(ClusterNode broker, ImmutableArray<PartitionHealth> partitions)
+    {
+        var atRisk = FindAtRisk([broker.NodeId], partitions);
+        var isRemedy =
+            broker.Pod.RestartFor == GrowthRequest.RestartReason
+            && atRisk.Exists(health =>
+                health.IsUnderMinIsr && !health.Partition.InSyncReplicas.Contains(broker.NodeId)
+            );
+        return isRemedy
+            ? atRisk.FindAll(health => health.Partition.InSyncReplicas.SequenceEqual([broker.NodeId]))
+            : atRisk;
+    }
 
     /// <summary>
     /// Returns whether the partition is under-replicated and the given number of further losses would take it below

@@ -153,7 +153,7 @@ public static class RollingRestartDecision
     private static string? WaitReason(ClusterNode node, ImmutableArray<ClusterNode> nodes, KafkaHealthView health) =>
         QuorumSafety.WaitReason(node, nodes, health.Quorum)
         ?? (
-            node.IsBroker && PartitionSafety.FindAtRisk([node.NodeId], health.Partitions) is { Count: > 0 } partitions
+            node.IsBroker && PartitionSafety.FindAtRisk(node, health.Partitions) is { Count: > 0 } partitions
                 ? $"more replicas of {PartitionsCheck.FormatNames(partitions)} to be in sync so that "
                     + $"{node.Pod.Name} can restart safely"
                 : null
