@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
@@ -94,6 +96,60 @@ public sealed class VolumeChangeTests
             await cluster.ApplyAsync(Spec(Old));
 
             AssertOnlyVolume(cluster, 0);
+        });
+
+    [Fact]
+    public void Revert_omits_a_bound_volume_that_the_user_marks_as_unused() =>
+        OperatedCluster.Run(Spec(Old), async cluster =>
+        {
+            const string Stuck = "orders-brokers-0";
+            cluster.Platform.Environment.Nodes.StartOnly(pod =>
+                pod.Key.Name != Stuck || !$"{pod.At("spec", "volumes")}".Contains("data-1")
+            );
+            await cluster.PushAsync(Spec(New));
+            await cluster.WaitUntilAsync(() => cluster.Steps.Any(step => step.Contains($"restart {Stuck}")));
+            await cluster.WaitAsync(minutes: 1);
+            await cluster.PushAsync(Spec(Old));
+            await cluster.WaitAsync(minutes: 1);
+
+            var unused = new JsonObject
+            {
+                ["annotations"] = new JsonObject { [VolumeClaims.UnusedAnnotation] = "true" },
+            };
+            var pvc = cluster.Find(ResourceType.PersistentVolumeClaims, $"data-1-{Stuck}")!;
+            await cluster.Kubernetes.ApplyAsync(pvc.ToApplyPatch("metadata", unused), new("kubectl-annotate"), default);
+            await cluster.WaitAsync(minutes: 1);
+            await cluster.Kubernetes.DeleteAsync(cluster.Pod("brokers-0")!.Key, null, default);
+
+            await cluster.AssertConvergesAsync();
+            AssertOnlyVolume(cluster, 0);
+        });
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("zookeeper: {replicas: 1, storage: {reclaimPolicy: Delete, volumes: [{id: 1, size: 1Gi}]}}, ")]
+    public void Combined_nodes_and_ZooKeeper_brokers_replace_a_volume_and_a_setting_together(string quorum)
+    {
+        string With(string volume) =>
+            quorum + $"brokers: {{replicas: 3, storage: {{reclaimPolicy: Delete, volumes: [{volume}]}}}}";
+        OperatedCluster.Run(With(Old), async cluster =>
+        {
+            await cluster.ApplyAsync(With(New) + ", config: {queued.max.requests: 400}");
+
+            Assert.Empty(cluster.NamesOf(ResourceType.PersistentVolumeClaims, "data-0"));
+            Assert.Equal((0, 0), (cluster.Kafka.AbandonedReplicas, cluster.Kafka.QuorumLosses));
+        });
+    }
+
+    [Fact]
+    public void Topic_that_Kafka_cannot_move_blocks_the_change_before_it_starts() =>
+        OperatedCluster.Run(Spec(Old), async cluster =>
+        {
+            await cluster.CreateTopicAsync(new string('x', 214), partitions: 1, replicas: 3);
+
+            var preview = await cluster.PlanAsync(Spec(New));
+
+            Assert.Contains("is too long", preview.Plan.Changes.Single().Blocked?.Explanation);
         });
 
     [Theory]

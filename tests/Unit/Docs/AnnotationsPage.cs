@@ -122,6 +122,11 @@ internal static class AnnotationsPage
             "The number of CAs of this kind that the cluster has had.",
         ],
         [
+            "gitopskafka.io/unused",
+            "PVC",
+            "You set it to `true` on a new PVC that [could never be mounted](../guides/storage.md#replace-add-or-remove-a-volume).",
+        ],
+        [
             "gitopskafka.io/detached-pods",
             "StatefulSet",
             "The ordinals of the pods that the worker manages, because they follow a [retired "
@@ -285,6 +290,7 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
         ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
+        ["gitopskafka-cli-replace", "The annotation `gitopskafka.io/replace` when the CLI sets it."],
         ["gitopskafka-cli-run", "The annotation `gitopskafka.io/run-heartbeat`."],
         ["gitopskafka-cli-suspend", "The annotation `gitopskafka.io/suspend` when the CLI sets it."],
         [

@@ -23,7 +23,7 @@ internal static class StatefulSetPods
         var unused = NumberList
             .Parse(statefulSet.Annotation(RemovedVolumes.RetiringAnnotation))
             .Select(id => $"data-{id}")
-            .Where(name => claims.TryGetValue(name, out var pvc) && VolumeClaims.WasNeverBound(observed.Find(pvc.Key)))
+            .Where(name => claims.TryGetValue(name, out var pvc) && VolumeClaims.WasNeverUsed(observed.Find(pvc.Key)))
             .ToList();
         foreach (var name in unused)
             claims.Remove(name);

@@ -25,7 +25,7 @@ internal sealed record RemovedVolumes(IReadOnlyList<Volume> Retiring, IReadOnlyL
     public static RemovedVolumes None { get; } = new([], []);
 
     /// <summary>
-    /// The first node whose PVC of a retiring volume was never bound. The StatefulSet would make its pod wait for that
+    /// The first node whose PVC of a retiring volume was never used. The StatefulSet would make its pod wait for that
     /// PVC, even if the volume was removed for this reason, so the pods from here on are detached.
     /// </summary>
     internal int? FirstUnbound { get; private init; }
@@ -97,7 +97,7 @@ internal sealed record RemovedVolumes(IReadOnlyList<Volume> Retiring, IReadOnlyL
 
         bool LacksRetiringVolume(int ordinal) =>
             retiring.Exists(volume =>
-                VolumeClaims.WasNeverBound(observed.FindIfObserved(role.PvcKey(volume.Id, ordinal)))
+                VolumeClaims.WasNeverUsed(observed.FindIfObserved(role.PvcKey(volume.Id, ordinal)))
             );
     }
 

@@ -11,6 +11,13 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 /// <summary>Reads PVCs and their templates, and resizes PVCs. Pure.</summary>
 public static class VolumeClaims
 {
+    /// <summary>The annotation with which a user states that no pod could ever mount a bound PVC.</summary>
+    public const string UnusedAnnotation = MetadataKeys.Prefix + "unused";
+
+    /// <summary>Returns whether a retiring PVC has no data, so that pods need not wait for it.</summary>
+    internal static bool WasNeverUsed(KubeObject? pvc) =>
+        WasNeverBound(pvc) || pvc!.Annotation(UnusedAnnotation) == "true";
+
     /// <summary>Returns whether a PVC is missing or has no volume yet, so that it cannot have data.</summary>
     internal static bool WasNeverBound(KubeObject? pvc) => pvc is null || pvc.Status.Phase == "Pending";
 

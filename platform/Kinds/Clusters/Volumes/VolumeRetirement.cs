@@ -52,16 +52,30 @@ public static class VolumeRetirement
         }
     }
 
-    /// <summary>Blocks a removal whose replicas do not fit. After its start, the worker waits for space instead.</summary>
-    internal static BlockReason? CheckFit(IEnumerable<Effect> effects) =>
-        effects
+    /// <summary>Blocks a removal whose replicas cannot move. After its start, the worker waits instead.</summary>
+    internal static BlockReason? CheckFit(IEnumerable<Effect> effects)
+    {
+        var brokers = effects
             .OfType<ClusterEffect.RetireVolumes>()
             .Where(effect => !effect.HasStarted)
             .SelectMany(effect => effect.Brokers)
-            .FirstOrDefault(broker => broker.Plan?.BytesWithoutRoom > 0)
-            is { } full
-            ? new BlockReason("VolumesTooSmall", $"the remaining volumes have no room for {full.DescribeShortage()}")
+            .ToList();
+        if (brokers.Find(broker => broker.Plan?.BytesWithoutRoom > 0) is { } full)
+            return new BlockReason(
+                "VolumesTooSmall",
+                $"the remaining volumes have no room for {full.DescribeShortage()}"
+            );
+        return
+            brokers
+                .SelectMany(broker => broker.Plan?.Moves ?? [])
+                .FirstOrDefault(move => !LogDirPlanner.CanMove(move.Partition))
+                is { } stuck
+            ? new BlockReason(
+                "StorageChange",
+                $"the name of {stuck.Partition} is too long for a move between volumes; replace the pool instead"
+            )
             : null;
+    }
 
     private static ClusterEffect.RetireVolumes PlanRole(
         NodeRoleView role,
