@@ -83,6 +83,11 @@ internal sealed class PodProblemLoop(IKubernetesApi kubernetes, TimeProvider tim
     private static IEnumerable<KubeObject?> PodsOf(KubeObject statefulSet, ObservedState observed) =>
         Enumerable
             .Range(0, statefulSet.At("spec", "replicas")?.GetInt32() ?? 1)
+            .Select(ordinal => $"{ordinal}")
+            .Union(
+                statefulSet.Annotation(MetadataKeys.DetachedPods)?.Split(',', StringSplitOptions.RemoveEmptyEntries)
+                    ?? []
+            )
             .Select(ordinal => $"{statefulSet.Key.Name}-{ordinal}")
             .Select(name => observed.Find(new ObjectKey(ResourceType.Pods, statefulSet.Key.Namespace, name)));
 

@@ -65,6 +65,9 @@ public static class MetadataKeys
     /// <summary>The field manager of <see cref="ReconcileRequestedAt"/>.</summary>
     public const string ReconcileManager = "gitopskafka-cli-reconcile";
 
+    /// <summary>The field manager of the CLI's request to replace a node.</summary>
+    public const string CliReplaceManager = "gitopskafka-cli-replace";
+
     /// <summary>The field manager of the number of brokers that can be evicted while replicas catch up.</summary>
     public const string EvictionManager = "gitopskafka-evictions";
 
@@ -269,4 +272,7 @@ public static class MetadataKeys
         var text = source.Namespace == "gitopskafka" ? source.Name : $"{source.Namespace}_{source.Name}";
         return text.Length <= MaxLabelValueLength ? text : $"{text[..46]}_{TextHash.Of(text)[..16]}";
     }
+
+    /// <summary>The annotation on a StatefulSet with the ordinals of its detached pods, such as <c>2,3</c>.</summary>
+    public const string DetachedPods = Prefix + "detached-pods";
 }

@@ -20,6 +20,9 @@ public sealed record RuleInput(Resource? Old, Resource? New, IRelatedResources R
     /// </summary>
     public bool IsFromGit { get; init; }
 
+    /// <summary>Whether a deletion keeps the dependents, as with <c>kubectl delete --cascade=orphan</c>.</summary>
+    public bool OrphansDependents { get; init; }
+
     /// <summary>The object that is being written or deleted.</summary>
     public Resource Subject =>
         New ?? Old ?? throw new InvalidOperationException("The rule input has neither an old nor a new object.");

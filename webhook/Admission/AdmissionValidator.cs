@@ -95,7 +95,13 @@ internal sealed class AdmissionValidator(IRelatedResources related, UpdatePrevie
         // and the referring resources are often deleted next.
         var consideredResources = request.User == GarbageCollector ? NoRelatedResources.Instance : related;
         var decision = AdmissionDecision.Of(
-            RuleSet.Validate(new RuleInput(old, null, consideredResources) { Time = time.GetUtcNow() })
+            RuleSet.Validate(
+                new RuleInput(old, null, consideredResources)
+                {
+                    Time = time.GetUtcNow(),
+                    OrphansDependents = request.IsOrphanDeletion,
+                }
+            )
         );
         var warning = request.IsForegroundDeletion ? ResourceKinds.Of(old).Deletion.ForegroundWarning : null;
         return decision.IsAllowed && warning is not null ? decision with { Warnings = [warning] } : decision;

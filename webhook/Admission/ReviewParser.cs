@@ -107,6 +107,7 @@ internal static class ReviewParser
                 : [],
             IsDryRun = GetChild(request, "dryRun"u8).ValueKind == JsonValueKind.True,
             IsForegroundDeletion = GetString(GetChild(request, "options"u8), "propagationPolicy"u8) == "Foreground",
+            IsOrphanDeletion = GetString(GetChild(request, "options"u8), "propagationPolicy"u8) == "Orphan",
             FieldManager = GetString(GetChild(request, "options"u8), "fieldManager"u8) ?? "",
             Object = @object,
             OldObject = oldObject,

@@ -49,6 +49,9 @@ internal sealed record ReviewRequest
     /// </summary>
     public required bool IsForegroundDeletion { get; init; }
 
+    /// <summary>Whether the request keeps the object's dependents.</summary>
+    public bool IsOrphanDeletion { get; init; }
+
     /// <summary>The field manager of the write, or empty if the request has none.</summary>
     public required string FieldManager { get; init; }
 

@@ -131,6 +131,17 @@ public sealed class PoolTests
         });
     }
 
+    [Fact]
+    public void ZooKeeper_pool_with_high_IDs_disables_their_generation() =>
+        OperatedCluster.Run(Spec(1, Pool("high", 2000), "zookeeper"), cluster =>
+        {
+            var configs = cluster
+                .All(ResourceType.ConfigMaps)
+                .Where(config => $"{config.At("data")}".Contains("broker.id.generation.enable=false"));
+            Assert.Contains("high", Assert.Single(configs).Key.Name);
+            return Task.CompletedTask;
+        });
+
     private static string Pool(string name, int firstId) =>
         $"brokerPools: [{{name: {name}, firstId: {firstId}, replicas: 3, {Storage}}}]";
 

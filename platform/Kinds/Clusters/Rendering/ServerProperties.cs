@@ -99,6 +99,13 @@ internal static class ServerProperties
             ["zookeeper.connect"] =
                 $"{string.Join(',', Addresses(role.Identity.Voters, ZooKeeperConfig.ClientPort))}/{role.Identity.Name}",
         };
+        // Kafka reserves the IDs above 1000 for the ones that it generates.
+        const string GeneratesIds = "broker.id.generation.enable";
+        if (
+            role.IdOffset > ClusterIdentity.ControllerIdOffset
+            && !role.Identity.Cluster.Spec.Config.ContainsKey(GeneratesIds)
+        )
+            settings[GeneratesIds] = "false";
         if (
             role.Identity.InterBrokerProtocol is { } protocol
             && MetadataVersions.LevelOf(protocol)

@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
-/// <summary>KC-166 to KC-168: broker pools and retired brokers.</summary>
+/// <summary>KC-166 to KC-168, and KC-171: broker pools and retired brokers.</summary>
 internal static class PoolRules
 {
     /// <summary>Kubernetes appends 11 characters to a StatefulSet's name, and uses the result as a label.</summary>
@@ -34,7 +34,23 @@ internal static class PoolRules
             "The name selects the volumes of a broker, and those volumes store its ID.",
             (old, cluster, _) => CheckIdentityUnchanged(old, cluster)
         ),
+        Rule.Delete<KafkaCluster>(
+            "KC-171",
+            Severity.Deny,
+            "A cluster with retired brokers is not deleted with --cascade=orphan",
+            "Its StatefulSet would adopt the pods after a retired broker, and delete them all at the same time.",
+            CheckNotOrphaned
+        ),
     ];
+
+    private static IEnumerable<Finding> CheckNotOrphaned(KafkaCluster cluster, RuleInput input)
+    {
+        if (input.OrphansDependents && cluster.Spec.RetiredBrokers is { Count: > 0 })
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("retiredBrokers"),
+                "the later brokers cannot run without the KafkaCluster; empty this list before you orphan them"
+            );
+    }
 
     private static IEnumerable<Finding> CheckNotCombined(KafkaCluster cluster)
     {

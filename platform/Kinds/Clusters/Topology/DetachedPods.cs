@@ -14,8 +14,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
 /// </summary>
 public static class DetachedPods
 {
-    /// <summary>The annotation on a StatefulSet with the ordinals of its detached pods.</summary>
-    public const string Annotation = MetadataKeys.Prefix + "detached-pods";
+    /// <inheritdoc cref="MetadataKeys.DetachedPods"/>
+    public const string Annotation = MetadataKeys.DetachedPods;
 
     /// <summary>Returns the ordinals of all pods that must exist for a StatefulSet.</summary>
     public static ImmutableSortedSet<int> MembersOf(KubeObject statefulSet) =>

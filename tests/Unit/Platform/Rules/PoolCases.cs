@@ -41,6 +41,16 @@ internal static class PoolCases
             $"spec.brokerPools[0].firstId: Forbidden: cannot change from 100; {Remedy}",
             Update(Prod.Pool("fast", 100), Prod)
         ),
+        Denies(
+            "KC-171",
+            Delete(Prod with { Spec = Prod.Spec with { RetiredBrokers = [1] } }) with
+            {
+                OrphansDependents = true,
+            },
+            "spec.retiredBrokers: Forbidden: the later brokers cannot run without the KafkaCluster; "
+                + "empty this list before you orphan them",
+            Delete(Prod with { Spec = Prod.Spec with { RetiredBrokers = [1] } })
+        ),
     ];
 
     private static KafkaCluster Pool(this KafkaCluster cluster, string name, int firstId)
