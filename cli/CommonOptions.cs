@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli;
 
@@ -7,6 +8,8 @@ namespace GitOpsKafka.Cli;
 internal static class CommonOptions
 {
     public const string VerboseName = "--verbose";
+
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromDays(7);
 
     public static Option<bool> Verbose() =>
         new(VerboseName)
@@ -57,4 +60,13 @@ internal static class CommonOptions
 
     public static Option<bool> Flag(string name, string description, params string[] aliases) =>
         new(name, aliases) { Description = description };
+
+    /// <exception cref="CommandException">The value of <c>--timeout</c> is invalid.</exception>
+    public static TimeSpan ParseTimeout(string text)
+    {
+        var timeout = GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
+        if (timeout <= TimeSpan.Zero || timeout > MaxTimeout)
+            throw new CommandException($"--timeout {text}: must be more than 0s and at most 7d");
+        return timeout;
+    }
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Check;
+using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Cli.Import;
@@ -43,6 +44,7 @@ internal static class RootCommandFactory
             SuspendCommands.CreateSuspend(services),
             SuspendCommands.CreateResume(services),
             RebalanceCommand.Create(services),
+            ReplaceCommand.Create(services),
             BackupCommand.Create(services),
             AuditCommand.Create(services),
             RemoveFinalizersCommand.Create(services),

@@ -64,7 +64,7 @@ internal static class UninstallCommand
                 services.Console.Write(plan.Describe().Select(StyledLine.Plain));
                 if (plan.IsEmpty || parsed.GetValue(dryRun))
                     return ExitCode.Success;
-                if (!parsed.GetValue(yes) && !await ConfirmAsync(services, cancellationToken))
+                if (!parsed.GetValue(yes) && !await Confirmation.PromptAsync(services, "uninstall", cancellationToken))
                     return ExitCode.Findings;
 
                 var waiter = new Waiter(services.Console, services.Time, timeout);
@@ -73,17 +73,5 @@ internal static class UninstallCommand
             }
         );
         return command;
-    }
-
-    private static async Task<bool> ConfirmAsync(CliServices services, CancellationToken cancellationToken)
-    {
-        services.Console.Note("Type 'yes' to continue:");
-        using var input = new StreamReader(services.OpenInput());
-        // A read from the terminal ignores the token, and Ctrl+C must still end the command.
-        var answer = await input.ReadLineAsync(cancellationToken).AsTask().WaitAsync(cancellationToken);
-        if (string.Equals(answer?.Trim(), "yes", StringComparison.OrdinalIgnoreCase))
-            return true;
-        services.Console.Note("Nothing was changed. To uninstall without this question, pass --yes.");
-        return false;
     }
 }

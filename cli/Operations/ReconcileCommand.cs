@@ -1,6 +1,4 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Sources;
 
 namespace GitOpsKafka.Cli.Operations;
@@ -8,8 +6,6 @@ namespace GitOpsKafka.Cli.Operations;
 /// <summary><c>gitopskafka reconcile</c> makes the reconciler fetch a source and plan it immediately.</summary>
 internal static class ReconcileCommand
 {
-    private static readonly TimeSpan MaxTimeout = TimeSpan.FromDays(7);
-
     private static readonly HelpSections Help = new(
         """
         # Fetch the repository of the installation now
@@ -57,7 +53,7 @@ internal static class ReconcileCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var limit = ParseTimeout(parsed.GetRequiredValue(timeout));
+                var limit = CommonOptions.ParseTimeout(parsed.GetRequiredValue(timeout));
                 using var access = resource.Connect(parsed, services);
                 var source = await new SourceSelector(services.Console, access.Api).SelectAsync(
                     resource.Read(parsed, access),
@@ -71,13 +67,5 @@ internal static class ReconcileCommand
             }
         );
         return command;
-    }
-
-    private static TimeSpan ParseTimeout(string text)
-    {
-        var timeout = GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
-        if (timeout <= TimeSpan.Zero || timeout > MaxTimeout)
-            throw new CommandException($"--timeout {text}: must be more than 0s and at most 7d");
-        return timeout;
     }
 }

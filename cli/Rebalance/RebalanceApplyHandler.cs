@@ -1,10 +1,13 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Cli.Rebalance;
 
@@ -14,7 +17,12 @@ namespace GitOpsKafka.Cli.Rebalance;
 /// </summary>
 internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi api)
 {
-    private static readonly ApplyOptions Options = new(MetadataKeys.CliManager);
+    private readonly ClusterRequester _requester = new(
+        api,
+        ClusterRequest.Rebalance,
+        "rebalance",
+        MetadataKeys.CliManager
+    );
 
     /// <param name="live">
     /// The live KafkaCluster. If it already has the same request, this method only waits for it.
@@ -28,39 +36,42 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
     )
     {
         RebalanceOptions.CheckBrokers(request, [.. ResourceJson.Read<KafkaCluster>(live.Json).BrokerIds()]);
-        var cancelCommand =
-            $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {MetadataKeys.Rebalance}-";
-        var pending = live.Annotation(MetadataKeys.Rebalance) ?? "";
-        if (pending != request.ToString())
-        {
-            if (pending.Length > 0)
-                throw new CommandException(
-                    $"another rebalance ({pending}) is already requested; "
-                        + $"wait for it to finish, or cancel it with: {cancelCommand}"
-                );
-            if (!isConfirmed && !await ConfirmAsync(cancellationToken))
-                return ExitCode.Findings;
-            var annotations = new JsonObject { [MetadataKeys.Rebalance] = request.ToString() };
-            live = await api.ApplyAsync(
-                live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations }),
-                Options,
-                cancellationToken
-            );
-        }
-
+        if (!_requester.IsPending(live, $"{request}") && !isConfirmed && !await ConfirmAsync(cancellationToken))
+            return ExitCode.Findings;
+        live = await _requester.SetAsync(live, $"{request}", cancellationToken);
         try
         {
-            await new RebalanceWatcher(services, api).WaitAsync(live, cancellationToken);
+            var watcher = new ClusterWatcher(services, api, updated => Task.FromResult(IsComplete(updated)));
+            await watcher.WaitAsync(live, cancellationToken);
+            services.Console.Note("rebalance complete");
             return ExitCode.Success;
         }
         catch (OperationCanceledException)
         {
             services.Console.Note(
                 "stopped watching, but the rebalance continues; check it with 'gitopskafka rebalance "
-                    + $"status', or cancel it with: {cancelCommand}"
+                    + $"status', or cancel it with: {_requester.CancelCommand(live)}"
             );
             throw;
         }
+    }
+
+    /// <exception cref="CommandException">The rebalance is not possible or was canceled.</exception>
+    private static bool IsComplete(KubeObject live)
+    {
+        var request = live.Annotation(MetadataKeys.Rebalance)
+            ?? throw new CommandException(
+                "the rebalance annotation was removed: the rebalance was canceled, or it completed while the "
+                    + "watch was disconnected"
+            );
+        if (request.Length == 0)
+            return true;
+        var state = ResourceState.Of(live);
+        if (state.Reason == PartitionMovePlanning.Code)
+            throw new CommandException(
+                $"{state.Message}; the request stays pending until you remove the annotation {MetadataKeys.Rebalance}"
+            );
+        return false;
     }
 
     private async Task<bool> ConfirmAsync(CancellationToken cancellationToken)

@@ -3,12 +3,8 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Cli.Commands;
-using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters;
-using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Rebalance;
 
@@ -16,32 +12,15 @@ namespace GitOpsKafka.Cli.Rebalance;
 /// The arguments that the <c>rebalance</c> commands share: the cluster, the kubeconfig, and for <c>plan</c> and
 /// <c>apply</c> the brokers to drain or fill.
 /// </summary>
-internal sealed class RebalanceOptions
+internal sealed class RebalanceOptions : ClusterArguments
 {
-    private readonly Argument<string> _name = new("NAME") { Description = "The name of the KafkaCluster." };
-    private readonly Option<string?> _namespace = CommonOptions.Text(
-        "--namespace",
-        "The namespace of the KafkaCluster. Defaults to the namespace of the current context.",
-        "NAMESPACE",
-        "-n"
-    );
     private readonly Option<int[]> _drain = BrokerListOption("--drain", "The brokers to move all replicas off.");
     private readonly Option<int[]> _fill = BrokerListOption(
         "--fill",
         "The brokers to fill up to their share of replicas. No other broker receives replicas."
     );
-    private readonly KubernetesOptions _kubernetes = new();
 
-    public void AddTo(Command command, bool withBrokers = true)
-    {
-        command.Add(_name);
-        command.Add(_namespace);
-        if (withBrokers)
-            command.Add(_drain);
-        if (withBrokers)
-            command.Add(_fill);
-        _kubernetes.AddTo(command);
-    }
+    public void AddTo(Command command, bool withBrokers = true) => AddTo(command, withBrokers ? [_drain, _fill] : []);
 
     public BalanceRequest ReadRequest(ParseResult parsed) =>
         new([.. parsed.GetValue(_drain) ?? []], [.. parsed.GetValue(_fill) ?? []]);
@@ -56,30 +35,6 @@ internal sealed class RebalanceOptions
             );
         if (request.Drain.Intersect(request.Fill) is { IsEmpty: false } both)
             throw new CommandException($"broker {string.Join(", ", both)} cannot be both drained and filled");
-    }
-
-    public KubernetesAccess ConnectToKubernetes(ParseResult parsed, CliServices services) =>
-        services.Kubernetes(_kubernetes.Read(parsed, services));
-
-    /// <returns>The live KafkaCluster.</returns>
-    /// <exception cref="CommandException">The cluster does not exist.</exception>
-    public async Task<KubeObject> GetClusterAsync(
-        ParseResult parsed,
-        KubernetesAccess kubernetes,
-        CancellationToken cancellationToken
-    )
-    {
-        var name = parsed.GetRequiredValue(_name);
-        if (name.Split('/') is [var kind, var bareName] && KindNames.Find(kind)?.Type.Kind == KafkaCluster.KindName)
-            name = bareName;
-        var key = ResourceKey.TryParse(
-            $"{KafkaCluster.KindName}/{parsed.GetValue(_namespace) ?? kubernetes.Namespace}/{name}",
-            out var parsedKey
-        )
-            ? parsedKey
-            : throw new CommandException($"\"{name}\" is not a valid KafkaCluster name");
-        return await kubernetes.Api.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken)
-            ?? throw new CommandException($"{key} does not exist");
     }
 
     private static Option<int[]> BrokerListOption(string option, string description) =>

@@ -1,17 +1,16 @@
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
 
-namespace GitOpsKafka.Cli.Rebalance;
+namespace GitOpsKafka.Cli.Clusters;
 
 /// <summary>
-/// Prints the progress from a cluster's status until a worker clears the <see cref="MetadataKeys.Rebalance"/>
-/// annotation. Each instance is used once.
+/// Prints the progress from a cluster's status until a requested operation is complete. Each instance is used once.
 /// </summary>
-internal sealed class RebalanceWatcher(CliServices services, IKubernetesApi api)
+/// <param name="isComplete">Checks each version of the cluster, and throws if the operation has failed.</param>
+internal sealed class ClusterWatcher(CliServices services, IKubernetesApi api, Func<KubeObject, Task<bool>> isComplete)
 {
     // Avoids a busy loop if the API server closes every watch immediately.
     private static readonly TimeSpan ReconnectDelay = TimeSpan.FromSeconds(1);
@@ -25,19 +24,17 @@ internal sealed class RebalanceWatcher(CliServices services, IKubernetesApi api)
     private string _resourceVersion = "";
 
     /// <param name="cluster">The live KafkaCluster that has the request annotation.</param>
-    /// <exception cref="CommandException">
-    /// The rebalance is not possible or was canceled, or the cluster was deleted.
-    /// </exception>
+    /// <exception cref="CommandException">The operation has failed, or the cluster was deleted.</exception>
     public async Task WaitAsync(KubeObject cluster, CancellationToken cancellationToken)
     {
         _resourceVersion = cluster.ResourceVersion;
-        if (ReportProgress(cluster))
+        if (await ReportProgressAsync(cluster))
             return;
         while (!await WatchAsync(cluster.Key, cancellationToken))
             await Task.Delay(ReconnectDelay, services.Time, cancellationToken);
     }
 
-    /// <returns>False if the watch ended before the rebalance was complete.</returns>
+    /// <returns>False if the watch ended before the operation was complete.</returns>
     private async Task<bool> WatchAsync(ObjectKey cluster, CancellationToken cancellationToken)
     {
         try
@@ -51,7 +48,7 @@ internal sealed class RebalanceWatcher(CliServices services, IKubernetesApi api)
                     continue;
                 if (change.Type == WatchEventType.Deleted)
                     throw ClusterDeleted(cluster);
-                if (ReportProgress(updated))
+                if (await ReportProgressAsync(updated))
                     return true;
             }
 
@@ -63,7 +60,7 @@ internal sealed class RebalanceWatcher(CliServices services, IKubernetesApi api)
             // updated for a long time.
             var list = await api.ListAsync(cluster.Type, cluster.Namespace, null, cancellationToken);
             _resourceVersion = list.ResourceVersion;
-            return ReportProgress(
+            return await ReportProgressAsync(
                 list.Items.FirstOrDefault(live => live.Key == cluster) ?? throw ClusterDeleted(cluster)
             );
         }
@@ -71,28 +68,24 @@ internal sealed class RebalanceWatcher(CliServices services, IKubernetesApi api)
 
     private static CommandException ClusterDeleted(ObjectKey cluster) => new($"{cluster} was deleted");
 
-    /// <summary>Prints the status message if it has changed, and returns whether the rebalance is complete.</summary>
-    private bool ReportProgress(KubeObject live)
+    /// <summary>The progress of a cluster that is not ready would otherwise hide a suspension of its source.</summary>
+    private static string MessageOf(KubeObject live)
     {
-        var request = live.Annotation(MetadataKeys.Rebalance)
-            ?? throw new CommandException(
-                "the rebalance annotation was removed: the rebalance was canceled, or it completed while the "
-                    + "watch was disconnected"
-            );
-        if (request.Length == 0)
-        {
-            services.Console.Note("rebalance complete");
-            return true;
-        }
-
+        if (ReportedBlock.Of(live)?.Reason is { Code: Suspension.BlockCode } suspension)
+            return suspension.Explanation;
         var state = ResourceState.Of(live);
-        if (state.Reason == PartitionMovePlanning.Code)
-            throw new CommandException(
-                $"{state.Message}; the request stays pending until you remove the annotation {MetadataKeys.Rebalance}"
-            );
-        if (state.Name != "ready" && state.Message != _lastMessage)
-            services.Console.Note(state.Message);
-        _lastMessage = state.Message;
+        return state.Name == "ready" ? "" : state.Message;
+    }
+
+    /// <summary>Prints the status message if it has changed, and returns whether the operation is complete.</summary>
+    private async Task<bool> ReportProgressAsync(KubeObject live)
+    {
+        if (await isComplete(live))
+            return true;
+        var message = MessageOf(live);
+        if (message.Length > 0 && message != _lastMessage)
+            services.Console.Note(message);
+        _lastMessage = message;
         return false;
     }
 }

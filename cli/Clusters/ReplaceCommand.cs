@@ -1,0 +1,69 @@
+using System.CommandLine;
+
+namespace GitOpsKafka.Cli.Clusters;
+
+/// <summary><c>gitopskafka replace</c> requests new, empty volumes for one node. A worker replaces them.</summary>
+internal static class ReplaceCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Replace broker 1 after its disk has failed
+        gitopskafka replace orders --node 1 -n streaming
+
+        # List what the replacement of a controller would delete
+        gitopskafka replace orders --node orders-controllers-0 --dry-run
+        """,
+        """
+        0    The node has new volumes and is ready, or --dry-run was set
+        1    The replacement was not confirmed, so it was not requested
+        2    The replacement is not possible or was canceled, the timeout expired, or a request to the cluster failed
+        130  Interrupted with Ctrl+C; a requested replacement continues
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var cluster = new ClusterArguments();
+        var node = new Option<string>("--node")
+        {
+            Description = "The ID of the broker or controller, or the name of its pod.",
+            HelpName = "ID",
+            Required = true,
+        };
+        var dryRun = CommonOptions.Flag("--dry-run", "Print what would change, and change nothing.");
+        var yes = CommonOptions.Flag("--yes", "Do not ask for confirmation.", "-y");
+        var timeout = new Option<string>("--timeout")
+        {
+            Description = "The maximum time to wait. The replacement continues afterward.",
+            HelpName = "DURATION",
+            DefaultValueFactory = _ => "30m",
+        };
+        var command = new DocumentedCommand(
+            "replace",
+            "Replace a broker or controller with an empty one. A worker deletes its pod and its PVCs as soon as "
+                + "the other nodes have all its data.",
+            Help
+        )
+        {
+            node,
+        };
+        cluster.AddTo(command, [dryRun, yes, timeout]);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                var request = new ReplaceRequest(
+                    parsed.GetRequiredValue(node),
+                    CommonOptions.ParseTimeout(parsed.GetRequiredValue(timeout))
+                )
+                {
+                    IsConfirmed = parsed.GetValue(yes),
+                    IsDryRun = parsed.GetValue(dryRun),
+                };
+                using var kubernetes = cluster.ConnectToKubernetes(parsed, services);
+                var live = await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken);
+                return await new ReplaceHandler(services, kubernetes.Api).RunAsync(live, request, cancellationToken);
+            }
+        );
+        return command;
+    }
+}
