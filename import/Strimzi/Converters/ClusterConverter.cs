@@ -29,7 +29,7 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         }
 
         var version = ChooseVersion();
-        var listeners = ConvertListeners();
+        var listeners = ConvertListeners(nodes.PooledBrokerIds);
         if (HasOAuth)
         {
             conversion.Note(
@@ -43,6 +43,7 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
             ("deletionDelay", DeletionDelays.Recommended),
             ("controllers", nodes.ConvertControllers()),
             ("brokers", brokers),
+            ("brokerPools", nodes.ConvertBrokerPools()),
             ("rack", ConvertRack(Spec["rack"])),
             // Strimzi encrypts and authenticates the traffic between nodes by default.
             ("internalTls", true),
@@ -70,9 +71,11 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         return version;
     }
 
-    private JsonArray ConvertListeners() =>
+    private JsonArray ConvertListeners(IReadOnlySet<int>? pooledIds) =>
         Json.List(
-            Spec["listeners"].Items().Select(listener => new ListenerConverter(conversion, kafka, listener).Convert())
+            Spec["listeners"]
+                .Items()
+                .Select(listener => new ListenerConverter(conversion, kafka, listener, pooledIds).Convert())
         )
         ?? throw new CommandException(
             $"{kafka.LocationOf(kafka.Root)}{kafka} has no list in spec.kafka.listeners; add its listeners"

@@ -10,7 +10,12 @@ namespace GitOpsKafka.Import.Strimzi.Converters;
 /// new cluster must not claim Strimzi's host names and node ports, because it would take over the traffic of the
 /// clients.
 /// </summary>
-internal sealed class ExternalAccessConverter(ConversionOptions options, InputField configuration)
+/// <param name="pooledIds">The IDs of the new brokers if the cluster has <c>spec.brokerPools</c>.</param>
+internal sealed class ExternalAccessConverter(
+    ConversionOptions options,
+    InputField configuration,
+    IReadOnlySet<int>? pooledIds
+)
 {
     private const string BrokerId = "{id}";
     private const string InUseReason = "Strimzi's listener still uses this address";
@@ -111,11 +116,29 @@ internal sealed class ExternalAccessConverter(ConversionOptions options, InputFi
             return null;
         }
 
+        if (pooledIds is not null)
+            return ConvertPooledNodePorts(pooledIds, ports);
         if (ports is not [{ Integer: { } first }, ..] || ports.Where((port, i) => port.Integer != first + i).Any())
             return null;
         JsonNode json = first;
         ports.ForEach(port => port.CarryTo(json));
         return json;
+    }
+
+    /// <summary>Keeps the ports only if every broker keeps its ID, and all ports are one base plus that ID.</summary>
+    private JsonNode? ConvertPooledNodePorts(IReadOnlySet<int> ids, List<InputField> ports)
+    {
+        var bases = Brokers.Select(broker => broker["nodePort"].Integer - broker["broker"].Integer).Distinct().ToList();
+        if (bases is [> 0 and { } basePort] && ids.SetEquals(Brokers.Select(broker => broker["broker"].Integer ?? -1)))
+        {
+            JsonNode json = basePort;
+            ports.ForEach(port => port.CarryTo(json));
+            return json;
+        }
+
+        foreach (var port in ports)
+            port.Drop("a fixed port is brokerNodePort plus the new broker ID, so Kubernetes assigns the ports instead");
+        return null;
     }
 
     /// <summary>

@@ -6,7 +6,13 @@ namespace GitOpsKafka.Import.Strimzi.Converters;
 /// <summary>
 /// Converts a listener. If a part of it is not supported, the new listener accepts fewer clients and never more.
 /// </summary>
-internal sealed class ListenerConverter(Conversion conversion, StrimziResource kafka, InputField listener)
+/// <param name="pooledIds">The IDs of the new brokers if the cluster has <c>spec.brokerPools</c>.</param>
+internal sealed class ListenerConverter(
+    Conversion conversion,
+    StrimziResource kafka,
+    InputField listener,
+    IReadOnlySet<int>? pooledIds
+)
 {
     public JsonObject? Convert()
     {
@@ -25,7 +31,7 @@ internal sealed class ListenerConverter(Conversion conversion, StrimziResource k
     private (JsonNode? Type, JsonObject? External) ConvertType()
     {
         var type = listener["type"];
-        var access = new ExternalAccessConverter(conversion.Options, listener["configuration"]);
+        var access = new ExternalAccessConverter(conversion.Options, listener["configuration"], pooledIds);
         switch (type.Text)
         {
             case "internal":

@@ -65,7 +65,8 @@ internal static class MetadataConverter
     {
         source.Root["apiVersion"].CarryTo(output);
         source.Root["kind"].CarryTo(output);
-        source.Metadata["name"].CarryTo(output);
+        if (source.Metadata["name"] is { DropReason: null } keptName)
+            keptName.CarryTo(output);
         source.Metadata["namespace"].CarryTo(output);
         source.Status.Ignore();
         source.Metadata["annotations"]["kubectl.kubernetes.io/last-applied-configuration"].Ignore();

@@ -7,8 +7,9 @@ namespace GitOpsKafka.Import.Strimzi.Converters;
 /// <summary>Converts Strimzi's storage types: <c>ephemeral</c>, <c>persistent-claim</c> and <c>jbod</c>.</summary>
 internal static class StorageConverter
 {
+    /// <param name="mustRetain">Whether these are controllers whose brokers retain their volumes (KC-135).</param>
     /// <returns>Null if there is no persistent volume.</returns>
-    public static JsonObject? Convert(InputField storage)
+    public static JsonObject? Convert(InputField storage, bool mustRetain = false)
     {
         var volumes = VolumesOf(storage).Where(volume => !IsEphemeral(volume)).ToList();
         if (volumes.Count == 0)
@@ -26,6 +27,13 @@ internal static class StorageConverter
         }
 
         var deletesClaims = volumes.TrueForAll(volume => volume["deleteClaim"].IsTrue);
+        if (deletesClaims && mustRetain)
+        {
+            foreach (var volume in volumes)
+                volume["deleteClaim"].Drop("a broker pool retains its volumes, so the controllers must retain theirs");
+            return json;
+        }
+
         if (deletesClaims)
             json["reclaimPolicy"] = "Delete";
         foreach (var deleteClaim in volumes.Select(volume => volume["deleteClaim"]))
@@ -38,6 +46,10 @@ internal static class StorageConverter
 
         return json;
     }
+
+    /// <summary>Returns whether the storage converts to volumes with the reclaim policy <c>Retain</c>.</summary>
+    public static bool RetainsClaims(InputField storage) =>
+        VolumesOf(storage).Any(volume => !IsEphemeral(volume) && !volume["deleteClaim"].IsTrue);
 
     /// <summary>Records that nodes without <c>storage</c> represent storage that is completely ephemeral.</summary>
     public static void CarryEphemeral(InputField storage, JsonObject nodes)
