@@ -77,6 +77,7 @@ public sealed class FieldOwnersTests
             [
                 "gitopskafka-cli",
                 "gitopskafka-cli-reconcile",
+                "gitopskafka-cli-replace",
                 "gitopskafka-cli-run",
                 "gitopskafka-cli-suspend",
                 "gitopskafka-install",
