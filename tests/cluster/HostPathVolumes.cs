@@ -7,7 +7,7 @@ namespace GitOpsKafka.TestCluster;
 internal static class HostPathVolumes
 {
     // Hard-coded in Kubernetes, in pkg/volume/hostpath.
-    private const string Root = "/tmp/hostpath_pv/";
+    public const string Root = "/tmp/hostpath_pv/";
 
     /// <summary>
     /// Creates a default StorageClass so that PVCs are bound. The controller deletes the folder of a volume with its

@@ -60,7 +60,7 @@ public static partial class SmallVolumes
     private static bool IsMounted(string volume) =>
         File.ReadLines("/proc/self/mounts").Any(line => line.Contains($" {volume} tmpfs ", StringComparison.Ordinal));
 
-    private static void Resize(string volume, long bytes)
+    internal static void Resize(string volume, long bytes)
     {
         if (Mount("volume", volume, "tmpfs", Remount, SizeOption(bytes)) != 0)
         {

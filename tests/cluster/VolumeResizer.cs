@@ -46,6 +46,7 @@ internal sealed class VolumeResizer : IAsyncDisposable
 
         try
         {
+            LocalVolumes.Resize(pvc);
             var size = new { storage = requested };
             await _client.CoreV1.PatchPersistentVolumeAsync(
                 MergePatch(new { spec = new { capacity = size } }),

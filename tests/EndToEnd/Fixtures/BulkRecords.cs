@@ -39,18 +39,40 @@ internal static class BulkRecords
     public static async Task AssertAllPresentAsync(string bootstrap, string topic, int partitions, int count)
     {
         using var client = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = bootstrap }).Build();
-        var ends = await client.ListOffsetsAsync(
-            Enumerable
-                .Range(0, partitions)
-                .Select(number => new TopicPartitionOffsetSpec
-                {
-                    TopicPartition = new TopicPartition(topic, number),
-                    OffsetSpec = OffsetSpec.Latest(),
-                })
+        var ends = await ListWithRetriesAsync(
+            client,
+            [
+                .. Enumerable
+                    .Range(0, partitions)
+                    .Select(number => new TopicPartitionOffsetSpec
+                    {
+                        TopicPartition = new TopicPartition(topic, number),
+                        OffsetSpec = OffsetSpec.Latest(),
+                    }),
+            ]
         );
         Assert.Equal(partitions, ends.ResultInfos.Count);
         Assert.All(ends.ResultInfos, end =>
             Assert.Equal(count / partitions, end.TopicPartitionOffsetError.Offset.Value)
         );
+    }
+
+    /// <summary>librdkafka does not repeat the request if a leader has just changed, as it does after a restart.</summary>
+    private static async Task<ListOffsetsResult> ListWithRetriesAsync(
+        IAdminClient client,
+        TopicPartitionOffsetSpec[] partitions
+    )
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await client.ListOffsetsAsync(partitions);
+            }
+            catch (ListOffsetsException) when (attempt < 5)
+            {
+                await Task.Delay(TimeSpan.FromSeconds(2));
+            }
+        }
     }
 }

@@ -33,6 +33,9 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
 
     public VerifyingLoad Load => _load!;
 
+    /// <summary>Rewrites the manifests of each commit.</summary>
+    public Func<string, string> Edit { get; set; } = manifests => manifests;
+
     /// <summary>The bootstrap servers for external clients.</summary>
     public string Bootstrap { get; private set; } = "";
 
@@ -166,7 +169,9 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
     }
 
     private string Manifest(string version, int controllers, int brokers) =>
-        ExpressManifests.All(version, controllers, brokers).Replace(ConfigStart, config, StringComparison.Ordinal);
+        Edit(
+            ExpressManifests.All(version, controllers, brokers).Replace(ConfigStart, config, StringComparison.Ordinal)
+        );
 
     private async Task<string> GetReadyMessageAsync(string resource) =>
         (await platform.FindAsync(resource, Namespace))!

@@ -1,0 +1,136 @@
+using System.Diagnostics;
+using System.Globalization;
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using k8s;
+using k8s.Models;
+using Xunit.Abstractions;
+
+namespace GitOpsKafka.Tests.EndToEnd.Operations;
+
+/// <summary>
+/// The <c>express</c> cluster on <see cref="LocalVolumes"/>, under load. It is observed with librdkafka, with Kafka's
+/// tools and on the file system.
+/// </summary>
+internal sealed class LocalDiskScenario(
+    RealPlatform platform,
+    ExpressCluster express,
+    IAdminClient admin,
+    ITestOutputHelper output
+)
+{
+    public const string Volume = "{id: 0, size: 1Gi}";
+    private const string Version = "4.3.1";
+
+    public ExpressCluster Express => express;
+
+    public IAdminClient Admin => admin;
+
+    /// <param name="spec">The lines to add to the spec.</param>
+    /// <param name="volume">The volume of every node.</param>
+    public static async Task RunAsync(
+        RealPlatform platform,
+        ITestOutputHelper output,
+        string spec,
+        Func<LocalDiskScenario, Task> scenario,
+        string volume = "{id: 0, size: 1Gi, class: local}"
+    )
+    {
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        Skip.IfNot(platform.Cluster.IsLocal, "This test needs the local disks of the harness's own cluster.");
+        await using var volumes = await LocalVolumes.StartAsync(platform.Cluster, default);
+        await using var express = new ExpressCluster(platform, $"{spec}\n  {ExpressCluster.ConfigStart}");
+        express.Edit = manifests => manifests.Replace(Volume, volume, StringComparison.Ordinal);
+        try
+        {
+            await express.StartAsync(Version);
+            using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap })
+                .SetLogHandler((_, _) => { })
+                .Build();
+            await scenario(new LocalDiskScenario(platform, express, admin, output));
+            var report = await express.Load.StopAsync();
+            output.WriteLine($"{report}");
+            report.AssertRecordsIntact();
+        }
+        catch
+        {
+            output.WriteLine(
+                await new ClusterDiagnostics(platform.Kubernetes, platform.Cluster.Kubectl).DescribeAsync()
+            );
+            output.WriteLine(platform.Worker.LogTail());
+            throw;
+        }
+    }
+
+    /// <summary>Edits the manifests of the last commit, and pushes them.</summary>
+    public async Task PushAsync(Func<string, string> edit)
+    {
+        var before = express.Edit;
+        express.Edit = manifests => edit(before(manifests));
+        await express.PushAsync(Version);
+        var head = await platform.GetHeadAsync();
+        await Eventually.TrueAsync(
+            async () => (await DescribeAsync()).Contains(head, StringComparison.Ordinal),
+            "the commit to be applied"
+        );
+    }
+
+    /// <summary>Waits until the cluster is ready, and Kafka reports every replica in sync.</summary>
+    public Task<TimeSpan> WaitUntilReadyAsync(string description) => MeasureAsync(description, async () =>
+        {
+            await platform.WaitForConditionAsync(
+                ExpressCluster.Resource,
+                "True",
+                TimeSpan.FromMinutes(10),
+                ExpressCluster.Namespace
+            );
+            return Topics()
+                .SelectMany(topic => topic.Partitions)
+                .All(partition => partition.InSyncReplicas.Length == partition.Replicas.Length);
+        });
+
+    public Task WaitForStatusAsync(string text) =>
+        MeasureAsync($"the status to say \"{text}\"", async () =>
+            (await DescribeAsync()).Contains(text, StringComparison.Ordinal)
+        );
+
+    public async Task<TimeSpan> MeasureAsync(string description, Func<Task<bool>> condition)
+    {
+        var started = Stopwatch.GetTimestamp();
+        await Eventually.TrueAsync(condition, description, TimeSpan.FromMinutes(6));
+        var elapsed = Stopwatch.GetElapsedTime(started);
+        output.WriteLine(
+            string.Create(CultureInfo.InvariantCulture, $"Waited {elapsed.TotalSeconds:0} s for {description}")
+        );
+        return elapsed;
+    }
+
+    public List<TopicMetadata> Topics() => admin.GetMetadata(TimeSpan.FromSeconds(60)).Topics;
+
+    public Task CreateTopicAsync(string name, int partitions, short replicas) =>
+        admin.CreateTopicsAsync([
+            new TopicSpecification
+            {
+                Name = name,
+                NumPartitions = partitions,
+                ReplicationFactor = replicas,
+                Configs = new() { ["min.insync.replicas"] = replicas == 3 ? "2" : "1" },
+            },
+        ]);
+
+    /// <summary>Returns the PVCs that are not being deleted.</summary>
+    public async Task<List<V1PersistentVolumeClaim>> ListPvcsAsync() =>
+        [
+            .. (
+                await platform.Kubernetes.CoreV1.ListNamespacedPersistentVolumeClaimAsync(ExpressCluster.Namespace)
+            ).Items.Where(pvc => pvc.Metadata.DeletionTimestamp is null),
+        ];
+
+    public Task<string> KubectlAsync(params string[] arguments) =>
+        platform.Cluster.Kubectl.GetAsync(default, ["--namespace", ExpressCluster.Namespace, .. arguments]);
+
+    private async Task<string> DescribeAsync() =>
+        $"{(await platform.FindAsync(ExpressCluster.Resource, ExpressCluster.Namespace))?.GetProperty("status")}";
+}
