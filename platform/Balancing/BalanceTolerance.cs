@@ -31,7 +31,7 @@ public sealed record BalanceTolerance
 
     /// <summary>
     /// Returns one tolerance for all measures. The bytes of a nearly empty cluster are always uneven, so 1 GiB is
-    /// tolerated, or 2% of a small broker.
+    /// tolerated, or less on a small broker.
     /// </summary>
     public static BalanceTolerance Uniform(double fraction, Placement placement) =>
         new()
@@ -39,6 +39,6 @@ public sealed record BalanceTolerance
             Counts = fraction,
             Bytes = fraction,
             BytesPerSecond = fraction,
-            MinBytes = Math.Min(1L << 30, placement.Brokers.Min(broker => broker.Capacity / 50) ?? long.MaxValue),
+            MinBytes = Math.Min(1L << 30, placement.Brokers.Min(broker => broker.MaxShare / 50) ?? long.MaxValue),
         };
 }

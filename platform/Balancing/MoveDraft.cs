@@ -8,7 +8,7 @@ internal sealed class MoveDraft
     private readonly int[] _topicReplicas;
     private readonly int[] _topicPartitions;
     private readonly double _totalReplicas;
-    private readonly double _totalBytes;
+    private readonly double[] _byteShares;
     private readonly bool _isRebalance;
     private readonly bool _mayCopy;
 
@@ -23,14 +23,17 @@ internal sealed class MoveDraft
         _totalReplicas = Shares.Sum();
         _topicReplicas = new int[Index.Topics.Length];
         _topicPartitions = new int[Index.Topics.Length];
+        var totalBytes = 0.0;
         for (var partition = 0; partition < Index.Partitions.Length; partition++)
         {
             var replicas = Index.OriginalReplicas[partition].Count(Index.CountsTowardShares);
             _topicReplicas[Index.Topic[partition]] += replicas;
             _topicPartitions[Index.Topic[partition]] +=
                 Index.OriginalReplicas[partition] is [var leader, ..] && Index.CountsTowardShares(leader) ? 1 : 0;
-            _totalBytes += (double)Index.Bytes[partition] * replicas;
+            totalBytes += (double)Index.Bytes[partition] * replicas;
         }
+        var limits = placement.Brokers.ToDictionary(broker => broker.Id, broker => broker.MaxShare);
+        _byteShares = ByteShares.Compute(totalBytes, Shares, [.. Index.BrokerIds.Select(limits.GetValueOrDefault)]);
 
         _isRebalance = request.IsRebalance;
         _mayCopy = request.Drain.IsEmpty || !request.Fill.IsEmpty;
@@ -84,8 +87,8 @@ internal sealed class MoveDraft
     public double RateShare =>
         (double)Index.EligibleBrokers.Sum(broker => Current.Rate[broker]) / Index.EligibleBrokers.Length;
 
-    /// <summary>Returns the bytes that a broker should hold, in proportion to its share of the replicas.</summary>
-    public double ByteShare(int broker) => _totalBytes * Shares[broker] / _totalReplicas;
+    /// <summary>Returns the bytes that a broker should hold.</summary>
+    public double ByteShare(int broker) => _byteShares[broker];
 
     /// <summary>
     /// Returns the bytes that a broker holds above its share. The result is negative if the broker is below its share.

@@ -44,6 +44,9 @@ public sealed record PlacementBroker(int Id, string? Rack)
     /// that must stay free.
     /// </summary>
     public long? Capacity { get; init; }
+
+    /// <summary>The limit of the broker's share of the bytes, greater than 0; null for no limit.</summary>
+    public long? MaxShare { get; init; }
 }
 
 /// <summary>A partition and the brokers that hold its replicas. Immutable.</summary>

@@ -11,6 +11,9 @@ public static class PlacementReader
     /// </summary>
     private const double ReservedDiskFraction = 0.1;
 
+    /// <summary>An optional move must stay below the usage at which volumes grow and alerts fire.</summary>
+    private const double CautiousDiskFraction = 0.3;
+
     /// <summary>
     /// Builds the placement. A moving partition counts as already being on its target brokers. The size of a partition
     /// is that of its largest replica, because the others may still be catching up. A broker that did not report its
@@ -41,6 +44,34 @@ public static class PlacementReader
                 }),
             ]
         );
+    }
+
+    /// <summary>
+    /// Builds the placement for an automatic rebalance. Kafka chooses the directory of a new replica regardless
+    /// of its free space, so a broker can receive only what fits on each of its volumes.
+    /// </summary>
+    public static Placement ReadCautiously(KafkaPlacementView view)
+    {
+        var placement = Read(view);
+        return placement with { Brokers = [.. BrokerLoad.Of(placement).Select(Limit)] };
+
+        PlacementBroker Limit(BrokerLoad load)
+        {
+            if (load.Broker.Capacity is null)
+                return load.Broker;
+            var directories = ((Observed<ImmutableArray<LogDirContents>>.Known)view.LogDirs[load.Broker.Id]).Value;
+            var room = directories
+                .Select(directory =>
+                    directory.LogDir.UsableBytes - (long)(directory.LogDir.TotalBytes * CautiousDiskFraction)
+                )
+                .ToList();
+            var stored = directories.SelectMany(directory => directory.Replicas).Sum(replica => replica.Bytes);
+            return load.Broker with
+            {
+                Capacity = Math.Min(load.Broker.Capacity.Value, load.Bytes + Math.Max(0, room.Min())),
+                MaxShare = Math.Max(1, stored + room.Sum()),
+            };
+        }
     }
 
     /// <summary>Returns the bytes that a plan may fill on an empty disk of the given size.</summary>

@@ -9,8 +9,11 @@ public sealed class Skew
     private readonly Func<double, string> _format;
     private readonly string _verb;
 
-    private Skew(IEnumerable<Holder> holders, string verb, Func<double, string> format) =>
-        (_holders, _verb, _format) = ([.. holders], verb, format);
+    private Skew(string measure, IEnumerable<Holder> holders, string verb, Func<double, string> format) =>
+        (Measure, _holders, _verb, _format) = (measure, [.. holders], verb, format);
+
+    /// <summary>A noun, such as <c>traffic</c>.</summary>
+    public string Measure { get; }
 
     public bool ExceedsTolerance => _holders.Any(holder => holder.Deviation > holder.Tolerated);
 
@@ -25,11 +28,13 @@ public sealed class Skew
         return
         [
             new(
+                "disk usage",
                 Holders(broker => load.Bytes[broker], draft.ByteShare, tolerance.Bytes, tolerance.MinBytes),
                 "holds",
                 ByteSize.Format
             ),
             new(
+                "traffic",
                 Holders(
                     broker => load.Rate[broker],
                     _ => draft.RateShare,
@@ -39,8 +44,11 @@ public sealed class Skew
                 "serves",
                 rate => $"{ByteSize.Format(rate)}/s"
             ),
-            new(Holders(broker => load.Leaders[broker], _ => draft.LeaderShare, tolerance.Counts, 1), "leads", count =>
-                $"{count:0.#} partitions"
+            new(
+                "leaders",
+                Holders(broker => load.Leaders[broker], _ => draft.LeaderShare, tolerance.Counts, 1),
+                "leads",
+                count => $"{count:0.#} partitions"
             ),
         ];
 
@@ -64,6 +72,7 @@ public sealed class Skew
         BalanceTolerance tolerance
     ) =>
         new(
+            "volumes",
             from broker in volumes
             from volume in broker.Value
             select new Holder(

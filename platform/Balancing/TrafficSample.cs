@@ -51,15 +51,20 @@ public sealed class TrafficSample
                         ? Math.Max(0, Math.Min(position.Value, offsets.End) - Math.Max(from, before.Offsets.Start))
                         : 0
                 );
-            // Retention spoils the first estimate, and compaction or tiered storage the second. Both are then too low.
-            var recordSize = Math.Max(
-                Divide(bytes - before.Bytes, written),
-                Divide(bytes, offsets.End - offsets.Start)
-            );
+            var recordSize = RecordSize(bytes, bytes - before.Bytes, offsets.End - offsets.Start, written);
             rates[partition] = (long)((written + read) * recordSize / elapsed.TotalSeconds);
         }
         return rates.ToImmutable();
     }
+
+    /// <summary>
+    /// Retention makes the growth too low, and compaction or tiered storage the average. The average is far too high
+    /// if a client deletes its records soon, as Kafka Streams does, because their segment stays on the disk.
+    /// </summary>
+    private static double RecordSize(long bytes, long growth, long retained, long written) =>
+        retained >= written
+            ? Math.Max(Divide(growth, written), Divide(bytes, retained))
+            : Divide(growth > 0 ? growth : bytes, written);
 
     private static double Divide(long bytes, long records) => records > 0 ? (double)bytes / records : 0;
 }

@@ -46,11 +46,22 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes, ActionResu
     }
 
     /// <summary>Only the owner of an annotation can remove it, so a user's request is first set to an empty value.</summary>
-    public async Task<bool> TryRemoveAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken)
+    public Task<bool> TryRemoveAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken) =>
+        request.ValueIn(live) is null || request.FindAutomatic(live) is not null
+            ? TryClearAsync(live, request, isWithdrawn: false, cancellationToken)
+            : TryCompleteAsync(live, request, cancellationToken);
+
+    /// <summary>Removes a request after an empty value, by which a watcher distinguishes it from a cancellation.</summary>
+    public async Task<bool> TryCompleteAsync(
+        KubeObject live,
+        ClusterRequest request,
+        CancellationToken cancellationToken
+    )
     {
-        if (request.ValueIn(live) is null || request.FindAutomatic(live) is not null)
-            return await TryClearAsync(live, request, isWithdrawn: false, cancellationToken);
-        if (!await TryApplyAsync(live, request, new JsonObject { [request.Annotation] = "" }, cancellationToken))
+        var annotations = new JsonObject { [request.Annotation] = "" };
+        if (request.FindAutomatic(live) is not null)
+            annotations[request.ReasonAnnotation] = live.Annotation(request.ReasonAnnotation);
+        if (!await TryApplyAsync(live, request, annotations, cancellationToken))
             return false;
         results.RecordRemoval(live, request, isWithdrawn: false);
         await kubernetes.ApplyAsync(

@@ -56,16 +56,18 @@ internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory di
 
         offlineAt.TryAdd(volume.Name, volume.Capacity);
         var reason = $"{volume.LogDir} of {volume.Node.Name} is offline and may be full";
-        // A worker that has never seen the directory online knows only the last request of its predecessor.
         var hasGrown =
             offlineAt[volume.Name] != volume.Capacity
-            || (
-                trend.Usage is null
-                && Context.Statuses.Get(item.Live).LastRequested(AutomationFeature.VolumeGrowth)?.Reason == reason
-            );
-        return trend.MayBeFull && !hasGrown && volume.Node.Pod!.RestartFor is null
-            ? GrowthNeed.OfFull(volume, reason)
-            : null;
+            || (trend.Usage is null && volume.Pvc!.Annotation(GrowingVolume.GrownOfflineAnnotation) is not null);
+        if (!trend.MayBeFull || volume.Node.Pod!.RestartFor is not null)
+            return null;
+        var need = GrowthNeed.OfFull(volume, reason);
+        return hasGrown
+            ? need with
+            {
+                Obstacle = "you to check the disk, which is still offline after its expansion",
+            }
+            : need;
     }
 
     private async Task<string?> FindClassObstacleAsync(GrowingVolume volume, CancellationToken cancellationToken)

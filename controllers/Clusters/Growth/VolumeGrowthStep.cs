@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Runner;
@@ -48,7 +49,7 @@ internal sealed class VolumeGrowthStep(
             var wait = volume switch
             {
                 { Pvc: null } => $"PVC {volume.Name} to be bound",
-                _ when volume.Requested < size => await ResizeAsync(volume.Pvc, size, cancellationToken),
+                _ when volume.Requested < size => await ResizeAsync(live, volume, size, cancellationToken),
                 _ => await RecoverAsync(run, live, volume, cancellationToken),
             };
             hasWritten |= wait is null && volume.Requested < size;
@@ -73,11 +74,20 @@ internal sealed class VolumeGrowthStep(
     }
 
     /// <returns>What the volume waits for, such as a larger quota, or null.</returns>
-    private async Task<string?> ResizeAsync(KubeObject pvc, Quantity size, CancellationToken cancellationToken)
+    private async Task<string?> ResizeAsync(
+        KubeObject live,
+        GrowingVolume volume,
+        Quantity size,
+        CancellationToken cancellationToken
+    )
     {
+        var pvc = volume.Pvc!;
+        var patch = VolumeClaims.ToResizePatch(pvc, size).ToNode();
+        if (disks.Find(live.Uid, volume.Node.Name, volume.LogDir)?.IsOffline == true)
+            patch["metadata"]!["annotations"] = new JsonObject { [GrowingVolume.GrownOfflineAnnotation] = "true" };
         try
         {
-            await kubernetes.ApplyAsync(VolumeClaims.ToResizePatch(pvc, size), ObjectWriter.Options, cancellationToken);
+            await kubernetes.ApplyAsync(KubeObject.Of(pvc.Key.Type, patch), ObjectWriter.Options, cancellationToken);
             return null;
         }
         catch (KubernetesApiException denial)

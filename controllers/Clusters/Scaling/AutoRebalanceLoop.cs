@@ -48,13 +48,13 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
         };
     }
 
-    /// <summary>The request would wait for a failed node, and so prevent the drain of that node.</summary>
+    /// <summary>The request would wait for a node that is down, and so prevent the drain of that node.</summary>
     protected override bool MustWithdraw(WorkItem item, AutomaticRequest request)
     {
         var cluster = ReadableClusters.Read(item.Live);
         return cluster.Spec.Rebalance.Automatic is not { Mode: AutomationMode.Apply }
             || !RollingRestartWindows.IsOpen(cluster.Spec.Rolling.Windows, Context.Time.GetUtcNow())
-            || NodeObjects.Of(cluster, item.Observed).Any(node => node.Pod?.IsFailing == true);
+            || NodeObjects.Of(cluster, item.Observed).Any(node => !node.IsUp);
     }
 
     /// <summary>The average covers at most half of the delay, so that one burst cannot cause a rebalance.</summary>
@@ -88,7 +88,7 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
             : AutoRebalance.Advise(policy, view with { Rates = traffic.RatesOf(item.Live.Uid) });
     }
 
-    /// <summary>The advice of the last sample, and for how long every sample has had one.</summary>
+    /// <summary>The advice of the last sample, and for how long every sample has advised the same action.</summary>
     private sealed class LastSkew
     {
         private long _since;
@@ -99,7 +99,7 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
 
         public void Set(Advice? advice, TimeProvider time)
         {
-            if (Advice is null)
+            if (Advice is null || Advice.Action != advice?.Action)
                 _since = time.GetTimestamp();
             (Advice, Duration) = (advice, time.GetElapsedTime(_since));
         }

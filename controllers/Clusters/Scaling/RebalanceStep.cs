@@ -59,7 +59,7 @@ internal sealed class RebalanceStep(
         if (moves.Scaling is not null)
             await annotations.WriteAsync(live!, value: null, cancellationToken);
         else if (moves.Reason is not null)
-            await requests.TryRemoveAsync(live!, ClusterRequest.Rebalance, cancellationToken);
+            await requests.TryCompleteAsync(live!, ClusterRequest.Rebalance, cancellationToken);
         else
             await annotations.CompleteRebalanceAsync(live!, cancellationToken);
         return new ClusterStepResult.Replan();

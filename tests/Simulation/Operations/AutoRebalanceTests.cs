@@ -40,9 +40,11 @@ public sealed class AutoRebalanceTests
             var topics = await CreateBusyTopicsAsync(cluster);
             var read = await TopicsLedByAsync(cluster, 0, topics);
             await cluster.WaitAsync(minutes: 2);
-            cluster.Kafka.SetGroup(new SimulatedGroup("report", read));
+            string[] reports = [.. Enumerable.Range(0, 20).Select(number => $"report-{number}")];
+            Array.ForEach(reports, group => cluster.Kafka.SetGroup(new SimulatedGroup(group, read)));
             await cluster.WaitAsync(minutes: 3);
-            cluster.Kafka.DeleteGroup("report");
+            Assert.Equal(ActionState.Pending, Assert.Single(cluster.Actions).State);
+            Array.ForEach(reports, cluster.Kafka.DeleteGroup);
             await cluster.WaitAsync(minutes: 12);
             Assert.Empty(cluster.Actions);
 
@@ -114,13 +116,15 @@ public sealed class AutoRebalanceTests
         });
 
     [Fact]
-    public void Broker_that_a_user_has_drained_stays_empty() =>
+    public void Broker_that_a_user_has_drained_is_not_filled() =>
         OperatedCluster.Run(Spec(Fast).Replace("brokers: {replicas: 3", "brokers: {replicas: 4"), async cluster =>
         {
             await cluster.AnnotateAsync(MetadataKeys.Rebalance, "drain=3");
+            await cluster.WaitAsync(minutes: 1);
+            await cluster.CreateTopicAsync("late", partitions: 1, replicas: 4);
             await cluster.WaitAsync(minutes: 10);
 
-            Assert.Empty(cluster.Kafka.TopicsOn(3));
+            Assert.Equal<string>(["late"], cluster.Kafka.TopicsOn(3));
             Assert.Contains(cluster.Actions, action => action.WaitingFor?.Contains("empty broker 3") == true);
         });
 

@@ -127,6 +127,11 @@ internal static class AnnotationsPage
             "You set it to `true` on a new PVC that [could never be mounted](../guides/storage.md#replace-add-or-remove-a-volume).",
         ],
         [
+            "gitopskafka.io/grown-offline",
+            "PVC",
+            "The PVC last grew while its log directory was offline. It does not grow again for that reason.",
+        ],
+        [
             "gitopskafka.io/detached-pods",
             "StatefulSet",
             "The ordinals of the pods that the worker manages, because they follow a [retired "

@@ -33,7 +33,7 @@ public static class AutoRebalance
     /// <returns>Null if the load is within the threshold.</returns>
     public static Advice? Advise(AutoRebalancePolicy policy, KafkaPlacementView view)
     {
-        var placement = PlacementReader.Read(view);
+        var placement = PlacementReader.ReadCautiously(view);
         var threshold = BalanceTolerance.Uniform(policy.ThresholdPercent / 100.0, placement);
         var volumes = DirectoriesOf(view).ToDictionary(broker => broker.Key, broker => VolumeLoad.Of(broker.Value));
         var skews = Skew.OfBrokers(placement, threshold).Add(Skew.OfVolumes(volumes, threshold));
@@ -57,7 +57,7 @@ public static class AutoRebalance
         return new Advice(
             ClusterRequest.Rebalance,
             $"{BalanceRequest.Rebalance}",
-            "rebalance the partitions",
+            $"rebalance the {improved?.Measure ?? "partitions"}",
             improved is null ? $"{first}" : $"{improved} ({DescribeCost(plan, [.. volumePlans.Values])})",
             policy.Mode
         )
@@ -94,7 +94,7 @@ public static class AutoRebalance
         KafkaPlacementView view
     )
     {
-        var target = TargetOf(policy, PlacementReader.Read(view));
+        var target = TargetOf(policy, PlacementReader.ReadCautiously(view));
         return DirectoriesOf(view)
             .Select(broker => KeyValuePair.Create(broker.Key, LogDirPlanner.Balance(broker.Value, target)))
             .Where(broker => !broker.Value.IsEmpty)
@@ -109,11 +109,15 @@ public static class AutoRebalance
         where known?.Value.Length > 1
         select KeyValuePair.Create(broker.Key, known!.Value);
 
-    /// <summary>A broker is usually empty because a user has drained it.</summary>
-    private static string? FindEmptyBroker(Placement placement) =>
-        BrokerLoad.Of(Balancer.WithoutCanary(placement)).FirstOrDefault(load => load.Replicas == 0) is { } empty
-            ? $"you to remove the empty broker {empty.Broker.Id}, or to fill it with gitopskafka rebalance apply"
+    /// <summary>A user has probably drained a nearly empty broker. Kafka still puts new partitions on it.</summary>
+    private static string? FindEmptyBroker(Placement placement)
+    {
+        var loads = BrokerLoad.Of(Balancer.WithoutCanary(placement));
+        var minimum = loads.Average(load => load.Replicas) / 4;
+        return loads.FirstOrDefault(load => load.Replicas < minimum) is { } empty
+            ? $"you to remove the nearly empty broker {empty.Broker.Id}, or to fill it with gitopskafka rebalance apply"
             : null;
+    }
 
     private static string DescribeCost(MovePlan plan, List<LogDirPlan> volumes)
     {

@@ -42,7 +42,7 @@ internal static class PartitionMovePlanning
     )
     {
         var placement =
-            view is not null ? PlacementReader.Read(view)
+            view is not null ? (policy is null ? PlacementReader.Read(view) : PlacementReader.ReadCautiously(view))
             : observed.ViewsOf<ImmutableSortedDictionary<string, TopicView>>().TryGetValue(cluster.Key, out var topics)
                 ? Of(topics)
             : null;
@@ -78,7 +78,11 @@ internal static class PartitionMovePlanning
             ),
         };
         var tolerance = policy is null ? BalanceTolerance.Default : AutoRebalance.TargetOf(policy, placement);
-        var plan = nextRequest is null ? new MovePlan([], []) : Balancer.Plan(withAllBrokers, nextRequest, tolerance);
+        var isMovingVolumes = policy is not null && view is { Reassignments.IsEmpty: true, IsMoving: true };
+        var plan =
+            nextRequest is null || isMovingVolumes
+                ? new MovePlan([], [])
+                : Balancer.Plan(withAllBrokers, nextRequest, tolerance);
         return effect with
         {
             Plan = plan,

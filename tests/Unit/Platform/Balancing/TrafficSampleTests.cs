@@ -12,6 +12,7 @@ public sealed class TrafficSampleTests
     [InlineData("writes", 11_000, 100, 1_200, 1_100, 100)]
     [InlineData("writes and reads", 11_000, 100, 1_200, 1_200, 200)]
     [InlineData("retention", 5_000, 700, 1_200, 1_100, 100)]
+    [InlineData("deleted records", 11_000, 1_199, 1_200, 1_200, 200)]
     [InlineData("a group that is reset", 11_000, 100, 1_200, 100, 100)]
     [InlineData("a position beyond the end", 11_000, 100, 1_200, 9_000, 200)]
     [InlineData("a recreated topic", 50, 0, 5, 0, -1)]
