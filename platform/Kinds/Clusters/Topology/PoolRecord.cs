@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -16,9 +17,11 @@ internal static class PoolRecord
 {
     public const string Annotation = MetadataKeys.Prefix + "pool-spec";
 
-    /// <summary>Returns the value of the annotation for an object of the given type.</summary>
+    /// <summary>Returns the annotation for an object. It is canonical, because the API server reorders a template.</summary>
     public static string Serialize(BrokerPoolSpec pool, ResourceType type) =>
-        JsonSerializer.Serialize(Reduce(pool, type), ResourceJson.Options);
+        Encoding.UTF8.GetString(
+            CanonicalJson.Write(JsonSerializer.SerializeToElement(Reduce(pool, type), ResourceJson.Options))
+        );
 
     /// <summary>Returns the recorded pools, whether or not the spec still has them, sorted by name.</summary>
     public static IEnumerable<BrokerPoolSpec> FindAll(KafkaCluster cluster, ObservedState observed) =>
