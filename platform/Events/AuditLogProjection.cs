@@ -93,6 +93,8 @@ public sealed class AuditLogProjection
             PlatformEvent.ChangeProgressed => history with { Progress = envelope },
             PlatformEvent.ChangeFailed { IsRetried: true } => history with { LastFailure = envelope },
             PlatformEvent.ChangeFailed => history with { LastFailure = envelope, Outcome = envelope },
+            // A worker that restarts reads every request after its oldest open one again.
+            PlatformEvent.ChangeUnchanged when history.Outcome?.Data is PlatformEvent.ChangeApplied => history,
             _ => history with { Outcome = envelope },
         };
     }

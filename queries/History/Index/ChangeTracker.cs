@@ -68,6 +68,8 @@ internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<Ch
                 change.LastFailure = number;
                 change.Outcome = number;
                 break;
+            case EventRole.Unchanged when events[change.Outcome].Role == EventRole.Applied:
+                break;
             default:
                 change.Outcome = number;
                 break;

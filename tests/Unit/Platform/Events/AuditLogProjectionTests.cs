@@ -34,6 +34,21 @@ public sealed class AuditLogProjectionTests
         );
 
     [Fact]
+    public void Applied_change_stays_applied_when_a_restarted_worker_reads_its_request_again()
+    {
+        var topic = SampleEvents.Topic("orders");
+
+        var projection = Project(
+            Requested("c1"),
+            new PlatformEvent.ChangeApplied("c1", topic, [], 5, false),
+            new PlatformEvent.ChangeStarted("c1", topic, "worker-0", 1),
+            new PlatformEvent.ChangeUnchanged("c1", topic)
+        );
+
+        Assert.IsType<PlatformEvent.ChangeApplied>(projection.Changes["c1"].Outcome!.Data);
+    }
+
+    [Fact]
     public void Finished_change_reopens_when_it_is_requested_again() =>
         Assert.Single(
             Project(
