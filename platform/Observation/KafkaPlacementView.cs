@@ -28,4 +28,11 @@ public sealed record KafkaPlacementView(
             .Values.OfType<Observed<ImmutableArray<LogDirContents>>.Known>()
             .SelectMany(broker => broker.Value)
             .Any(directory => directory.Replicas.Any(replica => replica.IsFuture));
+
+    /// <summary>Omits the partitions that have no replica on a running broker, and so cannot be copied.</summary>
+    public KafkaPlacementView WithoutUnreachablePartitions()
+    {
+        var running = Cluster.Brokers.Select(broker => broker.Id).ToHashSet();
+        return this with { Partitions = Partitions.RemoveAll(partition => !running.Overlaps(partition.Replicas)) };
+    }
 }

@@ -136,6 +136,9 @@ public abstract record ClusterEffect : Effect
         /// </summary>
         public bool IsDrained { get; init; }
 
+        /// <summary>Whether Kafka is still moving replicas off the drained brokers. The plan omits those moves.</summary>
+        public bool IsDraining { get; init; }
+
         /// <summary>Whether no other broker can take the replicas of the brokers to be removed.</summary>
         public bool CannotDrain { get; init; }
 

@@ -27,6 +27,8 @@ internal static class ClusterEffectText
             return $"move {Print.Count(volumes.Values.Sum(volume => volume.Remaining.Count()), "replica")} between volumes";
         if (plan.Replicas == 0 && request.IsRebalance && !plan.IsEmpty)
             return $"change the preferred leaders of {Print.Count(plan.Moves.Length, "partition")}";
+        if (plan.Replicas == 0 && effect.IsDraining)
+            return $"move the last replicas {DescribeDirection(request)}, which Kafka has begun";
         if (plan.Replicas == 0)
             return $"move nothing {DescribeDirection(request)}";
         var moves = $"move {Print.Count(plan.Replicas, "replica")}";
@@ -40,6 +42,8 @@ internal static class ClusterEffectText
     /// <summary>Names the bytes, the time and the restarts. The brokers copy concurrently.</summary>
     public static string Of(ClusterEffect.RetireVolumes effect)
     {
+        if (effect.Pods.IsEmpty)
+            return $"retire {effect.DescribeVolumes()}, which no node uses";
         var sizes = effect.Brokers.Select(broker => broker.Plan?.Bytes).ToList();
         var move = sizes.Count == 0 ? "" : "move the replicas to the other volumes, ";
         if (!sizes.Contains(null) && sizes.Sum() is > 0 and long bytes)

@@ -50,6 +50,7 @@ public sealed class SelfHealingTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Zonal_volume_outlives_the_last_machine_of_its_zone() =>
         OperatedCluster.Run(Spec(controllers: 1), async cluster =>
         {
@@ -146,6 +147,7 @@ public sealed class SelfHealingTests
     [Theory]
     [InlineData("", 4)]
     [InlineData(", brokerPools: [{name: clash, firstId: 4, replicas: 1}]", 5)]
+    [Trait("Category", "Soak")]
     public void Broker_that_stays_down_is_drained_during_a_scale_in_and_a_blocked_commit(string edit, int remaining) =>
         OperatedCluster.Run(Spec(controllers: 1, brokers: 5), async cluster =>
         {
@@ -155,6 +157,21 @@ public sealed class SelfHealingTests
 
             await cluster.WaitUntilAsync(() => cluster.Kafka.TopicsOn(1).IsEmpty, minutes: 10);
             await cluster.WaitUntilAsync(() => cluster.NamesOf(ResourceType.Pods, "brokers").Length == remaining);
+        });
+
+    [Fact]
+    public void Partition_with_one_replica_stays_and_does_not_delay_the_drain_of_the_others() =>
+        OperatedCluster.Run(Spec(controllers: 1, brokers: 4), async cluster =>
+        {
+            await cluster.CreateTopicAsync("single", partitions: 4, replicas: 1);
+            cluster.Platform.Environment.Nodes.FailNode(cluster.Pod("brokers-1")!.Key);
+
+            await cluster.WaitUntilAsync(() => cluster.Kafka.TopicsOn(1) is ["single"], minutes: 8);
+            await cluster.WaitAsync(minutes: 2);
+
+            Assert.Single(cluster.AutomaticChanges);
+            Assert.Empty(await cluster.Admin.ListReassignmentsAsync(default));
+            Assert.Contains(cluster.Actions, action => action.WaitingFor?.Contains("replica of single-") == true);
         });
 
     [Fact]
@@ -178,6 +195,7 @@ public sealed class SelfHealingTests
         $"controllers: {{replicas: 1, {Storage}}}, brokers: {{replicas: 3, {Storage}}}, retiredBrokers: [0]",
         "2"
     )]
+    [Trait("Category", "Soak")]
     public void Combined_node_ZooKeeper_broker_and_detached_pod_are_replaced_on_request(string spec, string node) =>
         OperatedCluster.Run(spec, async cluster =>
         {

@@ -86,8 +86,22 @@ public sealed class HealingDecision(
             || ScalePlan.PlacementOf(_cluster, live.Uid, observed) is not { } placement
         )
             return "Kafka to report its partitions";
-        var moves = PartitionMovePlanning.Of(request, request, _cluster, placement, observed);
-        return ReplacementSafety.FindPartitionObstacle(broker, NodeObjects.Of(_cluster, observed), known.Value)
+        var moves = PartitionMovePlanning.Of(
+            request,
+            request,
+            _cluster,
+            placement.WithoutUnreachablePartitions(),
+            observed
+        );
+        // A partition that has only this replica cannot move, but it must not delay the others.
+        var relevant =
+            moves.Plan!.Replicas == 0
+                ? known.Value
+                : known.Value with
+                {
+                    Partitions = known.Value.Partitions.RemoveAll(entry => entry.Partition.Replicas.Length == 1),
+                };
+        return ReplacementSafety.FindPartitionObstacle(broker, NodeObjects.Of(_cluster, observed), relevant)
             ?? (
                 moves.CannotDrain ? $"another broker or more disk space ({moves.Plan!.Blocked.FirstOrDefault()})" : null
             )

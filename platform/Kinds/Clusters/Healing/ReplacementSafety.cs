@@ -62,7 +62,12 @@ public static class ReplacementSafety
             .ToList();
         if (unique.Count > 0)
             return $"another in-sync replica of {PartitionsCheck.FormatNames(unique)}, because only {node.Name} may have "
-                + "the records; bring its disk back, or delete those topics";
+                + "the records; "
+                + (
+                    node.IsUp
+                        ? "drain that broker, or raise the replication factor"
+                        : "bring its disk back, or delete those topics"
+                );
         var served = partitions.RemoveAll(entry => !entry.Partition.InSyncReplicas.Contains(node.Id));
         var down = nodes.Select(other => other.Id).Except(running);
         return PartitionSafety.FindAtRisk([.. down], served) is { Count: > 0 } atRisk

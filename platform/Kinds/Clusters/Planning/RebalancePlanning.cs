@@ -95,6 +95,8 @@ internal static class RebalancePlanning
         var automatic = ClusterRequest.Rebalance.FindAutomatic(live)?.Action;
         var policy = automatic?.Feature == AutomationFeature.Rebalancing ? cluster.Spec.Rebalance.Automatic : null;
         var view = ScalePlan.PlacementOf(cluster, live!.Uid, observed);
+        if (automatic is not null)
+            view = view?.WithoutUnreachablePartitions();
         return PartitionMovePlanning.Of(request, request, cluster, view, observed, policy) with
         {
             Reason = automatic?.Reason,

@@ -57,6 +57,7 @@ internal static class PartitionMovePlanning
         var effect = new ClusterEffect.MovePartitions(request, null)
         {
             UnavailableBrokers = unavailable,
+            IsDraining = view?.Reassignments.Any(move => move.Removing.Any(request.Drain.Contains)) == true,
             IsDrained =
                 view is not null
                 && !HasReplicasOn(view, request.Drain)
