@@ -216,6 +216,9 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     private static bool IsInSnapshot(KubeObject live) =>
         live.Key.Type != ResourceType.Events && live.Key.Namespace.Length > 0;
 
+    private static bool AwaitsAutomaticAction(KubeObject live) =>
+        live.At("status", "automation", "actions").Items().Any(action => action.Text("state") == "Pending");
+
     private PlatformSnapshot TakeSnapshot()
     {
         var objects = ImmutableSortedDictionary.CreateBuilder<string, JsonElement>(StringComparer.Ordinal);
@@ -230,6 +233,8 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     private async Task<bool> IsAtRestAsync(TimeSpan quietTime)
     {
         if (quietTime < QuietWhenHealthy || Elapsed - _activity.CertificatesChangedAt < CertificateDelay)
+            return false;
+        if (!Environment.Kubernetes.Store.FindAll(AwaitsAutomaticAction).IsEmpty)
             return false;
         var running = Environment.Recorder.Pump?.InProgress.ToList() ?? [];
         if (running.Count == 0 && (await FindProblemsAsync()).IsEmpty)

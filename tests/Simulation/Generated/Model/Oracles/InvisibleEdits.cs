@@ -27,8 +27,13 @@ internal static class InvisibleEdits
             "The worker measures and exports it."
         ),
         new("KafkaCluster", "rolling|upgrade|rebalance", "It acts in the next restart, upgrade or scaling."),
+        new("KafkaCluster", @"selfHealing|.*\.growth", "It acts when a node fails or a volume fills up."),
+        new("KafkaCluster", @".+\.metadataVolume", "The log is on the volume with the lowest ID by default.")
+        {
+            When = (_, edit) => (edit.Before ?? "0", edit.After ?? "0") is ("0", "0"),
+        },
         new(@"\w+", "driftDetection", "It acts when another client changes a generated object."),
-        new("KafkaCluster", @"\w+\.storage\.reclaimPolicy", "It acts on the volumes of removed nodes."),
+        new("KafkaCluster", @".+\.storage\.reclaimPolicy", "It acts on the volumes of removed nodes."),
         new("KafkaCluster", @"metrics\.jmxExporter\w+", "It configures the exporter, which is disabled.")
         {
             When = (step, edit) => step.Active[edit.Resource].Text("spec", "metrics", "jmxExporter") != "true",

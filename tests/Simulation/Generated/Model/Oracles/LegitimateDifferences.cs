@@ -192,6 +192,15 @@ internal static partial class LegitimateDifferences
                 && difference.Name.EndsWith("-mirror", StringComparison.Ordinal)
                 && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
         },
+        new("KafkaCluster", @"status\.automation\b.*", "It records the automatic actions of the past."),
+        new(
+            "PersistentVolumeClaim",
+            @"(spec\.resources\.requests|status\.capacity)\.storage",
+            "A retained PVC that is used again cannot shrink."
+        )
+        {
+            When = (difference, step) => step.History.Any(earlier => IsUnmounted(difference.Name, earlier)),
+        },
         new("PersistentVolumeClaim", "", "The volumes of removed nodes are retained by default.")
         {
             When = (difference, step) => difference.Left is null && Leftovers.IsRetainedVolume(difference.Name, step),
@@ -217,6 +226,13 @@ internal static partial class LegitimateDifferences
     /// <summary>Returns why a difference is legitimate, or null if it is a fault.</summary>
     public static string? Explain(SnapshotDifference difference, StepRecord step) =>
         Array.Find(Entries, entry => entry.Matches(difference, step))?.Reason;
+
+    private static bool IsUnmounted(string pvc, StepRecord step) =>
+        step.After.Get(pvc).Exists()
+        && !step
+            .After.Under("kubernetes/Pod/")
+            .SelectMany(pod => pod.Value.Items("spec", "volumes"))
+            .Any(volume => volume.Text("persistentVolumeClaim", "claimName") == ObjectName.Parse(pvc).Name);
 
     private static bool HadOtherDefaults(SnapshotDifference _, StepRecord step) =>
         step.Active.Keys.Any(key =>

@@ -93,10 +93,44 @@ internal static class PlanOracle
             Effect.ReplaceObject replace => ObjectName.Of(replace.Desired.Key) == write.Target,
             Effect.DeleteObject delete => ObjectName.Of(delete.Key) == write.Target,
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
-            ClusterEffect.EndBrokers end => write.Verb == "update"
-                && ObjectName.Of(end.StatefulSet.Key) == write.Target,
+            ClusterEffect.EndBrokers end => (
+                write.Verb == "update" && ObjectName.Of(end.StatefulSet.Key) == write.Target
+            ) || FollowsRemoval(end, write),
+            ClusterEffect.RetireVolumes retire => FollowsRetirement(retire, write),
             ClusterEffect.ExpandVolumes expand => write.Verb == "update"
                 && expand.Pvcs.Any(volume => ObjectName.Of(volume.Pvc) == write.Target),
+            _ => false,
+        };
+    }
+
+    /// <summary>An empty pool is deleted, and the name of the budget depends on whether a pod is detached.</summary>
+    private static bool FollowsRemoval(ClusterEffect.EndBrokers end, PlatformWrite write)
+    {
+        var (name, pool) = (ObjectName.Parse(write.Target), end.StatefulSet.Key.Name);
+        var isEmpty = end.StatefulSet.At("spec", "replicas")?.GetInt32() == 0;
+        return name.Sort == "PodDisruptionBudget"
+            || (
+                isEmpty
+                && write.Verb == "delete"
+                && (name.Sort, name.Name) is var target
+                && (target == ("StatefulSet", pool) || target == ("ConfigMap", $"{pool}-config"))
+            );
+    }
+
+    /// <summary>The StatefulSet is recreated without the volumes, after the ConfigMap has recorded their release.</summary>
+    private static bool FollowsRetirement(ClusterEffect.RetireVolumes retire, PlatformWrite write)
+    {
+        var name = ObjectName.Parse(write.Target);
+        return name.Sort switch
+        {
+            "StatefulSet" => name.Name == retire.StatefulSet,
+            "ConfigMap" => write.Verb == "update" && name.Name == $"{retire.StatefulSet}-config",
+            "Pod" => retire.Pods.Contains(name.Name),
+            "PersistentVolumeClaim" => write.Verb == "delete"
+                && retire.ReclaimPolicy == ReclaimPolicy.Delete
+                && retire.Volumes.Any(id =>
+                    name.Name.StartsWith($"data-{id}-{retire.StatefulSet}-", StringComparison.Ordinal)
+                ),
             _ => false,
         };
     }
@@ -138,6 +172,13 @@ internal static class PlanOracle
                         effect is ClusterEffect.RestartNodes restart
                         && restart.Pods.Contains(pod.Text("metadata", "name")!)
                     )
+                );
+            planned += ExpectedEffects(preview, owners)
+                .OfType<ClusterEffect.RetireVolumes>()
+                .Sum(retire =>
+                    retire
+                        .Pods.Concat(retire.Brokers.Where(broker => broker.IsInUse).Select(broker => broker.Pod))
+                        .Count(other => other == pod.Text("metadata", "name"))
                 );
             var deletions = step
                 .Writes.Where(write => write is { Verb: "delete", HadEffect: true } && write.Target == name)

@@ -106,7 +106,7 @@ internal static class StatusClaims
             [
                 new(
                     "brokers",
-                    spec.Text("brokers", "replicas"),
+                    $"{spec.Items("brokerPools").Append(spec.Field("brokers")).Sum(pool => pool.Number("replicas"))}",
                     $"{snapshot.Get($"{live.ServerOf(key)}/cluster").Items("brokers").Count}"
                 ),
             ],

@@ -102,6 +102,8 @@ internal static class UnplannedWrites
             && step.Preview!.Plan.Changes.Any(change => change.Key.Kind == "SchemaRegistry")
         )
             return "A backup finds the registries of its cluster without a reference.";
+        if (name.Sort is "Pod" or "PersistentVolumeClaim" && IsWorkOfStatefulSet(step, write, changes))
+            return "The worker creates and deletes the pods after a retired broker, as a StatefulSet would.";
         if (changes.Exists(change => change.Operation == ChangeOperation.Delete))
             return "The generated objects are deleted with their resource.";
         if (write.Verb == "delete" && owners.Any(owner => HasCompleted(step, owner)))
@@ -118,6 +120,19 @@ internal static class UnplannedWrites
             return "A plan reads no Secrets, so it names only the change of their owner.";
         return null;
     }
+
+    /// <summary>A restart does not count, because the pod exists both before and after it.</summary>
+    private static bool IsWorkOfStatefulSet(StepRecord step, PlatformWrite write, List<Change> changes) =>
+        changes.Exists(change =>
+            new[] { step.Active, step.PreviousActive }.Any(set =>
+                set[change.Key].Items("spec", "retiredBrokers").Count > 0
+            )
+        )
+        && (
+            write.Verb == "create"
+                ? !step.Before.Get(write.Target).Exists()
+                : ObjectName.Parse(write.Target).Sort == "Pod" && !step.After.Get(write.Target).Exists()
+        );
 
     private static bool ReplacesPassword(StepRecord step, Change change) =>
         change.Key.Kind == "KafkaUser"

@@ -19,6 +19,7 @@ internal static class WriteMatching
         ["delete-topic"] = "delete topic NAME",
         ["reassign"] = Moves,
         ["cancel-reassignments"] = Moves,
+        ["move-to-log-dirs"] = "retire volume|empty volume|balance the volumes",
         ["elect-leaders"] = $"{Moves}|restart ",
         ["alter-settings"] = "reconfigure ",
         ["add-voter"] = "add to the quorum",
@@ -53,9 +54,11 @@ internal static class WriteMatching
     public static bool IsDescribedBy(PlatformWrite write, string effect)
     {
         // The manual counts a replication throttle as a part of the moves.
-        var pattern = write.Detail.Contains("replication.throttled", StringComparison.Ordinal)
-            ? Moves
-            : Descriptions.GetValueOrDefault(OperationOf(write));
+        var pattern =
+            write.Detail.Contains("replication.throttled", StringComparison.Ordinal)
+            || write.Detail.Contains("replica.alter.log.dirs.io", StringComparison.Ordinal)
+                ? Moves
+                : Descriptions.GetValueOrDefault(OperationOf(write));
         var name = Regex.Escape(ObjectName.Parse(write.Target).Name) + @"(?![\w.-])";
         return pattern is not null && Regex.IsMatch(effect, pattern.Replace("NAME", name, StringComparison.Ordinal));
     }

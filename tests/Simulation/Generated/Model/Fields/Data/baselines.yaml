@@ -106,7 +106,12 @@ resources:
       brokers: *node
   three-brokers:
     key: KafkaCluster/streaming/orders
-    spec: {version: 4.2.1, controllers: *node, brokers: *nodes}
+    spec:
+      version: 4.2.1
+      controllers: *node
+      brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi, growth: {maxSize: 1Ti}}]}}
+      selfHealing: {replaceAfter: 1m, drainAfter: 2m}
+      rebalance: {automatic: {after: 2m}}
   zookeeper-cluster:
     key: KafkaCluster/streaming/orders
     spec: {version: 3.9.2, zookeeper: *node, brokers: *node}

@@ -19,3 +19,6 @@
 - fields: KafkaCluster.zookeeper.storage.metadataVolume
   rule: KC-033
   reason: ZooKeeper has no KRaft metadata log.
+- fields: KafkaCluster.zookeeper.storage.volumes.growth*
+  rule: KC-170
+  reason: ZooKeeper does not report its disk usage.

@@ -92,6 +92,15 @@
   values: [0]
 - fields: KafkaCluster.*.storage.volumes.size
   values: [20Gi]
+- fields: KafkaCluster.{brokerPools*,retiredBrokers}
+  baselines: [dedicated]
+- fields: KafkaCluster.brokerPools.storage.volumes.size
+  values: [20Gi, 30Gi]
+- fields: KafkaCluster.brokerPools.storage.metadataVolume
+  with: {.volumes: [{id: 0, size: 10Gi}, {id: 1, size: 10Gi}], .metadataVolume: 1}
+  values: [0]
+- fields: KafkaCluster.retiredBrokers
+  values: [[0], [0, 1]]
 - fields: KafkaCluster.authorization
   baselines: [authenticated]
 - fields: KafkaCluster.authorization.superUsers
