@@ -27,6 +27,7 @@ public sealed class PoolTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Replacement_of_the_default_pool_can_be_reverted_halfway() =>
         OperatedCluster.Run(Spec(3), async cluster =>
         {
@@ -88,6 +89,7 @@ public sealed class PoolTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Brokers_after_a_retired_one_are_restarted_and_expanded_like_the_others() =>
         OperatedCluster.Run(Spec(3, "retiredBrokers: [0]"), async cluster =>
         {
@@ -117,6 +119,7 @@ public sealed class PoolTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Node_ports_and_certificates_follow_the_broker_IDs()
     {
         const string Listener =

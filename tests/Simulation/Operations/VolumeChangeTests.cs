@@ -15,6 +15,7 @@ public sealed class VolumeChangeTests
     [InlineData(Old, New, 1)]
     [InlineData($"{Old}, {New}", New, 1)]
     [InlineData($"{Old}, {New}", Old, 0)]
+    [Trait("Category", "Soak")]
     public void Removed_volume_is_emptied_before_its_PVCs_are_deleted(string before, string after, int kept) =>
         OperatedCluster.Run(Spec(before), async cluster =>
         {
@@ -32,6 +33,7 @@ public sealed class VolumeChangeTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Added_volume_restarts_each_node_once() => OperatedCluster.Run(Spec(Old), async cluster =>
         {
             await cluster.ApplyAsync(Spec($"{Old}, {New}"));
@@ -67,6 +69,7 @@ public sealed class VolumeChangeTests
     [InlineData("empty volume 0")]
     [InlineData("an emptied volume")]
     [InlineData("release volume 0 of orders-brokers")]
+    [Trait("Category", "Soak")]
     public void Revert_in_any_phase_returns_to_the_old_volume(string step) =>
         OperatedCluster.Run(Spec(Old), async cluster =>
         {
@@ -82,6 +85,7 @@ public sealed class VolumeChangeTests
     [Theory]
     [InlineData("data-1-")]
     [InlineData("data-1-orders-brokers-1")]
+    [Trait("Category", "Soak")]
     public void Revert_does_not_wait_for_a_volume_that_cannot_be_provisioned(string pvcs) =>
         OperatedCluster.Run(Spec(Old), async cluster =>
         {
@@ -99,6 +103,7 @@ public sealed class VolumeChangeTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Revert_omits_a_bound_volume_that_the_user_marks_as_unused() =>
         OperatedCluster.Run(Spec(Old), async cluster =>
         {
@@ -128,6 +133,7 @@ public sealed class VolumeChangeTests
     [Theory]
     [InlineData("")]
     [InlineData("zookeeper: {replicas: 1, storage: {reclaimPolicy: Delete, volumes: [{id: 1, size: 1Gi}]}}, ")]
+    [Trait("Category", "Soak")]
     public void Combined_nodes_and_ZooKeeper_brokers_replace_a_volume_and_a_setting_together(string quorum)
     {
         string With(string volume) =>
@@ -155,6 +161,7 @@ public sealed class VolumeChangeTests
     [Theory]
     [InlineData(3, 4)]
     [InlineData(4, 3)]
+    [Trait("Category", "Soak")]
     public void One_commit_changes_the_volumes_and_the_number_of_brokers(int before, int after) =>
         OperatedCluster.Run(Spec(Old, before), async cluster =>
         {
@@ -177,6 +184,7 @@ public sealed class VolumeChangeTests
         });
 
     [Fact]
+    [Trait("Category", "Soak")]
     public void Retained_PVC_stays_and_blocks_its_ID_for_another_class() =>
         OperatedCluster.Run(Spec(Old, policy: "Retain"), async cluster =>
         {
