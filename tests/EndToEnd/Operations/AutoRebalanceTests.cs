@@ -62,7 +62,9 @@ public sealed class AutoRebalanceTests(RealPlatform platform, ITestOutputHelper 
                 await scenario.WaitForStatusAsync("/logs of broker");
                 // The tolerance for small brokers exceeds the size of one of the nine partitions.
                 await scenario.MeasureAsync("the new volumes to get their share", async () =>
-                    (await scenario.ListPvcsAsync()).FindAll(pvc => pvc.Name().StartsWith("data-1"))
+                    (await scenario.ListPvcsAsync()).FindAll(pvc =>
+                        pvc.Name().StartsWith("data-1", StringComparison.Ordinal)
+                    )
                         is { Count: 3 } added
                     && added.TrueForAll(pvc =>
                         Directory.GetDirectories($"{LocalVolumes.FolderOf(pvc)}/logs", $"{Topic}-?").Length

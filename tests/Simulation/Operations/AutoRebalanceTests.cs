@@ -64,7 +64,9 @@ public sealed class AutoRebalanceTests
                 (_, path, used) => new LogDirView(path, 256 << 20, (256 << 20) - used, false)
             );
             await cluster.PushAsync(Spec(Fast, "{id: 0, size: 10Gi}, {id: 1, size: 10Gi}"));
-            await cluster.WaitUntilAsync(() => cluster.Steps.Any(step => step.StartsWith("balance the volumes")));
+            await cluster.WaitUntilAsync(() =>
+                cluster.Steps.Any(step => step.StartsWith("balance the volumes", StringComparison.Ordinal))
+            );
             cluster.Platform.Kill("worker");
             await cluster.AssertConvergesAsync();
             await cluster.WaitAsync(minutes: 15);
@@ -111,7 +113,9 @@ public sealed class AutoRebalanceTests
 
             await SkewLeadersAsync(cluster);
             await cluster.WaitUntilAsync(() =>
-                cluster.Actions.Any(action => action.WaitingFor?.StartsWith("5m to pass") == true)
+                cluster.Actions.Any(action =>
+                    action.WaitingFor?.StartsWith("5m to pass", StringComparison.Ordinal) == true
+                )
             );
         });
 

@@ -67,7 +67,8 @@ public sealed class VolumeGrowthTests
 
             Assert.Equal(15 * GiB, CapacityOf(cluster));
             Assert.Single(cluster.Platform.Writes, write =>
-                write is { Verb: "delete", HadEffect: true } && write.Target.EndsWith("/orders-brokers-1")
+                write is { Verb: "delete", HadEffect: true }
+                && write.Target.EndsWith("/orders-brokers-1", StringComparison.Ordinal)
             );
         });
 
