@@ -63,7 +63,15 @@ internal sealed class ChaosDriver(
         var head = await cluster.WorkingCopy.GitAsync(CancellationToken.None, "rev-parse", "HEAD");
         var check = new ConvergenceCheck(cluster, observations, Commits[^1].Platform, head);
         var ended = Stopwatch.GetTimestamp();
-        var differences = await WaitAsync("convergence", check.FindDifferencesAsync, ConvergenceLimit);
+        var differences = await WaitAsync(
+            "convergence",
+            async () =>
+                [
+                    .. await installation.FindOtherVolumesAsync(Commits[^1].Platform.BrokerVolume),
+                    .. await check.FindDifferencesAsync(),
+                ],
+            ConvergenceLimit
+        );
         if (differences.Count == 0)
             ConvergenceTime = Stopwatch.GetElapsedTime(ended);
         return differences;
@@ -72,10 +80,20 @@ internal sealed class ChaosDriver(
     private async Task<List<string>> RunAsync(ChaosRound round, IReadOnlyList<int> voters)
     {
         await installation.BindVolumesToMachinesAsync();
-        var fault = await _factory.CreateAsync(round.Fault, round.Variant, round.TargetSeed);
+        var volume = round.CommitBefore.Platform.BrokerVolume;
+        var fault = await _factory.CreateAsync(round.Fault, round.Variant, round.TargetSeed, volume);
         await fault.PrepareAsync();
         await PushAsync(round.CommitBefore);
         await Task.Delay(round.Lead);
+        if (fault.Kind is FaultKind.FullBrokerDisk or FaultKind.LostVolume)
+        {
+            // These faults expect that a broker has only the one volume.
+            if (
+                await WaitAsync("single volume", () => installation.FindOtherVolumesAsync(volume), ConvergenceLimit) is
+                { Count: > 0 } others
+            )
+                return others;
+        }
         if (fault.Impact.DestroysData && fault.Impact.Pods.Any(pod => PodState.NodeIdOf(pod) is not null))
         {
             if (await WaitForRedundancyAsync(voters) is { Count: > 0 } missing)

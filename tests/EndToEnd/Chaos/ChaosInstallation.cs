@@ -99,6 +99,16 @@ internal sealed class ChaosInstallation(EmptyCluster cluster, Timeline timeline)
         }
     }
 
+    /// <summary>Describes each volume of a broker that has another ID than the given one.</summary>
+    public async Task<List<string>> FindOtherVolumesAsync(int id) =>
+        [
+            .. from pod in (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(DesiredPlatform.Namespace)).Items
+            where pod.Name().Contains("-brokers-", StringComparison.Ordinal)
+            from volume in pod.Spec.Volumes
+            where volume.PersistentVolumeClaim is not null && volume.Name != $"data-{id}"
+            select $"{pod.Name()} mounts {volume.Name}",
+        ];
+
     /// <summary>Saves the whole log of each pod, and that of its previous container.</summary>
     public async Task SaveLogsAsync(string folder)
     {

@@ -20,10 +20,14 @@ internal sealed class FaultFactory(
 
     /// <param name="variant">Any number, which selects among the variants of the kind.</param>
     /// <param name="target">Any number, which selects among the machines and pods.</param>
-    public async Task<IFault> CreateAsync(FaultKind kind, int variant, int target)
+    /// <param name="brokerVolume">The ID of the volume that the brokers have at the time of the fault.</param>
+    public async Task<IFault> CreateAsync(FaultKind kind, int variant, int target, int brokerVolume)
     {
         var machine = new Machine(1 + (target % Machines));
-        var broker = new PodName(kafkaNamespace, $"{kafkaCluster}-brokers-{target % Machines}");
+        var broker = new PodName(kafkaNamespace, $"{kafkaCluster}-brokers-{target % Machines}")
+        {
+            Volume = brokerVolume,
+        };
         return kind switch
         {
             FaultKind.PowerLoss => new PowerLoss(cluster, machine),

@@ -13,7 +13,10 @@ internal sealed record PodName(string Namespace, string Name)
         Name.StartsWith("gitopskafka-reconciler-", StringComparison.Ordinal)
         || Name.StartsWith("gitopskafka-worker-", StringComparison.Ordinal);
 
-    private string Pvc => IsProduct ? $"data-{Name}" : $"data-0-{Name}";
+    /// <summary>The ID of the volume of a Kafka node.</summary>
+    public int Volume { get; init; }
+
+    private string Pvc => IsProduct ? $"data-{Name}" : $"data-{Volume}-{Name}";
 
     public static PodName OfProduct(string name) => new(HelmRelease.Namespace, name);
 
@@ -21,11 +24,11 @@ internal sealed record PodName(string Namespace, string Name)
     public Task<V1Pod?> FindAsync(IKubernetes kubernetes) =>
         OrNullAsync(kubernetes.CoreV1.ReadNamespacedPodAsync(Name, Namespace));
 
-    /// <returns>Null if the pod's first PVC does not exist.</returns>
+    /// <returns>Null if the pod's PVC does not exist.</returns>
     public Task<V1PersistentVolumeClaim?> FindPvcAsync(IKubernetes kubernetes) =>
         OrNullAsync(kubernetes.CoreV1.ReadNamespacedPersistentVolumeClaimAsync(Pvc, Namespace));
 
-    /// <summary>Returns the folder on this machine that is the pod's first volume.</summary>
+    /// <summary>Returns the folder on this machine that is the pod's volume.</summary>
     public async Task<string> GetVolumeAsync(IKubernetes kubernetes)
     {
         var name = await Eventually.GetAsync(

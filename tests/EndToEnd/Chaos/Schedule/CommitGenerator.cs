@@ -22,11 +22,12 @@ internal sealed class CommitGenerator(DesiredPlatform initial, Random random)
 
     public ScheduledCommit Next() => Next(_kinds.Draw(IsPossible));
 
-    /// <summary>Returns a commit that removes no broker and no topic.</summary>
+    /// <summary>Returns a commit that removes no broker, no volume and no topic.</summary>
     public ScheduledCommit NextWithoutRemoval() =>
         Next(
             _kinds.Draw(kind =>
-                kind is not (CommitKind.ScaleIn or CommitKind.Topic or CommitKind.Revert) && IsPossible(kind)
+                kind is not (CommitKind.ScaleIn or CommitKind.Topic or CommitKind.Volume or CommitKind.Revert)
+                && IsPossible(kind)
             )
         );
 
@@ -57,6 +58,14 @@ internal sealed class CommitGenerator(DesiredPlatform initial, Random random)
                 }
             ),
             CommitKind.Topic => ChangeTopic(),
+            CommitKind.Volume => Reversible(
+                kind,
+                "Replace the volume of the brokers",
+                Current with
+                {
+                    BrokerVolume = Current.BrokerVolume + 1,
+                }
+            ),
             CommitKind.CaRotation => Irreversible(
                 kind,
                 "Rotate the cluster CA",
@@ -106,6 +115,8 @@ internal sealed class CommitGenerator(DesiredPlatform initial, Random random)
             CommitKind.ScaleOut => Current is { HasDedicatedControllers: true, Brokers: 3 },
             CommitKind.ScaleIn => Current.Brokers > 3,
             CommitKind.Upgrade => Current.Version == DesiredPlatform.OldVersion || Current.IsFinalizationHeld,
+            // Each replacement restarts every broker three times.
+            CommitKind.Volume => Current.BrokerVolume == 0,
             CommitKind.Revert => _reversible.Count > 0,
             _ => true,
         };

@@ -18,6 +18,8 @@ internal enum CommitKind
     /// <summary>Creates, changes or deletes a topic.</summary>
     Topic,
 
+    /// <summary>Replaces the volume of the brokers.</summary>
+    Volume,
     CaRotation,
 
     PasswordRotation,

@@ -29,16 +29,15 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
 
     public const string DynamicSetting = "log.cleaner.backoff.ms";
 
-    private const string NodeSettings = """
-        storage: {volumes: [{id: 0, size: 1Gi}]}, resources: {requests: {cpu: 50m, memory: 384Mi} }, jvm: {heap: 256Mi}
-        """;
-
     public string Version { get; init; } = OldVersion;
 
     /// <summary>Whether the upgrade needs an approval before its finalization, so that it can be reverted.</summary>
     public bool IsFinalizationHeld { get; init; }
 
     public int Brokers { get; init; } = 3;
+
+    /// <summary>The ID of the only volume of the brokers.</summary>
+    public int BrokerVolume { get; init; }
 
     public int StaticValue { get; init; } = 500;
 
@@ -80,9 +79,11 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
             spec:
               version: {{Version}}
               {{(IsFinalizationHeld ? "upgrade: {finalize: Manual}" : "")}}
-              {{(HasDedicatedControllers ? $"controllers: {{replicas: 3, {NodeSettings} }}" : "")}}
-              brokers: {replicas: {{Brokers}}, {{NodeSettings}} }
+              {{(HasDedicatedControllers ? $"controllers: {{replicas: 3, {NodeSettings(0)} }}" : "")}}
+              brokers: {replicas: {{Brokers}}, {{NodeSettings(BrokerVolume)}} }
               rack: {topologyKey: topology.kubernetes.io/zone}
+              selfHealing: {replaceAfter: 1m, drainAfter: 90s}
+              rebalance: {automatic: {after: 1m, minInterval: 2m} }
               listeners:
                 - {name: open, port: 9094, type: nodeport}
                 - {name: login, port: 9095, type: nodeport, tls: true, authentication: {type: scram-sha-512} }
@@ -96,6 +97,10 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
                 {{StaticSetting}}: {{StaticValue}}
                 {{DynamicSetting}}: {{DynamicValue}}
             """;
+
+    private static string NodeSettings(int volume) =>
+        $"storage: {{volumes: [{{id: {volume}, size: 1Gi, growth: {{maxSize: 2Gi}} }}]}}, "
+        + "resources: {requests: {cpu: 50m, memory: 384Mi} }, jvm: {heap: 256Mi}";
 
     private string UserYaml() =>
         $$"""
