@@ -418,6 +418,7 @@ rules:
   resources:
   - persistentvolumeclaims
   verbs:
+  - create
   - patch
   - delete
 - apiGroups:
@@ -440,6 +441,7 @@ rules:
   resources:
   - pods
   verbs:
+  - create
   - patch
   - delete
 - apiGroups:
@@ -448,6 +450,14 @@ rules:
   - nodes
   verbs:
   - get
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - persistentvolumes
+  verbs:
+  - get
+  - patch
 - apiGroups:
   - ""
   resources:
