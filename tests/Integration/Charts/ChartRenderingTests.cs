@@ -342,6 +342,7 @@ public sealed class ChartRenderingTests : IDisposable
                 "mutatingwebhookconfigurations",
                 "namespaces",
                 "nodes",
+                "persistentvolumes",
                 "storageclasses",
                 "validatingwebhookconfigurations",
             ],
