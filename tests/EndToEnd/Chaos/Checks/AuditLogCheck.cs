@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 
 namespace GitOpsKafka.Tests.EndToEnd.Chaos.Checks;
@@ -109,7 +110,7 @@ internal sealed class AuditLogCheck(
         where
             !events
                 .Where(entry => TimeOf(entry) > (previous?.Time ?? default) && TimeOf(entry) <= deletion.Time)
-                .Any(entry => IsRestartOf(deletion.Pod, entry))
+                .Any(entry => IsRestartOf(deletion.Pod, entry) || IsRemovalOf(deletion.Pod, entry))
         select $"the audit log does not have {deletion}";
 
     private IEnumerable<InjectedFault> LostSpools(string role) =>
@@ -124,6 +125,17 @@ internal sealed class AuditLogCheck(
     private static bool IsRestartOf(string pod, JsonElement entry) =>
         entry.GetProperty("data").TryGetProperty("step", out var step)
         && step.GetString()!.StartsWith($"restart {pod} ", StringComparison.Ordinal);
+
+    /// <summary>While a volume is being added, the worker deletes the pod of a drained broker itself.</summary>
+    private static bool IsRemovalOf(string pod, JsonElement entry) =>
+        IsChangeEvent(entry, "requested")
+        && entry
+            .GetProperty("data")
+            .GetProperty("effects")
+            .EnumerateArray()
+            .Any(effect =>
+                effect.GetProperty("summary").ValueEquals($"remove broker {PodState.NodeIdOf(pod)} once it is drained")
+            );
 
     private static DateTimeOffset TimeOf(JsonElement entry) => entry.GetProperty("time").GetDateTimeOffset();
 }

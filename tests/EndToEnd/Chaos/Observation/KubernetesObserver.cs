@@ -19,6 +19,9 @@ internal sealed class KubernetesObserver : IAsyncDisposable
 
     private static readonly TimeSpan PollTimeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>The last size of each StatefulSet. One that is being recreated is briefly absent.</summary>
+    private readonly SortedDictionary<string, int> _replicas = new(StringComparer.Ordinal);
+
     private readonly CancellationTokenSource _stop = new();
     private readonly EmptyCluster _cluster;
     private readonly Observations _observations;
@@ -86,11 +89,11 @@ internal sealed class KubernetesObserver : IAsyncDisposable
         var pods = await kubernetes.CoreV1.ListPodForAllNamespacesAsync(cancellationToken: cancellationToken);
         var sets = await kubernetes.AppsV1.ListStatefulSetForAllNamespacesAsync(cancellationToken: cancellationToken);
         List<PodState> states = [.. pods.Items.Select(ToState)];
+        foreach (var set in sets.Items)
+            _replicas[set.Name()] = set.Spec.Replicas ?? 1;
         List<string> required =
         [
-            .. from set in sets.Items
-            from ordinal in Enumerable.Range(0, set.Spec.Replicas ?? 1)
-            select $"{set.Name()}-{ordinal}",
+            .. from set in _replicas from ordinal in Enumerable.Range(0, set.Value) select $"{set.Key}-{ordinal}",
         ];
         _observations.Pods.Add(time, states);
         _observations.RequiredPods.Add(time, required);
