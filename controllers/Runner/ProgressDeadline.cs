@@ -14,7 +14,13 @@ internal sealed class ProgressDeadline(
     Func<long, CancellationToken, Task> waitForChange
 )
 {
+    /// <summary>A backoff lasts for this share of the time without progress, which limits the delay that it adds.</summary>
+    private const double BackoffShare = 0.05;
+
+    private static readonly TimeSpan MaxBackoff = TimeSpan.FromSeconds(10);
+
     private string _fingerprint = "";
+    private long _fingerprintChangedAt = time.GetTimestamp();
     private long _lastProgressAt = time.GetTimestamp();
     private long _observedVersion;
 
@@ -47,12 +53,43 @@ internal sealed class ProgressDeadline(
         return true;
     }
 
+    /// <summary>
+    /// Like <see cref="WaitAsync"/>, for work whose observation lists objects from the API server. The longer the work
+    /// makes no progress, the more polls it skips. A watch event still ends the wait immediately.
+    /// </summary>
+    /// <param name="supersededToken">Ends the backoff, so that a newer change does not wait for it.</param>
+    public async Task<bool> WaitWithBackoffAsync(
+        string fingerprint,
+        CancellationToken supersededToken,
+        CancellationToken stoppingToken
+    )
+    {
+        if (HasExpired(fingerprint))
+            return false;
+
+        var startedAt = time.GetTimestamp();
+        var backoff = time.GetElapsedTime(_fingerprintChangedAt, startedAt) * BackoffShare;
+        do
+        {
+            await waitForChange(_observedVersion, stoppingToken);
+        } while (
+            getVersion() == _observedVersion
+            && !supersededToken.IsCancellationRequested
+            && time.GetElapsedTime(startedAt) < (backoff < MaxBackoff ? backoff : MaxBackoff)
+        );
+        return true;
+    }
+
     /// <summary>Records the progress and returns whether the deadline has expired.</summary>
     /// <param name="fingerprint">A value that changes when the work makes progress.</param>
     public bool HasExpired(string fingerprint)
     {
         if (fingerprint != _fingerprint)
-            (_fingerprint, _lastProgressAt) = (fingerprint, time.GetTimestamp());
+        {
+            _fingerprint = fingerprint;
+            _lastProgressAt = _fingerprintChangedAt = time.GetTimestamp();
+        }
+
         return !IsSuspended && time.GetElapsedTime(_lastProgressAt) > Timeout;
     }
 }

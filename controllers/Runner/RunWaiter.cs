@@ -62,7 +62,7 @@ internal sealed class RunWaiter(
         _rollout.IsSuspended = deadline.IsSuspended;
         if (deadline.IsIntentional)
             _rollout.Renew();
-        if (await _rollout.WaitAsync(wait.Progress, stoppingToken))
+        if (await _rollout.WaitWithBackoffAsync(wait.Progress, supersededToken, stoppingToken))
             return null;
         return await GiveUpAsync(wait.Reason, deadline.DescribeExpiry(wait.Message), stoppingToken);
     }
@@ -97,7 +97,7 @@ internal sealed class RunWaiter(
             );
         _lastDenial = denial.Message;
         // The status would clear a retried failure immediately, because the live resource is healthy.
-        return await _admission.WaitAsync(denial.Message, stoppingToken)
+        return await _admission.WaitWithBackoffAsync(denial.Message, supersededToken, stoppingToken)
             ? null
             : new Outcome.Failed(denial.Reason, denial.Message, IsRetried: false);
     }

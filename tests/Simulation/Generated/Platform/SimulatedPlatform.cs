@@ -178,12 +178,17 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     public async Task<bool> SettleAsync()
     {
         _activity.Reset();
+        var wasBusy = false;
         for (var deadline = Elapsed + SettleTimeout; Elapsed < deadline; )
         {
             await WaitAsync(Tick);
             if (IsDisturbed() || (_commits > 0 && !_supervisors.Values.All(supervisor => supervisor.IsRunning)))
                 _activity.Reset();
-            if (await IsAtRestAsync(_activity.MeasureQuietTime()))
+            // A status loop reports the end of a change only with its next poll.
+            var isBusy = Environment.Recorder.Pump?.InProgress.Any() == true;
+            var hasJustEnded = wasBusy && !isBusy;
+            wasBusy = isBusy;
+            if (!hasJustEnded && await IsAtRestAsync(_activity.MeasureQuietTime()))
                 return true;
         }
 
