@@ -41,7 +41,7 @@ internal sealed class QuorumLoop(
         var isRefresh = lastRefresh.At is not { } at || time.GetElapsedTime(at) >= RefreshInterval;
         if (isRefresh)
             await diskLosses.CheckAsync(cluster, observed, quorum: null, cancellationToken);
-        if (CanQueryQuorum(cluster, observed) && (isRefresh || IsIncomplete(cluster, observed)))
+        if ((isRefresh || IsIncomplete(cluster, observed)) && CanQueryQuorum(cluster, observed))
             await QueryAsync(cluster, observed, cancellationToken);
         if (isRefresh)
             lastRefresh.At = time.GetTimestamp();

@@ -30,7 +30,7 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
     {
         var nodes = ImmutableArray.CreateBuilder<ClusterNode>();
         var roles = ImmutableArray.CreateBuilder<RoleNodes>();
-        foreach (var role in new ClusterIdentity(ClusterLayout.AddTo(cluster, observed), "").Roles)
+        foreach (var role in new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").Roles)
         {
             var statefulSet = observed.Find(role.StatefulSetKey);
             var ofRole = statefulSet is null ? [] : NodesOf(role, statefulSet, observed);

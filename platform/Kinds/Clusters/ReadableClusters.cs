@@ -16,5 +16,6 @@ public static class ReadableClusters
     /// <exception cref="System.Text.Json.JsonException">The cluster does not match its schema.</exception>
     public static KafkaCluster Read(KubeObject live) => TryRead(live) ?? ResourceJson.Read<KafkaCluster>(live.Json);
 
-    private static KafkaCluster? TryRead(KubeObject cluster) => LiveRelatedResources.Read(cluster) as KafkaCluster;
+    /// <returns>Null if the cluster does not match its schema.</returns>
+    internal static KafkaCluster? TryRead(KubeObject cluster) => LiveRelatedResources.Read(cluster) as KafkaCluster;
 }

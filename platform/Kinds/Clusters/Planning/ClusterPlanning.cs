@@ -87,7 +87,7 @@ internal static class ClusterPlanning
                 cluster,
                 objects,
                 observed,
-                difference.Previous is { } previous ? ResourceJson.TryRead<KafkaCluster>(previous.Json) : null
+                difference.Previous is { } previous ? ReadableClusters.TryRead(previous) : null
             )
                 ?? scale.Blocked
                 ?? VolumeRetirement.CheckFit(volumes)

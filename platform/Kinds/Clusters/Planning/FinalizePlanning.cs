@@ -70,7 +70,7 @@ public static class FinalizePlanning
     /// pending change.
     /// </summary>
     internal static bool IsAwaitingApproval(KubeObject live) =>
-        ResourceJson.TryRead<KafkaCluster>(live.Json) is { } cluster
+        ReadableClusters.TryRead(live) is { } cluster
         && KafkaVersions.Find(cluster.Spec.Version) is { } version
         && TargetMetadataVersion(version, live) is not null
         && CheckApproval(cluster, version, live) is not null;

@@ -25,7 +25,7 @@ internal static class MissedRemovals
         !difference.IsManifestApplied
         && (
             difference.Previous is not { } previous
-            || ResourceJson.TryRead<KafkaCluster>(previous.Json) is not { } earlier
+            || ReadableClusters.TryRead(previous) is not { } earlier
             || !JsonElement.DeepEquals(SpecOf(earlier), SpecOf(cluster))
         );
 

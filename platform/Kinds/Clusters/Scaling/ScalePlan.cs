@@ -28,9 +28,7 @@ internal sealed record ScalePlan(
 {
     public static ScalePlan Of(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
     {
-        var previous = difference.Previous is { } previousObject
-            ? ResourceJson.TryRead<KafkaCluster>(previousObject.Json)
-            : null;
+        var previous = difference.Previous is { } previousObject ? ReadableClusters.TryRead(previousObject) : null;
         if (
             BrokerScaling.Of(cluster, difference.Live, previous, difference.Desired.IsScaledExternally, observed)
             is not { } scaling

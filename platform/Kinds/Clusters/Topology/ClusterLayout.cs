@@ -28,12 +28,20 @@ public sealed record ClusterLayout
     {
         if (!ReferenceEquals(cluster.Layout, AsDeclared))
             return cluster;
-        var pools = PoolRecord.FindRemoved(cluster, observed);
-        if (!pools.IsEmpty)
-            cluster = cluster with { Layout = new ClusterLayout { RemovedPools = pools } };
+        cluster = AddPoolsTo(cluster, observed);
         var volumes = RemovedVolumes.FindAll(cluster, observed);
         return volumes.IsEmpty ? cluster : cluster with { Layout = cluster.Layout with { Volumes = volumes } };
     }
+
+    /// <summary>Like <see cref="AddTo"/>, for a caller that needs only the nodes and not their volumes.</summary>
+    internal static KafkaCluster AddPoolsTo(KafkaCluster cluster, ObservedState observed) =>
+        ReferenceEquals(cluster.Layout, AsDeclared)
+        && PoolRecord.FindRemoved(cluster, observed) is { IsEmpty: false } pools
+            ? cluster with
+            {
+                Layout = new ClusterLayout { RemovedPools = pools },
+            }
+            : cluster;
 
     /// <summary>Returns the cluster with the given brokers in addition to the desired ones.</summary>
     public static KafkaCluster WithBrokers(KafkaCluster cluster, ImmutableSortedSet<int> brokers)
