@@ -130,6 +130,30 @@ public sealed class VolumeChangeTests
             AssertOnlyVolume(cluster, 0);
         });
 
+    [Fact]
+    public void Volume_whose_PVC_is_marked_as_unused_is_not_used_again() =>
+        OperatedCluster.Run(Spec(Old), async cluster =>
+        {
+            var pvc = cluster.Find(ResourceType.PersistentVolumeClaims, "data-0-orders-brokers-0")!.ToNode();
+            pvc["metadata"] = new JsonObject
+            {
+                ["name"] = "data-1-orders-brokers-0",
+                ["namespace"] = OperatedCluster.Key.Namespace,
+                ["labels"] = pvc["metadata"]!["labels"]!.DeepClone(),
+                ["annotations"] = new JsonObject { [VolumeClaims.UnusedAnnotation] = "true" },
+            };
+            await cluster.Kubernetes.ApplyAsync(
+                KubeObject.Of(ResourceType.PersistentVolumeClaims, pvc),
+                new("kubectl"),
+                default
+            );
+
+            await cluster.PushAsync(Spec($"{Old}, {{id: 1, size: 10Gi}}"));
+
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("is marked as unused"), minutes: 2);
+            Assert.Empty(cluster.Steps);
+        });
+
     [Theory]
     [InlineData("")]
     [InlineData("zookeeper: {replicas: 1, storage: {reclaimPolicy: Delete, volumes: [{id: 1, size: 1Gi}]}}, ")]

@@ -15,8 +15,9 @@ public static class VolumeClaims
     public const string UnusedAnnotation = MetadataKeys.Prefix + "unused";
 
     /// <summary>Returns whether a retiring PVC has no data, so that pods need not wait for it.</summary>
-    internal static bool WasNeverUsed(KubeObject? pvc) =>
-        WasNeverBound(pvc) || pvc!.Annotation(UnusedAnnotation) == "true";
+    internal static bool WasNeverUsed(KubeObject? pvc) => WasNeverBound(pvc) || IsMarkedAsUnused(pvc!);
+
+    internal static bool IsMarkedAsUnused(KubeObject pvc) => pvc.Annotation(UnusedAnnotation) == "true";
 
     /// <summary>Returns whether a PVC is missing or has no volume yet, so that it cannot have data.</summary>
     internal static bool WasNeverBound(KubeObject? pvc) => pvc is null || pvc.Status.Phase == "Pending";

@@ -31,6 +31,10 @@ internal static class VolumeGuard
         var retiring = NumberList.Parse(statefulSet.Annotation(RemovedVolumes.RetiringAnnotation));
         foreach (var volume in desired)
         {
+            // The annotation would let a later change release the volume without emptying it.
+            if (VolumeClaims.Of(role, volume.Id, observed).FirstOrDefault(VolumeClaims.IsMarkedAsUnused) is { } marked)
+                yield return $"PVC {marked.Key.Name} is marked as unused; remove its annotation {VolumeClaims.UnusedAnnotation}";
+
             if (templates.TryGetValue(volume.Id, out var template) && !retiring.Contains(volume.Id))
             {
                 if (DescribeConflict(template, volume) is { } conflict)
