@@ -61,7 +61,7 @@ public sealed record PodView(
     public string? Advertised { get; private init; }
 
     /// <inheritdoc cref="NodeAnnotations.RestartReason"/>
-    public string? RestartFor { get; private init; }
+    public string? RestartFor { get; init; }
 
     /// <summary>
     /// The one-line reason why the node is down; null if it is running or starting. See <see cref="KafkaPodState"/>.

@@ -23,10 +23,12 @@ internal static class PartitionSafety
         var isRemedy =
             broker.Pod.RestartFor == GrowthRequest.RestartReason
             && atRisk.Exists(health =>
-                health.IsUnderMinIsr && !health.Partition.InSyncReplicas.Contains(broker.NodeId)
+                health.IsOffline || (health.IsUnderMinIsr && !health.Partition.InSyncReplicas.Contains(broker.NodeId))
             );
         return isRemedy
-            ? atRisk.FindAll(health => health.Partition.InSyncReplicas.SequenceEqual([broker.NodeId]))
+            ? atRisk.FindAll(health =>
+                !health.IsOffline && health.Partition.InSyncReplicas.SequenceEqual([broker.NodeId])
+            )
             : atRisk;
     }
 

@@ -1,4 +1,6 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rolling;
 
@@ -62,6 +64,31 @@ public sealed class PartitionSafetyTests
     }
 
     [Fact]
+    public void Last_in_sync_replica_restarts_if_its_full_directory_keeps_the_partition_offline()
+    {
+        var partition = RollingRestartSamples.Partition(replicas: [0, 1], inSync: [0], minInSync: 1);
+        var offline = partition with { Partition = partition.Partition with { Leader = null } };
+
+        Assert.Equal("orders-brokers-0", RollingRestartSamples.NextPod(WithFullDirectory(offline)));
+        Assert.Equal(
+            ExpectedWaitReason,
+            RollingRestartSamples.WaitReason(WithFullDirectory(offline with { Topic = "clicks" }, partition))
+        );
+    }
+
+    [Fact]
+    public void Two_brokers_with_full_directories_do_not_wait_for_each_other() =>
+        Assert.Equal(
+            "orders-brokers-0",
+            RollingRestartSamples.NextPod(
+                WithFullDirectory(
+                    RollingRestartSamples.Partition(inSync: [2]),
+                    RollingRestartSamples.Partition("clicks", inSync: [0, 2])
+                )
+            )
+        );
+
+    [Fact]
     public void Combined_node_waits_for_its_partitions() =>
         Assert.Equal(
             "orders-brokers-2",
@@ -120,6 +147,14 @@ public sealed class PartitionSafetyTests
         );
         Assert.Equal("3 replicas not in sync", wait.Progress);
     }
+
+    private static RollingRestartState WithFullDirectory(params PartitionHealth[] partitions) =>
+        RollingRestartSamples
+            .BrokersOnly.With(partitions)
+            .With("orders-brokers-0", pod => pod with { RestartFor = GrowthRequest.RestartReason }) with
+        {
+            Order = ["orders-brokers-0"],
+        };
 
     private static void AssertRestarts(int[] replicas, int[] inSync, int? minInSync) =>
         Assert.Equal(
