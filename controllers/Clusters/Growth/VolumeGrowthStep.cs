@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -50,7 +51,7 @@ internal sealed class VolumeGrowthStep(
             {
                 { Pvc: null } => $"PVC {volume.Name} to be bound",
                 _ when volume.Requested < size => await ResizeAsync(live, volume, size, cancellationToken),
-                _ => await RecoverAsync(run, live, volume, cancellationToken),
+                _ => await RecoverAsync(run, snapshot.Observed, volume, cancellationToken),
             };
             hasWritten |= wait is null && volume.Requested < size;
             if (wait is not null)
@@ -105,20 +106,23 @@ internal sealed class VolumeGrowthStep(
     /// <returns>What the restart waits for, or null.</returns>
     private async Task<string?> RecoverAsync(
         ClusterRun run,
-        KubeObject live,
+        ObservedState observed,
         GrowingVolume volume,
         CancellationToken cancellationToken
     )
     {
-        var node = volume.Node;
+        var (live, node) = (observed.Find(run.Desired.Manifest.Key)!, volume.Node);
         var mayBeOffline =
             node is { IsUp: true, IsBroker: true, Pod.RestartFor: null } && !run.RepairedPods.Contains(node.Name);
         var trend = disks.Find(live.Uid, node.Name, volume.LogDir);
         if (mayBeOffline && trend is null or { Usage: null, IsOffline: false })
             return $"{node.Name} to report its log directories";
         var isOffline = mayBeOffline && trend!.IsOffline;
-        if (!isOffline && !(volume.HasStoppedNode && !RollingRestartHold.Of(live).Contains(node.Name)))
+        if (!isOffline && !volume.HasStoppedNode)
             return null;
+        // The request stays open, because the pod would otherwise keep causing new ones with its last message.
+        if (!isOffline && RollingRestartHold.Of(live).Contains(node.Name))
+            return $"annotation {RollingRestartHold.Annotation} to be removed";
         if (volume.IsExpanding && !volume.Pvc!.IsConditionTrue("FileSystemResizePending"))
             return $"the storage driver to expand PVC {volume.Name}";
 
@@ -136,8 +140,8 @@ internal sealed class VolumeGrowthStep(
             await kubernetes.DeleteAsync(key, node.Pod!.Uid, cancellationToken);
             run.RecordOnce(new Effect.DeleteObject(key, node.Pod.Uid));
         }
-        else if (await kubernetes.GetAsync(key, cancellationToken) is { } pod)
-            await restarts.RequestAsync(pod, GrowthRequest.RestartReason, cancellationToken);
+        else
+            await restarts.RequestAsync(observed.Find(key)!, GrowthRequest.RestartReason, cancellationToken);
         run.RepairedPods.Add(node.Name);
         return null;
     }

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
@@ -50,6 +51,20 @@ public sealed class VolumeGrowthTests
 
             await cluster.AssertConvergesAsync();
             Assert.Equal(15 * GiB, CapacityOf(cluster));
+        });
+
+    [Fact]
+    public void Volume_of_a_held_broker_that_has_crashed_grows_only_once() =>
+        OperatedCluster.Run(Spec("{maxSize: 30Gi}"), async cluster =>
+        {
+            var (nodes, crashed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
+            await cluster.AnnotateAsync(RollingRestartHold.Annotation, crashed.Key.Name);
+            nodes.StartOnly(pod => pod.Uid != crashed.Uid, "volume data-0 is full\n");
+            nodes.Restart(crashed.Key);
+
+            await cluster.WaitAsync(minutes: 3);
+
+            Assert.Equal((15 * GiB, crashed.Uid), (CapacityOf(cluster), cluster.Pod("brokers-1")!.Uid));
         });
 
     [Fact]
