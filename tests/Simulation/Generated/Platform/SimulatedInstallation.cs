@@ -19,7 +19,11 @@ internal sealed class SimulatedInstallation(
     public ProcessPorts Connect(string process)
     {
         var clients = new SimulatedClients(environment, servers, journal, _certificates);
-        var kubernetes = new JournaledKubernetes(environment.Kubernetes, journal);
+        var kubernetes = new AuthorizedKubernetes(
+            new JournaledKubernetes(environment.Kubernetes, journal),
+            process,
+            environment.Recorder
+        );
         return new ProcessPorts(kubernetes, clients, clients, environment.Backups, environment.Bus.For(process));
     }
 
