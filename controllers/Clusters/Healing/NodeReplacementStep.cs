@@ -89,7 +89,7 @@ internal sealed class NodeReplacementStep(
     {
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
         var obstacle = await observer.FindMachineObstacleAsync(node, cancellationToken);
-        if (node.IsUp && record.MustDeletePod(node))
+        if (node.Pod?.NodeName is not null && record.MustDeletePod(node))
         {
             var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), cancellationToken);
             obstacle ??= ReplacementSafety.FindObstacle(node, live, health, snapshot.Observed);
