@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.BackupProtocol;
@@ -30,10 +31,10 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
 
     protected override async Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        var (live, skew) = (item.Live, item.State<LastSkew>());
+        var (live, skew) = (item.Live, item.State<SkewTimer>());
         var policy = ReadableClusters.Read(live).Spec.Rebalance.Automatic!;
         if (!AutoRebalance.IsAtRest(live, item.Observed))
-            skew.Set(null, Context.Time);
+            skew.Set([], Context.Time);
         else if (traffic.IsSampleDue(live.Uid, SamplePeriodOf(policy)))
             skew.Set(await SampleAsync(item, policy, cancellationToken), Context.Time);
         if (skew.Advice is not { } advice)
@@ -67,9 +68,9 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
             )
         );
 
-    /// <returns>Null if the load is even, or if it is incomplete or changing.</returns>
+    /// <returns>Empty if the load is even, or if it is incomplete or changing.</returns>
     /// <exception cref="ServerApiException">No broker responds.</exception>
-    private async Task<Advice?> SampleAsync(
+    private async Task<ImmutableArray<Advice>> SampleAsync(
         WorkItem item,
         AutoRebalancePolicy policy,
         CancellationToken cancellationToken
@@ -84,24 +85,7 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
         );
         traffic.Add(item.Live.Uid, new TrafficSample(PlacementReader.Read(view), offsets, groups));
         return view.IsMoving || PlacementReader.BrokersWithUnknownDisks(view).Any()
-            ? null
+            ? []
             : AutoRebalance.Advise(policy, view with { Rates = traffic.RatesOf(item.Live.Uid) });
-    }
-
-    /// <summary>The advice of the last sample, and for how long every sample has advised the same action.</summary>
-    private sealed class LastSkew
-    {
-        private long _since;
-
-        public Advice? Advice { get; private set; }
-
-        public TimeSpan Duration { get; private set; }
-
-        public void Set(Advice? advice, TimeProvider time)
-        {
-            if (Advice is null || Advice.Action != advice?.Action)
-                _since = time.GetTimestamp();
-            (Advice, Duration) = (advice, time.GetElapsedTime(_since));
-        }
     }
 }

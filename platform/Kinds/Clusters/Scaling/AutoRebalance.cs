@@ -30,15 +30,18 @@ public static class AutoRebalance
             && NodeObjects.Of(cluster, observed).All(node => node.IsUp);
     }
 
-    /// <returns>Null if the load is within the threshold.</returns>
-    public static Advice? Advise(AutoRebalancePolicy policy, KafkaPlacementView view)
+    /// <returns>
+    /// One entry for each measure that a rebalance would improve, or one that waits if there is no such measure. Empty
+    /// if the load is within the threshold.
+    /// </returns>
+    public static ImmutableArray<Advice> Advise(AutoRebalancePolicy policy, KafkaPlacementView view)
     {
         var placement = PlacementReader.ReadCautiously(view);
         var threshold = BalanceTolerance.Uniform(policy.ThresholdPercent / 100.0, placement);
         var volumes = DirectoriesOf(view).ToDictionary(broker => broker.Key, broker => VolumeLoad.Of(broker.Value));
         var skews = Skew.OfBrokers(placement, threshold).Add(Skew.OfVolumes(volumes, threshold));
         if (skews.FirstOrDefault(skew => skew.ExceedsTolerance) is not { } first)
-            return null;
+            return [];
 
         var plan = Balancer.Plan(placement, BalanceRequest.Rebalance, TargetOf(policy, placement));
         var volumePlans = PlanVolumes(policy, view);
@@ -49,23 +52,35 @@ public static class AutoRebalance
                     .Value.Select(volume => volume.After(volumePlans.GetValueOrDefault(broker.Key)?.Moves ?? []))
                     .ToImmutableArray()
         );
-        var (improved, _) = skews
+        var improvable = skews
             .Zip(Skew.OfBrokers(placement.After(plan), threshold).Add(Skew.OfVolumes(volumesAfter, threshold)))
-            .FirstOrDefault(skew =>
-                skew.First.ExceedsTolerance && skew.Second.Excess <= skew.First.Excess * MaxRemainingExcess
-            );
-        return new Advice(
-            ClusterRequest.Rebalance,
-            $"{BalanceRequest.Rebalance}",
-            $"rebalance the {improved?.Measure ?? "partitions"}",
-            improved is null ? $"{first}" : $"{improved} ({DescribeCost(plan, [.. volumePlans.Values])})",
-            policy.Mode
-        )
-        {
-            Obstacle = improved is null
-                ? "more partitions or more disk space, without which no move reduces the skew"
-                : FindEmptyBroker(placement),
-        };
+            .Where(skew => skew.First.ExceedsTolerance && skew.Second.Excess <= skew.First.Excess * MaxRemainingExcess)
+            .Select(skew => skew.First)
+            .ToList();
+        if (improvable.Count == 0)
+            return
+            [
+                Rebalance(
+                    "partitions",
+                    $"{first}",
+                    "more partitions or more disk space, without which no move reduces the skew"
+                ),
+            ];
+
+        var (cost, obstacle) = (DescribeCost(plan, [.. volumePlans.Values]), FindEmptyBroker(placement));
+        return [.. improvable.Select(skew => Rebalance(skew.Measure, $"{skew} ({cost})", obstacle))];
+
+        Advice Rebalance(string measure, string reason, string? waitingFor) =>
+            new(
+                ClusterRequest.Rebalance,
+                $"{BalanceRequest.Rebalance}",
+                $"rebalance the {measure}",
+                reason,
+                policy.Mode
+            )
+            {
+                Obstacle = waitingFor,
+            };
     }
 
     /// <returns>What any automatic rebalance must wait for, as a phrase that follows "waiting for", or null.</returns>

@@ -19,7 +19,7 @@ public sealed class AutoRebalanceTests
         var loads = BytesAfterRebalance(view);
 
         Assert.InRange(loads[1], 100, 140);
-        Assert.Null(AutoRebalance.Advise(new AutoRebalancePolicy(), View(([1000], 310), ([200], 130))));
+        Assert.Empty(AutoRebalance.Advise(new AutoRebalancePolicy(), View(([1000], 310), ([200], 130))));
     }
 
     [Fact]
@@ -27,7 +27,7 @@ public sealed class AutoRebalanceTests
     {
         var advice = AutoRebalance.Advise(new AutoRebalancePolicy(), View(([1000], 170), ([200], 170)));
 
-        Assert.StartsWith("broker 1 holds 170 GiB, but its share is 140 GiB", advice?.Reason);
+        Assert.StartsWith("broker 1 holds 170 GiB, but its share is 140 GiB", Assert.Single(advice).Reason);
     }
 
     [Fact]
