@@ -94,7 +94,8 @@ public sealed class AuditLogProjection
             PlatformEvent.ChangeFailed { IsRetried: true } => history with { LastFailure = envelope },
             PlatformEvent.ChangeFailed => history with { LastFailure = envelope, Outcome = envelope },
             // A worker that restarts reads every request after its oldest open one again.
-            PlatformEvent.ChangeUnchanged when history.Outcome?.Data is PlatformEvent.ChangeApplied => history,
+            PlatformEvent.ChangeUnchanged
+            or PlatformEvent.ChangeSuperseded when history.Outcome?.Data is PlatformEvent.ChangeApplied => history,
             _ => history with { Outcome = envelope },
         };
     }

@@ -68,7 +68,9 @@ internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<Ch
                 change.LastFailure = number;
                 change.Outcome = number;
                 break;
-            case EventRole.Unchanged when events[change.Outcome].Role == EventRole.Applied:
+            case EventRole.Unchanged
+            or EventRole.Superseded
+            or EventRole.Fenced when events[change.Outcome].Role == EventRole.Applied:
                 break;
             default:
                 change.Outcome = number;

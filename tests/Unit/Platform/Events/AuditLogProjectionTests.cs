@@ -49,6 +49,20 @@ public sealed class AuditLogProjectionTests
     }
 
     [Fact]
+    public void Applied_change_stays_applied_when_a_restarted_worker_finds_a_later_commit()
+    {
+        var topic = SampleEvents.Topic("orders");
+
+        var projection = Project(
+            Requested("c1"),
+            new PlatformEvent.ChangeApplied("c1", topic, [], 5, false),
+            new PlatformEvent.ChangeSuperseded("c1", topic, 2)
+        );
+
+        Assert.IsType<PlatformEvent.ChangeApplied>(projection.Changes["c1"].Outcome!.Data);
+    }
+
+    [Fact]
     public void Finished_change_reopens_when_it_is_requested_again() =>
         Assert.Single(
             Project(
