@@ -15,7 +15,7 @@ public sealed class PoolTests
         {
             await cluster.PushAsync(Spec(0, Pool("new", 200), quorum));
             await cluster.WaitUntilAsync(() => cluster.Moves.Any());
-            Assert.Equal(["orders-brokers"], cluster.NamesOf(ResourceType.PodDisruptionBudgets, "brokers"));
+            Assert.Equal(["orders-brokers-available"], cluster.NamesOf(ResourceType.PodDisruptionBudgets, "brokers"));
             cluster.Platform.Kill("worker");
             await cluster.AssertConvergesAsync();
 

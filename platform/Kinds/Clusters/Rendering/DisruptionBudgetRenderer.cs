@@ -15,15 +15,16 @@ internal static class DisruptionBudgetRenderer
 {
     /// <summary>
     /// Renders the one budget for all pools of a role. Kubernetes subtracts <c>maxUnavailable</c> from the replicas of
-    /// the StatefulSets, which omit <see cref="DetachedPods"/>, so a role with such pods gets <c>minAvailable</c>. That
-    /// budget has another name, because the two fields exclude each other and may have different field managers.
+    /// the StatefulSets. Those omit <see cref="DetachedPods"/> and a pool whose StatefulSet is being recreated, so a role
+    /// with such pods or with several pools gets <c>minAvailable</c>. That budget has another name, because the two
+    /// fields exclude each other and may have different field managers.
     /// </summary>
     /// <param name="isHeld">Whether the budget allows no eviction.</param>
     public static KubeObject Render(ClusterIdentity identity, NodeRoleView role, bool isHeld = false)
     {
         var selector = identity.Selector(role.Label);
         var maxUnavailable = isHeld ? 0 : MaxUnavailable(role);
-        if (!role.WithPools.SelectMany(DetachedPods.OrdinalsOf).Any())
+        if (role.WithPools.Count() == 1 && !DetachedPods.OrdinalsOf(role).Any())
             return Render(identity.Metadata(role.Name, role.Label), selector, maxUnavailable);
         var spec = new V1PodDisruptionBudgetSpec
         {
