@@ -23,7 +23,7 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeRepo
         if (snapshot.FindEffect<ClusterEffect.ExpandVolumes>() is { } expansion)
         {
             var result = await ExpandAsync(run, expansion, snapshot.Observed, cancellationToken);
-            if (result is not ClusterStepResult.Wait || !AwaitsOnlyFailingNodes(expansion, snapshot.Nodes))
+            if (result is not ClusterStepResult.Wait || !AwaitsOnlyRestarts(expansion, snapshot.Nodes))
                 return result;
         }
 
@@ -36,12 +36,14 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeRepo
     }
 
     /// <summary>
-    /// Returns whether all remaining PVCs belong to failing nodes. A file system grows only while a running machine has
-    /// it mounted, so the later steps, which may repair those nodes, must not wait for it.
+    /// Returns whether all remaining PVCs are unbound or belong to failing nodes. A PVC may bind only when its pod
+    /// restarts, and a file system grows only while a running machine has it mounted. The later steps restart and repair
+    /// the nodes, so they must not wait for these PVCs.
     /// </summary>
-    private static bool AwaitsOnlyFailingNodes(ClusterEffect.ExpandVolumes expansion, ClusterNodes nodes) =>
+    private static bool AwaitsOnlyRestarts(ClusterEffect.ExpandVolumes expansion, ClusterNodes nodes) =>
         expansion.Pvcs.All(pvc =>
             pvc.IsExpanded
+            || pvc.Capacity is null
             || nodes.Nodes.Any(node =>
                 node.Pod.IsFailing && pvc.Pvc.Name.EndsWith($"-{node.Pod.Name}", StringComparison.Ordinal)
             )

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
@@ -38,6 +39,9 @@ internal static class NodeRestarts
             ImmutableArray<string> ReasonsOf(PodView pod) =>
                 [
                     .. pod.FindRestartReasons(cluster, live, planned),
+                    .. AwaitsRemovedVolume(pod, role, observed)
+                        ? ["a removed volume that was never bound"]
+                        : Array.Empty<string>(),
                     .. role.IsBroker
                         ? settingsNeedingRestart[role.IdOffset + pod.Ordinal].Select(name => $"spec.config[{name}]")
                         : [],
@@ -62,6 +66,12 @@ internal static class NodeRestarts
                 ReasonsByPod = reasonsByPod.ToImmutable(),
             };
     }
+
+    /// <summary>A node that is replaced gets new PVCs for its removed volumes too. Its next pod omits them.</summary>
+    private static bool AwaitsRemovedVolume(PodView pod, NodeRoleView role, ObservedState observed) =>
+        pod is { NodeName: null, FailureReason: not null }
+        && role.RemovedVolumes.RetiringIds.Intersect(pod.Volumes)
+            .Any(id => VolumeClaims.WasNeverBound(observed.Find(role.PvcKey(id, pod.Ordinal))));
 
     /// <summary>
     /// Returns the state in which the Services have the node ports that the change sets. A broker advertises the port

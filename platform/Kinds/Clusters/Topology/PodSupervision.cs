@@ -58,9 +58,18 @@ public sealed record PodSupervision(
                 returning.Add(DetachedPods.OwnerPatch(pod, statefulSet, isDetached: false));
         }
 
-        var missing = (isStuck ? members : detached)
-            .Where(ordinal => observed.Find(DetachedPods.PodKey(statefulSet, ordinal)) is null)
-            .SelectMany(ordinal => StatefulSetPods.Build(statefulSet, ordinal, observed));
+        var missing = (isStuck ? members : detached).SelectMany(ordinal => FindMissing(statefulSet, ordinal, observed));
         return new PodSupervision([.. missing], surplus.ToImmutable(), returning.ToImmutable());
     }
+
+    /// <summary>A pod that is not scheduled may wait for a PVC that was rejected, for example by a quota.</summary>
+    private static IEnumerable<KubeObject> FindMissing(KubeObject statefulSet, int ordinal, ObservedState observed) =>
+        observed.Find(DetachedPods.PodKey(statefulSet, ordinal)) switch
+        {
+            null => StatefulSetPods.Build(statefulSet, ordinal, observed),
+            { IsTerminating: false } pod when pod.At("spec", "nodeName") is null => StatefulSetPods
+                .Build(statefulSet, ordinal, observed)
+                .Where(missing => missing.Key.Type == ResourceType.PersistentVolumeClaims),
+            _ => [],
+        };
 }
