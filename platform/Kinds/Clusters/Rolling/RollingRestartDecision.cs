@@ -58,7 +58,7 @@ public static class RollingRestartDecision
     /// <returns>Null if the restart must wait for the unready nodes.</returns>
     private static RollingRestartAction? NextWithoutLostMachines(RollingRestartState state)
     {
-        var lost = state.Nodes.Where(node => node.Pod.IsMachineLost).ToList();
+        var lost = state.Nodes.Where(node => HasLostMachine(node.Pod, state)).ToList();
         var rest = state with
         {
             Nodes = state.Nodes.RemoveRange(lost),
@@ -79,6 +79,12 @@ public static class RollingRestartDecision
             && !known.Value.WithoutCanary().Partitions.Any(health => lostBrokers.Overlaps(health.Partition.Replicas));
         return areDrained ? Next(rest) : null;
     }
+
+    /// <summary>A pod may fit on no machine because of its template, unless another pod runs with that template.</summary>
+    private static bool HasLostMachine(PodView pod, RollingRestartState state) =>
+        pod.LacksMachine
+            ? state.Nodes.Any(other => other.Pod.IsReady && other.Pod.Revision == pod.Revision) || pod.IsVolumeStranded
+            : pod.IsMachineLost;
 
     private static bool IsQuorumMember(ClusterNode node) => node.IsVoter || !node.IsBroker;
 
