@@ -100,12 +100,19 @@ public sealed record PodView(
     /// <summary>The time at which the pod became ready or stopped being ready; null if it is not reported.</summary>
     public DateTimeOffset? ReadyTransitionTime { get; init; }
 
-    /// <summary>Returns the pods of a StatefulSet, including the detached ones, sorted by ordinal.</summary>
+    /// <summary>
+    /// Returns the pods of a StatefulSet, sorted by ordinal. They include the detached pods, and the terminating ones that
+    /// a recreated StatefulSet cannot adopt.
+    /// </summary>
     public static IEnumerable<PodView> Of(KubeObject statefulSet, ObservedState observed) =>
         observed
             .InNamespace(ResourceType.Pods, statefulSet.Key.Namespace)
             .Where(pod => IsNamedAfter(statefulSet.Key.Name, pod))
-            .Where(pod => pod.IsOwnedBy(statefulSet.Uid) || DetachedPods.IsDetached(pod, statefulSet))
+            .Where(pod =>
+                pod.IsOwnedBy(statefulSet.Uid)
+                || DetachedPods.IsDetached(pod, statefulSet)
+                || (pod.IsTerminating && DetachedPods.ControllerOf(pod) is null)
+            )
             .Select(Of)
             .OrderBy(pod => pod.Ordinal);
 
