@@ -23,8 +23,11 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         foreach (var (request, automatic) in OwnRequests(item.Live))
         {
             context.Statuses.Update(item.Live, status => status.WithRequest(automatic));
-            if (MustWithdraw(item, automatic))
-                await context.Requests.TryWithdrawAsync(item.Live, request, cancellationToken);
+            if (
+                MustWithdraw(item, automatic)
+                && await context.Requests.TryWithdrawAsync(item.Live, request, cancellationToken)
+            )
+                context.Statuses.Update(item.Live, status => status.WithoutRequest(automatic));
         }
 
         var advice = await FindNextAsync(item, cancellationToken);

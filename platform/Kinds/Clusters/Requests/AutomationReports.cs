@@ -31,6 +31,15 @@ public static class AutomationReports
         };
     }
 
+    /// <summary>Records that a request was withdrawn, so that the brokers that it should have filled are due again.</summary>
+    public static AutomationStatus WithoutRequest(this AutomationStatus status, AutomaticRequest request) =>
+        BalanceRequest.Parse(request.Value) is { Fill.IsEmpty: false } moves
+            ? status with
+            {
+                DrainedBrokers = [.. moves.Fill.Union(status.DrainedBrokers ?? [])],
+            }
+            : status;
+
     /// <summary>
     /// Sets the action that is due next. The same action keeps its first reason, because the figures in a reason would
     /// otherwise rewrite the status with every measurement.
