@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Planning;
 using ResourceHealth = GitOpsKafka.Platform.Status.Health;
 
@@ -91,13 +92,19 @@ internal sealed class ClusterController(
     /// <summary>A repair does not wait for other failed nodes, and does not fail for a blocked commit.</summary>
     private static bool IsRepairComplete(ClusterRun run, ClusterSnapshot snapshot)
     {
+        if (snapshot.Change is { } change)
+            return change is { Blocked: not null, HasFixedId: false }
+                && (run.IsRepair || IsDrainComplete(run, snapshot));
         if (!run.IsRepair)
             return false;
-        if (snapshot.Change is { } change)
-            return change is { Blocked: not null, HasFixedId: false };
         var unready = snapshot.Nodes.Roles.SelectMany(role => role.Unready).ToList();
         return unready.Count > 0 && !run.RepairedPods.Overlaps(unready);
     }
+
+    private static bool IsDrainComplete(ClusterRun run, ClusterSnapshot snapshot) =>
+        run.Request.Deltas is [var only]
+        && only.Path == ClusterRequest.Rebalance.Path
+        && ClusterRequest.Rebalance.ValueIn(snapshot.Observed.Find(run.Desired.Manifest.Key)) is null;
 
     private static StepResult.Requeue ToRequeue(ClusterRun run, ClusterSnapshot snapshot, ClusterStepResult.Wait wait)
     {

@@ -95,7 +95,7 @@ public sealed class HealingDecision(
         );
         // A partition that has only this replica cannot move, but it must not delay the others.
         var relevant =
-            moves.Plan!.Replicas == 0
+            moves.Plan!.Replicas == 0 && !moves.CannotDrain
                 ? known.Value
                 : known.Value with
                 {

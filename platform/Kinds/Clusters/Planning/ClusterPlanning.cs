@@ -94,9 +94,23 @@ internal static class ClusterPlanning
         );
         return change.Blocked is null
             ? MissedRemovals.MarkAsDue(change, objects)
-            : RepairPlanning.ToChange(difference, repairs)
-                ?? RebalancePlanning.PlanUrgentDrain(difference, observed)
-                ?? change;
+            : PlanUrgentWork(difference, repairs, observed) ?? change;
+    }
+
+    /// <summary>Plans the repairs and the drain that a blocked commit must not delay; null if there are none.</summary>
+    private static Change? PlanUrgentWork(
+        ResourceDifference difference,
+        ImmutableArray<ClusterEffect.Repair> repairs,
+        ObservedState observed
+    )
+    {
+        var drain = RebalancePlanning.PlanUrgentDrain(difference, observed);
+        return RepairPlanning.ToChange(difference, repairs) is { } repair
+            ? repair with
+            {
+                Effects = [.. repairs, .. drain?.Effects ?? []],
+            }
+            : drain;
     }
 
     /// <summary>
