@@ -192,6 +192,7 @@ internal static partial class LegitimateDifferences
                 && difference.Name.EndsWith("-mirror", StringComparison.Ordinal)
                 && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
         },
+        new("Pod", @"metadata\.generateName", "Only a StatefulSet sets it, and a detached or adopted pod keeps it."),
         new("KafkaCluster", @"status\.automation\b.*", "It records the automatic actions of the past."),
         new(
             "PersistentVolumeClaim",
