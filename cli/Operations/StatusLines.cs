@@ -2,6 +2,7 @@ using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Queries;
 using GitOpsKafka.Queries.Audit;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Diagnosis;
 
 namespace GitOpsKafka.Cli.Operations;

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Sla;
 

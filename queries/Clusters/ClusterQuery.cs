@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
-using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.KafkaState;

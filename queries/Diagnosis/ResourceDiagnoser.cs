@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Queries.Sources;
 

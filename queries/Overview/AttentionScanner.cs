@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Resources;

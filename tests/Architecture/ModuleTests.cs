@@ -44,8 +44,6 @@ public sealed partial class ModuleTests
         ("import/", [AnyModule]),
         // The risk that the retention of a mirror adds to a plan.
         ("cli/Commands/PlanHandler.cs", ["Mirrors"]),
-        // The status of a cluster shows its pools and its disk forecast.
-        ("queries/Diagnosis/ClusterFacts.cs", ["Clusters"]),
         // The page of a topic shows its backups.
         ("queries/Topics/", ["Backups"]),
         // The overview of the console shows clusters with their topics, and sources.
@@ -122,6 +120,9 @@ public sealed partial class ModuleTests
 
         Assert.True(files.Count is > 0 and <= 15, string.Join('\n', files));
     }
+
+    [Fact]
+    public void Exceptions_are_few() => Assert.InRange(Exceptions.Length, 1, 10);
 
     [Fact]
     public void Every_exception_is_needed() =>

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace GitOpsKafka.Queries.Diagnosis;
+namespace GitOpsKafka.Queries.Clusters;
 
 /// <summary>One pool of brokers. The property names are a stable interface. Immutable.</summary>
 /// <param name="Name">The name of the pool, or <c>spec.brokers</c>.</param>

@@ -4,8 +4,9 @@ using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Queries.Diagnosis;
 
-namespace GitOpsKafka.Queries.Diagnosis;
+namespace GitOpsKafka.Queries.Clusters;
 
 /// <summary>The pools, the automatic actions and the disk forecast of a KafkaCluster. Immutable.</summary>
 /// <param name="Pools">Empty if <c>spec.brokers</c> is the only pool.</param>
