@@ -92,7 +92,7 @@ internal static class AuditOracle
                 $"{request.Operation} of {key} ({string.Join("; ", request.Effects.Select(effect => effect.Summary))})";
             if (cause.Kind != "commit" || cause.IsHandApplied)
             {
-                if (!step.AllIncidents.Any())
+                if (!step.AllIncidents.Any() && !AutomaticRebalances.Contain(step, request))
                     yield return new Failure(
                         $"audit: a change of a {key.Kind} is attributed to {cause.Kind}, although only commits happened",
                         what

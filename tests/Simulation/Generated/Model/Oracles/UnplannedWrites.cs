@@ -32,6 +32,8 @@ internal static class UnplannedWrites
         var changes = PlannedWork.Possible(step.Preview!).Where(change => owners.Contains(change.Key)).ToList();
         if (BackgroundWrites.Explain(step, write) is { } reason)
             return reason;
+        if (AutomaticRebalances.Contain(step, write, owners))
+            return "An automatic rebalance is a change of its own, which follows from the load.";
         if (
             WriteMatching.OperationOf(write) is "configure-connector" or "create-connector"
             && owners.Any(owner => HasNewMirrorSecret(step, owner))
