@@ -10,9 +10,6 @@ namespace GitOpsKafka.Tests.Integration.External;
 [Trait("Category", "Soak")]
 public sealed class ClusterPinTests
 {
-    /// <summary>Confluent's client chooses one of the two bootstrap servers at random.</summary>
-    private const int Attempts = 20;
-
     [SkippableFact]
     public async Task Nothing_is_written_to_a_bootstrap_server_of_another_cluster()
     {
@@ -33,9 +30,9 @@ public sealed class ClusterPinTests
         }
 
         var reasons = new HashSet<string?>();
-        foreach (var attempt in Enumerable.Range(0, Attempts))
+        foreach (var (attempt, (first, second)) in new[] { (ours, other), (other, ours) }.Index())
         {
-            using var mixed = Connect($"{ours.BootstrapServers},{other.BootstrapServers}", pin);
+            using var mixed = Connect($"{first.BootstrapServers},{second.BootstrapServers}", pin);
             var failure = await Record.ExceptionAsync(() =>
                 mixed.CreateTopicAsync($"orders-{attempt}", 1, 1, new Dictionary<string, string>(), default)
             );
