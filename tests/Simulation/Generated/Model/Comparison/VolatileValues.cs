@@ -2,6 +2,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
 
@@ -79,7 +81,7 @@ internal sealed partial class VolatileValues
             else if (field.StartsWith("ConfigMap data.formed-", StringComparison.Ordinal) && leaves.Remove(path))
                 leaves[MaskText(path)] = value;
             else if (field == "Pod metadata.labels.controller-revision-hash")
-                leaves[path] = value == NewestRevisionOf(json) ? "<current>" : "<outdated>";
+                leaves[path] = IsNewestRevision(value, json) ? "<current>" : "<outdated>";
             else if (HashesToken(json) && path.EndsWith("/config-hash", StringComparison.Ordinal))
                 leaves[path] = Mask;
             else
@@ -93,12 +95,18 @@ internal sealed partial class VolatileValues
     private static bool HashesToken(JsonElement json) =>
         json.Text("metadata", "labels", "gitopskafka.io/cluster")?.Split('.') is ["backup" or "restore", _, ..];
 
-    private string? NewestRevisionOf(JsonElement pod)
+    /// <summary>The worker uses a hash of the template if it creates a pod before Kubernetes names the revision.</summary>
+    private bool IsNewestRevision(string revision, JsonElement pod)
     {
-        var owner = pod.Items("metadata", "ownerReferences").FirstOrDefault().Text("name");
-        return _snapshot
-            .Get($"kubernetes/StatefulSet/{pod.Text("metadata", "namespace")}/{owner}")
-            .Text("status", "updateRevision");
+        var name = pod.Text("metadata", "name")!;
+        var statefulSet = _snapshot.Get(
+            $"kubernetes/StatefulSet/{pod.Text("metadata", "namespace")}/{name[..name.LastIndexOf('-')]}"
+        );
+        return revision == statefulSet.Text("status", "updateRevision")
+            || (
+                statefulSet.Exists()
+                && StatefulSetPods.IsSubstituteRevision(revision, KubeObject.Of(ResourceType.StatefulSets, statefulSet))
+            );
     }
 
     private string MaskText(string text)

@@ -13,6 +13,8 @@ internal static class BackgroundWrites
         {
             ("Pod", "update") when IsOwnedBy("KafkaCluster") =>
                 "Annotations give a scheduled pod its rack, its addresses and its restart requests.",
+            ("Pod" or "PersistentVolumeClaim", "create") when IsOwnedBy("KafkaCluster") && FollowsRetiredBroker() =>
+                "The worker recreates a detached pod and its PVCs, as a StatefulSet would.",
             ("Secret", not "delete") when IsOwnedBy("KafkaCluster") && !IsOwnerDenied() =>
                 "The CAs and the certificates of a cluster are issued and renewed when they are needed.",
             ("Secret", "update") when (IsOwnedBy("KafkaUser") || IsOwnedBy("KafkaMirror")) && KeepsPassword() =>
@@ -26,6 +28,13 @@ internal static class BackgroundWrites
         };
 
         bool IsOwnedBy(string kind) => WriteMatching.OwnersOf(step, write.Target).Any(owner => owner.Kind == kind);
+
+        bool FollowsRetiredBroker() =>
+            step.Before.Get(write.Target).Exists()
+            && WriteMatching
+                .OwnersOf(step, write.Target)
+                .SelectMany(owner => step.Before.Get(ObjectName.Of(owner)).Items("spec", "retiredBrokers"))
+                .Any();
 
         bool IsOwnerDenied() =>
             step is { IsRejected: false, IsImpaired: false, Preview: { } preview }

@@ -128,7 +128,10 @@ internal static class EffectResults
                 .FirstOrDefault(found => found is not null),
             ClusterEffect.MovePartitions { Plan: { } plan } => FindUnmoved(
                 name => step.After.Get($"{server}/topic/{name}"),
-                plan
+                plan with
+                {
+                    Moves = plan.Moves.RemoveAll(move => IsDeletedAsPlanned(step, move.Topic)),
+                }
             ),
             _ => null,
         };
@@ -227,6 +230,12 @@ internal static class EffectResults
                 earlier.Active[key].Items("spec", "references").Exists(other => other.Text("subject") == subject)
             )
         );
+
+    /// <summary>The plan of a cluster also moves the topics that the same commit deletes.</summary>
+    private static bool IsDeletedAsPlanned(StepRecord step, string topic) =>
+        step.Preview!.Plan.Changes.SelectMany(change => change.Effects)
+            .OfType<TopicEffect.DeleteTopic>()
+            .Any(delete => delete.Topic == topic);
 
     private static string? FindUnmoved(Func<string, JsonElement> topic, MovePlan plan) =>
         plan

@@ -193,6 +193,28 @@ internal static partial class LegitimateDifferences
                 && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
         },
         new("Pod", @"metadata\.generateName", "Only a StatefulSet sets it, and a detached or adopted pod keeps it."),
+        new("Pod", @"metadata\.ownerReferences\[.*", "A pod that was detached keeps its cluster as a second owner.")
+        {
+            When = (difference, step) =>
+                step.History.Any(earlier =>
+                    earlier
+                        .After.Get(difference.Name)
+                        .Items("metadata", "ownerReferences")
+                        .Exists(owner => owner.Text("kind") == "KafkaCluster")
+                )
+                && step.After.Get(difference.Name)
+                    .Items("metadata", "ownerReferences")
+                    .Exists(owner => owner.Text("kind") == "StatefulSet" && owner.Text("controller") == "true"),
+        },
+        new("PersistentVolumeClaim", "", "A retained PVC is deleted with its namespace.")
+        {
+            When = (difference, step) =>
+                difference.Right is null
+                && step.History.Any(earlier =>
+                    IsUnmounted(difference.Name, earlier.Previous ?? earlier)
+                    && earlier.Incidents.OfType<Incident.NamespaceDeleted>().Any()
+                ),
+        },
         new("KafkaCluster", @"status\.automation\b.*", "It records the automatic actions of the past."),
         new(
             "PersistentVolumeClaim",
