@@ -75,13 +75,16 @@ internal sealed class BlockReporter(
     )
     {
         (live, var block) = await delays.PrepareAsync(live, blocked, stoppingToken);
-        if (block is null || reported?.Reason == block)
+        if (block is null)
             return;
-        await status.WriteBlockAsync(
-            live,
-            Conditions.Blocked(reported, block, live.Generation, status.Now),
-            stoppingToken
-        );
+
+        // The same block can follow a new generation, if this event has superseded the end of the previous block.
+        var condition = Conditions.Blocked(reported, block, live.Generation, status.Now);
+        if (!Conditions.Of(live).Contains(condition))
+            await status.WriteBlockAsync(live, condition, stoppingToken);
+        if (reported?.Reason == block)
+            return;
+
         await events.RecordAsync(
             live,
             "ChangeBlocked",

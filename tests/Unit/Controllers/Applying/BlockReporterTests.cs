@@ -89,6 +89,25 @@ public sealed class BlockReporterTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Same_block_of_a_new_generation_updates_only_the_condition()
+    {
+        await ReportAsync(Blocked(PartitionDecrease));
+        var edited = World.Topic().Manifest.ToNode();
+        edited["spec"]!["partitions"] = 99;
+        await _api.ApplyAsync(
+            KubeObject.Of(ResourceKinds.ObjectOf(World.OrdersTopic).Type, edited),
+            new ApplyOptions(MetadataKeys.FieldManager),
+            default
+        );
+
+        await ReportAsync(Blocked(PartitionDecrease));
+
+        var conditions = ResourceJson.Read<KafkaTopic>((await GetLiveAsync()).Json).Status!.Conditions;
+        Assert.Equal(2, conditions.Single(condition => condition.Type == "Blocked").ObservedGeneration);
+        Assert.Single(await EventsAsync());
+    }
+
+    [Fact]
     public async Task Unblocking_removes_only_the_Blocked_condition()
     {
         var before = Conditions(await GetLiveAsync());
