@@ -14,7 +14,9 @@ internal sealed class ProgressDeadline(
     Func<long, CancellationToken, Task> waitForChange
 )
 {
-    /// <summary>A backoff lasts for this share of the time without progress, which limits the delay that it adds.</summary>
+    /// <summary>
+    /// A backoff lasts for this share of the time without progress, which limits the delay that it adds.
+    /// </summary>
     private const double BackoffShare = 0.05;
 
     private static readonly TimeSpan MaxBackoff = TimeSpan.FromSeconds(10);

@@ -37,8 +37,8 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeRepo
 
     /// <summary>
     /// Returns whether all remaining PVCs are unbound or belong to failing nodes. A PVC may bind only when its pod
-    /// restarts, and a file system grows only while a running machine has it mounted. The later steps restart and repair
-    /// the nodes, so they must not wait for these PVCs.
+    /// restarts, and a file system grows only while a running machine has it mounted. The later steps restart and
+    /// repair the nodes, so they must not wait for these PVCs.
     /// </summary>
     private static bool AwaitsOnlyRestarts(ClusterEffect.ExpandVolumes expansion, ClusterNodes nodes) =>
         expansion.Pvcs.All(pvc =>

@@ -101,8 +101,8 @@ public sealed record PodView(
     public DateTimeOffset? ReadyTransitionTime { get; init; }
 
     /// <summary>
-    /// Returns the pods of a StatefulSet, sorted by ordinal. They include the detached pods, and the terminating ones that
-    /// a recreated StatefulSet cannot adopt.
+    /// Returns the pods of a StatefulSet, sorted by ordinal. They include the detached pods, and the terminating ones
+    /// that a recreated StatefulSet cannot adopt.
     /// </summary>
     public static IEnumerable<PodView> Of(KubeObject statefulSet, ObservedState observed) =>
         observed

@@ -15,9 +15,9 @@ internal static class DisruptionBudgetRenderer
 {
     /// <summary>
     /// Renders the one budget for all pools of a role. Kubernetes subtracts <c>maxUnavailable</c> from the replicas of
-    /// the StatefulSets. Those omit <see cref="DetachedPods"/> and a pool whose StatefulSet is being recreated, so a role
-    /// with such pods or with several pools gets <c>minAvailable</c>. That budget has another name, because the two
-    /// fields exclude each other and may have different field managers.
+    /// the StatefulSets. Those omit <see cref="DetachedPods"/> and a pool whose StatefulSet is being recreated, so a
+    /// role with such pods or with several pools gets <c>minAvailable</c>. That budget has another name, because the
+    /// two fields exclude each other and may have different field managers.
     /// </summary>
     /// <param name="isHeld">Whether the budget allows no eviction.</param>
     public static KubeObject Render(ClusterIdentity identity, NodeRoleView role, bool isHeld = false)

@@ -31,7 +31,9 @@ public static class AutomationReports
         };
     }
 
-    /// <summary>Records that a request was withdrawn, so that the brokers that it should have filled are due again.</summary>
+    /// <summary>
+    /// Records that a request was withdrawn, so that the brokers that it should have filled are due again.
+    /// </summary>
     public static AutomationStatus WithoutRequest(this AutomationStatus status, AutomaticRequest request) =>
         BalanceRequest.Parse(request.Value) is { Fill.IsEmpty: false } moves
             ? status with

@@ -80,7 +80,9 @@ public static class RollingRestartDecision
         return areDrained ? Next(rest) : null;
     }
 
-    /// <summary>A pod may fit on no machine because of its template, unless another pod runs with that template.</summary>
+    /// <summary>
+    /// A pod may fit on no machine because of its template, unless another pod runs with that template.
+    /// </summary>
     private static bool HasLostMachine(PodView pod, RollingRestartState state) =>
         pod.LacksMachine
             ? state.Nodes.Any(other => other.Pod.IsReady && other.Pod.Revision == pod.Revision) || pod.IsVolumeStranded

@@ -33,7 +33,8 @@ internal static class VolumeGuard
         {
             // The annotation would let a later change release the volume without emptying it.
             if (VolumeClaims.Of(role, volume.Id, observed).FirstOrDefault(VolumeClaims.IsMarkedAsUnused) is { } marked)
-                yield return $"PVC {marked.Key.Name} is marked as unused; remove its annotation {VolumeClaims.UnusedAnnotation}";
+                yield return $"PVC {marked.Key.Name} is marked as unused; "
+                    + $"remove its annotation {VolumeClaims.UnusedAnnotation}";
 
             if (templates.TryGetValue(volume.Id, out var template) && !retiring.Contains(volume.Id))
             {

@@ -95,7 +95,9 @@ internal sealed partial class VolatileValues
     private static bool HashesToken(JsonElement json) =>
         json.Text("metadata", "labels", "gitopskafka.io/cluster")?.Split('.') is ["backup" or "restore", _, ..];
 
-    /// <summary>The worker uses a hash of the template if it creates a pod before Kubernetes names the revision.</summary>
+    /// <summary>
+    /// The worker uses a hash of the template if it creates a pod before Kubernetes names the revision.
+    /// </summary>
     private bool IsNewestRevision(string revision, JsonElement pod)
     {
         var name = pod.Text("metadata", "name")!;
