@@ -87,7 +87,8 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
             await ReportAsync(run, live, step, $"pause the {step.Work}: {burn.Describe()}", pause, cancellationToken);
         }
 
-        return new ClusterStepResult.Wait(burn!.DescribeWait()) { IsPaused = true };
+        // A changing number of bad probes ends the backoff of the wait, so the change resumes without a delay.
+        return new ClusterStepResult.Wait(burn!.DescribeWait()) { IsPaused = true, Progress = $"{burn.BadProbes}" };
     }
 
     private async Task ResumeAsync(

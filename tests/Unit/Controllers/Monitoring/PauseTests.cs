@@ -76,6 +76,25 @@ public sealed class PauseTests
             Assert.Distinct(cluster.Bus.Records.Select(record => record.Event.EventId));
         });
 
+    [Theory]
+    [InlineData(240)]
+    [InlineData(243)]
+    [InlineData(246)]
+    public void Long_pause_ends_as_soon_as_the_burn_rate_has_fallen(int faultSeconds) =>
+        Run(async cluster =>
+        {
+            var change = cluster.Worker.ApplyAsync(Spec("2Gi"));
+            await FailAfterFirstRestartAsync(cluster);
+            await cluster.Platform.WaitAsync(faultSeconds);
+
+            cluster.Failing.Clear();
+            var recoveredAt = cluster.Platform.Clock.GetUtcNow();
+            await change;
+
+            var pause = cluster.Events<PlatformEvent.ChangeProgressed>().Last(step => step.Pause is not null).Pause!;
+            Assert.InRange((pause.Until!.Value - recoveredAt).TotalSeconds, 25, 31);
+        });
+
     [Fact]
     public void Slow_probes_pause_a_rolling_restart_until_a_commit_disables_pauses() =>
         Run(async cluster =>
