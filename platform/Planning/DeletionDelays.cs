@@ -157,12 +157,8 @@ public static class DeletionDelays
 
         Change HoldIfNeeded(Change deletion)
         {
-            var isReady = deletion.Blocked is null || OrderingBlocks.Contain(deletion.Blocked);
-            var isExempt =
-                Handovers.IsHandover(deletion) || HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!);
             if (
-                !isReady
-                || isExempt
+                !CanBeHeld(deletion, observed)
                 || AncestorsOf(deletion, observed).Prepend(deletion.Key).LastOrDefault(held.Contains) is not { } server
             )
                 return deletion;
@@ -170,6 +166,36 @@ public static class DeletionDelays
             {
                 Blocked = new BlockReason(Pending, $"the resource is deleted after the delayed deletions on {server}"),
             };
+        }
+    }
+
+    /// <summary>
+    /// Blocks the deletion of a resource that a delayed or held one references, such as the source of a mirror. The
+    /// webhook would deny that deletion, which no status would show.
+    /// </summary>
+    /// <param name="deletions">The result of <see cref="HoldServers"/>, with dependents first.</param>
+    internal static IEnumerable<Change> HoldReferenced(IEnumerable<Change> deletions, ObservedState observed)
+    {
+        var referrers = new Dictionary<ResourceKey, ResourceKey>();
+        foreach (var planned in deletions)
+        {
+            var deletion = planned;
+            if (referrers.TryGetValue(planned.Key, out var referrer) && CanBeHeld(planned, observed))
+            {
+                var explanation = $"the resource is deleted after {referrer}, which references it and is delayed";
+                deletion = planned with { Blocked = new BlockReason(Pending, explanation) };
+            }
+
+            if (deletion.Blocked?.Code == Pending || IsWaiting(deletion, observed))
+            {
+                foreach (var reference in ResourceKinds.Get(deletion.Key.Kind).References)
+                {
+                    if (reference.TargetOf(deletion.Key.Namespace, deletion.Manifest) is { } target)
+                        referrers.TryAdd(target, deletion.Key);
+                }
+            }
+
+            yield return deletion;
         }
     }
 
@@ -191,6 +217,12 @@ public static class DeletionDelays
         var explanation = $"the deletion delay changes after the deletion of {starting.Key} has been scheduled";
         return change with { Blocked = new BlockReason(OrderingBlocks.DependentDeletionPending, explanation) };
     }
+
+    /// <summary>Returns whether a deletion would proceed by itself, and has no deadline of its own.</summary>
+    private static bool CanBeHeld(Change deletion, ObservedState observed) =>
+        (deletion.Blocked is null || OrderingBlocks.Contain(deletion.Blocked))
+        && !Handovers.IsHandover(deletion)
+        && !HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!);
 
     /// <summary>
     /// Returns the longest delay of the resource's servers, live or in any source, or null if there is none. A commit

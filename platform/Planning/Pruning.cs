@@ -38,7 +38,7 @@ internal static class Pruning
         var delayed = deletions.ConvertAll(deletion =>
             deletion.Blocked is null ? DeletionDelays.Apply(deletion, revision, observed) : deletion
         );
-        return [.. DeletionDelays.HoldServers(delayed, observed)];
+        return [.. DeletionDelays.HoldReferenced(DeletionDelays.HoldServers(delayed, observed), observed)];
     }
 
     private static IEnumerable<Change> PlanImmediate(
