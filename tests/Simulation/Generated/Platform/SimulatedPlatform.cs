@@ -30,6 +30,9 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan SettleTimeout = TimeSpan.FromHours(1);
 
+    /// <summary>The longest delay of an automatic action in a generated manifest. It extends the timeout.</summary>
+    private static readonly TimeSpan LongestActionDelay = TimeSpan.FromHours(1);
+
     /// <summary>Exceeds the intervals at which the product checks Git, the servers and the certificates.</summary>
     private static readonly TimeSpan QuietWhenHealthy = TimeSpan.FromSeconds(65);
 
@@ -179,9 +182,13 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     {
         _activity.Reset();
         var wasBusy = false;
-        for (var deadline = Elapsed + SettleTimeout; Elapsed < deadline; )
+        var deadline = Elapsed + SettleTimeout;
+        var latestDeadline = deadline + LongestActionDelay;
+        while (Elapsed < deadline)
         {
             await WaitAsync(Tick);
+            if (deadline < latestDeadline && IsAutomaticActionPending())
+                deadline += Tick;
             if (IsDisturbed() || (_commits > 0 && !_supervisors.Values.All(supervisor => supervisor.IsRunning)))
                 _activity.Reset();
             // A status loop reports the end of a change only with its next poll.
@@ -224,6 +231,8 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     private static bool AwaitsAutomaticAction(KubeObject live) =>
         live.At("status", "automation", "actions").Items().Any(action => action.Text("state") == "Pending");
 
+    private bool IsAutomaticActionPending() => !Environment.Kubernetes.Store.FindAll(AwaitsAutomaticAction).IsEmpty;
+
     private PlatformSnapshot TakeSnapshot()
     {
         var objects = ImmutableSortedDictionary.CreateBuilder<string, JsonElement>(StringComparer.Ordinal);
@@ -239,7 +248,7 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     {
         if (quietTime < QuietWhenHealthy || Elapsed - _activity.CertificatesChangedAt < CertificateDelay)
             return false;
-        if (!Environment.Kubernetes.Store.FindAll(AwaitsAutomaticAction).IsEmpty)
+        if (IsAutomaticActionPending())
             return false;
         var running = Environment.Recorder.Pump?.InProgress.ToList() ?? [];
         if (running.Count == 0 && (await FindProblemsAsync()).IsEmpty)
