@@ -19,10 +19,18 @@ internal sealed class UrgentMoveStep(RebalanceStep rebalance) : IClusterStep
             snapshot.FindEffect<ClusterEffect.MovePartitions>() is { UnavailableBrokers.IsEmpty: true } moves
             && (snapshot.Nodes.AwaitsOnlyLostMachines || DrainsUnreadyBroker(moves, snapshot.Nodes))
             && !AwaitsRepair(snapshot);
-        return isDue
+        return isDue || MayHaveLeftovers(snapshot)
             ? rebalance.ExecuteAsync(run, snapshot, cancellationToken)
             : Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot));
     }
+
+    /// <summary>
+    /// Without moves, the rebalance step only removes the annotations that a crash left behind. Their removal must not
+    /// wait for an unready node either.
+    /// </summary>
+    private static bool MayHaveLeftovers(ClusterSnapshot snapshot) =>
+        snapshot.FindEffect<ClusterEffect.MovePartitions>() is null
+        && snapshot.Nodes.Roles.Any(role => !role.Unready.IsEmpty);
 
     private static bool DrainsUnreadyBroker(ClusterEffect.MovePartitions moves, ClusterNodes nodes) =>
         moves.Scaling is null
