@@ -145,6 +145,7 @@ public sealed class Handovers
         if (removed.Count == 0)
             return deletion;
         var oldest = removed
+            .Where(other => !LacksOnlyAdoption(other, old))
             .Append(old)
             .MinBy(resource => (resource.IsYielding(), Duplicates.AgeOf(resource, _observed)))!;
         return oldest.Key == old.Key
@@ -155,6 +156,17 @@ public sealed class Handovers
             )
             : Of(deletion, oldest.Key.ToString());
     }
+
+    /// <summary>
+    /// Returns whether a removed resource keeps the object only because it has not adopted it yet. A handover to it
+    /// would leave the object without a resource.
+    /// </summary>
+    /// <param name="old">A resource that may delete the object.</param>
+    private bool LacksOnlyAdoption(Resource removed, Resource old) =>
+        removed is IServerObject { AdoptedName: null }
+        && removed.TryParentKey() == old.TryParentKey()
+        && Pruning.PlanOne(removed.Key, _revision.Commit, _observed) is { Blocked: null } deletion
+        && deletion.Effects.Any(effect => effect is IRetainEffect and not Effect.LeaveInKafka);
 
     private bool IsReady(Resource successor) =>
         _observed.Find(ResourceKinds.ObjectOf(successor.Key)) is { IsTerminating: false } live

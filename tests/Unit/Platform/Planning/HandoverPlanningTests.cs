@@ -130,6 +130,28 @@ public sealed class HandoverPlanningTests
         Assert.Equal(RiskClass.DataLoss, ChangeOf(OldTopic).Risk);
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData(""" ,"deletionPolicy":"Retain" """, true)]
+    [InlineData(""" ,"deletionProtection":true """, true)]
+    public void Successor_that_is_removed_before_it_adopts_the_topic_keeps_it_only_on_request(string spec, bool isKept)
+    {
+        var successor = Dependent("KafkaTopic", "old", "renamed", $$""" "topicName":"orders" {{spec}} """);
+        _world
+            .HasInGit(OldCluster)
+            .Has(successor, (Action<JsonObject>)Newer + (json => json.Remove("status")))
+            .Has(OldTopic, (Action<JsonObject>)Ready + Yielding);
+
+        var deletion = ChangeOf(OldTopic);
+
+        Assert.Equal(isKept, Handovers.IsHandover(deletion));
+        Assert.Equal(isKept ? null : "DependentDeletionPending", deletion.Blocked?.Code);
+        Assert.DoesNotContain(ChangeOf(successor).Effects, effect => effect is TopicEffect.DeleteTopic);
+
+        static void Yielding(JsonObject json) =>
+            json["status"]!["conditions"]!.AsArray().Add(ExternalWorld.Condition("Blocked", "True", "HandoverPending"));
+    }
+
     [Fact]
     public void Move_of_a_cluster_that_also_cuts_a_retention_is_rated()
     {
