@@ -27,10 +27,11 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
     {
         if (FindRecord(live, request) is not { } automatic)
             return;
+        // An empty value remains if a worker has crashed while it removed a completed request.
         var isApplied =
             request == ClusterRequest.Replace
                 ? $"{NodeReplacement.RecordedIn(live)?.NodeId}" == automatic.Value
-                : request.ValueIn(live) == automatic.Value;
+                : request.ValueIn(live) == automatic.Value || live.Annotation(request.Annotation) is "";
         var result =
             isApplied && !isWithdrawn
                 ? AutomaticActionResult.Of(automatic.Action, ActionOutcome.Completed)
@@ -38,6 +39,9 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
                 {
                     EndedAt = Now,
                 };
+        // After a change of worker, the loop may never have seen the request in its cache.
+        if (result.Outcome == ActionOutcome.Completed)
+            statuses.Update(live, status => status.WithRequest(automatic));
         statuses.Update(live, status => status.WithResult(result));
     }
 
@@ -64,9 +68,31 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
                 let result = AutomaticActionResult.Of(automatic.Action, ActionOutcome.Failed)
                 where !results.Any(known => known.IsSameAction(result) && known.Outcome != ActionOutcome.Failed)
                 select End(result, failure, outcome);
-            return ended.Concat(failed).Aggregate(status, (updated, result) => updated.WithResult(result));
+            var recovered = FindLostResults(status, run, live)
+                .Where(_ => outcome is Outcome.Applied or Outcome.Unchanged)
+                .Select(result => End(result, failure: null, outcome));
+            return ended
+                .Concat(failed)
+                .Concat(recovered)
+                .Aggregate(status, (updated, result) => updated.WithResult(result));
         });
     }
+
+    /// <summary>
+    /// A worker that crashes just after the removal of a request loses the result. The change is delivered again, and
+    /// the status still has the action that caused it.
+    /// </summary>
+    private static IEnumerable<AutomaticActionResult> FindLostResults(
+        AutomationStatus status,
+        ClusterRun run,
+        KubeObject live
+    ) =>
+        from action in status.Actions ?? []
+        where action.State == ActionState.Requested && action.Reason == run.Request.Cause.Reason
+        where !ClusterRequest.All.Any(request => FindRecord(live, request)?.Action.Feature == action.Feature)
+        let result = AutomaticActionResult.Of(action, ActionOutcome.Completed)
+        where status.Results?.Any(result.IsSameAction) != true
+        select result;
 
     /// <summary>Also returns the record of a request that a user has removed or overwritten.</summary>
     private static AutomaticRequest? FindRecord(KubeObject live, ClusterRequest request)

@@ -83,7 +83,10 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes, ActionResu
             request.ValueIn(live) is null
             && (live.Annotation(request.Annotation) ?? live.Annotation(request.ReasonAnnotation)) is not null
         )
-            await TryWithdrawAsync(live, request, cancellationToken);
+        {
+            var isWithdrawn = live.Annotation(request.Annotation) is null;
+            await TryClearAsync(live, request, isWithdrawn, cancellationToken);
+        }
     }
 
     private async Task<bool> TryClearAsync(
