@@ -29,6 +29,12 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
     /// <summary>Whether a broker may still report removed ACLs, so that they are added in two requests.</summary>
     public bool HasOldMetadata { get; init; }
 
+    /// <summary>Whether the worker crashes before it writes a status, which may have the result of an action.</summary>
+    public bool HasLostStatus { get; init; }
+
+    /// <summary>Whether a pod is deleted so late that it starts with the files of the next commit.</summary>
+    public bool HasLateRestart { get; init; }
+
     /// <summary>Whether the next commit interrupts the operation.</summary>
     private bool IsInterrupted => References.Length > 1;
 
@@ -65,6 +71,8 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
         return differences
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
             .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
+            .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
+            .Where(difference => !(HasLostStatus && TimingDifferences.IsResultOfAction(difference)))
             .Select(difference => new Failure($"the final state differs in {difference.Category}", $"{difference}"));
     }
 

@@ -75,6 +75,24 @@ internal static partial class TimingDifferences
         return gaps.Count > 0 && gaps.TrueForAll(gap => deletedTopics.Contains(gap.Text("topic")));
     }
 
+    /// <summary>
+    /// Returns whether a missing dynamic setting is in the brokers' file. A broker that has started with that file does
+    /// not need the dynamic value.
+    /// </summary>
+    public static bool IsReadFromFile(SnapshotDifference difference, RunOutcome outcome)
+    {
+        if (difference is not { Left: { } value, Right: null } || ObjectName.Parse(difference.Name).Sort != "broker")
+            return false;
+        var line = $"{difference.Path.Replace("config.", "", StringComparison.Ordinal)}={value}";
+        return outcome
+            .Snapshot.Under("kubernetes/ConfigMap/")
+            .Any(map => map.Value.Text("data", "server.properties")?.Split('\n').Contains(line) == true);
+    }
+
+    /// <summary>A worker has the result of an automatic action only in memory until it writes the status.</summary>
+    public static bool IsResultOfAction(SnapshotDifference difference) =>
+        difference.Path.StartsWith("status.automation.results", StringComparison.Ordinal);
+
     /// <summary>A duplicate is denied once its cluster ID is known. Before that, it is created and blocked.</summary>
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
         reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";

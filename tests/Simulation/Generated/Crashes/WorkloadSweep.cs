@@ -102,6 +102,8 @@ internal sealed class WorkloadSweep
         {
             HasOutdatedView = fault is Fault.HiddenEvents,
             HasOldMetadata = fault is Fault.KafkaLagsAtNextCommit,
+            HasLostStatus = fault is Fault.CrashBefore { Write.Kind: "status KafkaCluster" },
+            HasLateRestart = fault is Fault.Freeze { Write.Kind: "delete Pod" },
         };
         return fault.NextCommit == NextCommit.DuringFault
             ? expectation.Or(ReferenceOf(reference with { HasStep = false }).Outcome)
