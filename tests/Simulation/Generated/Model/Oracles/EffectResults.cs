@@ -130,7 +130,9 @@ internal static class EffectResults
                 name => step.After.Get($"{server}/topic/{name}"),
                 plan with
                 {
-                    Moves = plan.Moves.RemoveAll(move => IsDeletedAsPlanned(step, move.Topic)),
+                    Moves = plan.Moves.RemoveAll(move =>
+                        IsDeletedAsPlanned(step, move.Topic) || IsRemovedCanary(step, $"{server}/topic/{move.Topic}")
+                    ),
                 }
             ),
             _ => null,
@@ -236,6 +238,10 @@ internal static class EffectResults
         step.Preview!.Plan.Changes.SelectMany(change => change.Effects)
             .OfType<TopicEffect.DeleteTopic>()
             .Any(delete => delete.Topic == topic);
+
+    /// <summary>A commit that disables the canary deletes its topic too.</summary>
+    private static bool IsRemovedCanary(StepRecord step, string topic) =>
+        BackgroundWrites.IsCanaryTopic(topic) && !step.After.Get(topic).Exists();
 
     private static string? FindUnmoved(Func<string, JsonElement> topic, MovePlan plan) =>
         plan
