@@ -47,7 +47,7 @@ internal sealed class RestartInvariants(SimulatedKubernetes api, SimulatedKafka 
                 otherPod != key
                 && ObjectOwner.Of(otherPod) == ObjectOwner.Of(key)
                 && KafkaPodState.FailureReasonOf(live) is null
-                && !(live.Label(MetadataKeys.Role) == "broker" && IsEmptyBrokerOnLostMachine(otherPod))
+                && !(live.Label(MetadataKeys.Role) == "broker" && IsExpendableOnLostMachine(otherPod))
                 && !recorder.WasRecentlyDisrupted
             )
                 recorder.RecordViolation($"{key} was restarted while {otherPod} was still restarting");
@@ -115,12 +115,19 @@ internal sealed class RestartInvariants(SimulatedKubernetes api, SimulatedKafka 
         }
     }
 
-    /// <summary>Other brokers do not wait for such a broker, because no client depends on it.</summary>
-    private bool IsEmptyBrokerOnLostMachine(ObjectKey key) =>
+    /// <summary>Brokers do not wait for an empty broker or a spare voter, because no client depends on it.</summary>
+    private bool IsExpendableOnLostMachine(ObjectKey key) =>
         api.Store.Find(key)?.Object is { } pod
-        && pod.Label(MetadataKeys.Role) == "broker"
         && PodProblems.IsMachineNotReady(pod)
-        && kafka
+        && pod.Label(MetadataKeys.Role) switch
+        {
+            "broker" => IsEmptyBroker(key),
+            "controller" or "zookeeper" => HasSpareVoter(key),
+            _ => false,
+        };
+
+    private bool IsEmptyBroker(ObjectKey key) =>
+        kafka
             .Cluster(ObjectOwner.Of(key))
             .TopicsOn(Pods.OrdinalOf(key.Name)!.Value)
             .All(topic => topic == CanaryTopic.Name);
