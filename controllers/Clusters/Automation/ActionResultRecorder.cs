@@ -60,6 +60,7 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
             // The failure of a commit says nothing about an action that its change has completed.
             var ended = results
                 .Where(result => result.EndedAt is null)
+                .Concat(FindLostResults(results, run, live))
                 .Select(result => End(result, run.IsRepair ? failure : null, outcome));
             var failed =
                 from request in ClusterRequest.All
@@ -68,30 +69,26 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
                 let result = AutomaticActionResult.Of(automatic.Action, ActionOutcome.Failed)
                 where !results.Any(known => known.IsSameAction(result) && known.Outcome != ActionOutcome.Failed)
                 select End(result, failure, outcome);
-            var recovered = FindLostResults(status, run, live)
-                .Where(_ => outcome is Outcome.Applied or Outcome.Unchanged)
-                .Select(result => End(result, failure: null, outcome));
-            return ended
-                .Concat(failed)
-                .Concat(recovered)
-                .Aggregate(status, (updated, result) => updated.WithResult(result));
+            return ended.Concat(failed).Aggregate(status, (updated, result) => updated.WithResult(result));
         });
     }
 
     /// <summary>
     /// A worker that crashes just after the removal of a request loses the result. The change is delivered again, and
-    /// the status still has the action that caused it.
+    /// the status still has the action that caused it or that was requested during it.
     /// </summary>
+    /// <param name="live">Supplies the actions, so that they are not newer than the annotations.</param>
     private static IEnumerable<AutomaticActionResult> FindLostResults(
-        AutomationStatus status,
+        IReadOnlyList<AutomaticActionResult> known,
         ClusterRun run,
         KubeObject live
     ) =>
-        from action in status.Actions ?? []
-        where action.State == ActionState.Requested && action.Reason == run.Request.Cause.Reason
+        from action in AutomationStatus.Of(live)?.Actions ?? []
+        where action.State == ActionState.Requested
+        where action.Reason == run.Request.Cause.Reason || action.Since >= run.Request.PublishedAt
         where !ClusterRequest.All.Any(request => FindRecord(live, request)?.Action.Feature == action.Feature)
         let result = AutomaticActionResult.Of(action, ActionOutcome.Completed)
-        where status.Results?.Any(result.IsSameAction) != true
+        where !known.Any(result.IsSameAction)
         select result;
 
     /// <summary>Also returns the record of a request that a user has removed or overwritten.</summary>
