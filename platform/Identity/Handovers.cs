@@ -141,11 +141,11 @@ public sealed class Handovers
         var removed = Declarations
             .FindOthers(old, _observed)
             .Where(other => other.Metadata.DeletionTimestamp is null && IsPruned(other, _revision, _observed))
+            .Where(other => !LacksOnlyAdoption(other, old))
             .ToList();
         if (removed.Count == 0)
             return deletion;
         var oldest = removed
-            .Where(other => !LacksOnlyAdoption(other, old))
             .Append(old)
             .MinBy(resource => (resource.IsYielding(), Duplicates.AgeOf(resource, _observed)))!;
         return oldest.Key == old.Key
@@ -159,7 +159,7 @@ public sealed class Handovers
 
     /// <summary>
     /// Returns whether a removed resource keeps the object only because it has not adopted it yet. A handover to it
-    /// would leave the object without a resource.
+    /// would leave the object without a resource, and a wait for it would postpone the start of a deletion delay.
     /// </summary>
     /// <param name="old">A resource that may delete the object.</param>
     private bool LacksOnlyAdoption(Resource removed, Resource old) =>

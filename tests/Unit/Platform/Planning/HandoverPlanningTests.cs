@@ -145,7 +145,7 @@ public sealed class HandoverPlanningTests
         var deletion = ChangeOf(OldTopic);
 
         Assert.Equal(isKept, Handovers.IsHandover(deletion));
-        Assert.Equal(isKept ? null : "DependentDeletionPending", deletion.Blocked?.Code);
+        Assert.Null(deletion.Blocked);
         Assert.DoesNotContain(ChangeOf(successor).Effects, effect => effect is TopicEffect.DeleteTopic);
 
         static void Yielding(JsonObject json) =>
