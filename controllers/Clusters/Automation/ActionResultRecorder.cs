@@ -60,7 +60,6 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
             // The failure of a commit says nothing about an action that its change has completed.
             var ended = results
                 .Where(result => result.EndedAt is null)
-                .Concat(FindLostResults(results, run, live))
                 .Select(result => End(result, run.IsRepair ? failure : null, outcome));
             var failed =
                 from request in ClusterRequest.All
@@ -72,24 +71,6 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
             return ended.Concat(failed).Aggregate(status, (updated, result) => updated.WithResult(result));
         });
     }
-
-    /// <summary>
-    /// A worker that crashes just after the removal of a request loses the result. The change is delivered again, and
-    /// the status still has the action that caused it or that was requested during it.
-    /// </summary>
-    /// <param name="live">Supplies the actions, so that they are not newer than the annotations.</param>
-    private static IEnumerable<AutomaticActionResult> FindLostResults(
-        IReadOnlyList<AutomaticActionResult> known,
-        ClusterRun run,
-        KubeObject live
-    ) =>
-        from action in AutomationStatus.Of(live)?.Actions ?? []
-        where action.State == ActionState.Requested
-        where action.Reason == run.Request.Cause.Reason || action.Since >= run.Request.PublishedAt
-        where !ClusterRequest.All.Any(request => FindRecord(live, request)?.Action.Feature == action.Feature)
-        let result = AutomaticActionResult.Of(action, ActionOutcome.Completed)
-        where !known.Any(result.IsSameAction)
-        select result;
 
     /// <summary>Also returns the record of a request that a user has removed or overwritten.</summary>
     private static AutomaticRequest? FindRecord(KubeObject live, ClusterRequest request)

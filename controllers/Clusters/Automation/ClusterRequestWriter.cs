@@ -3,6 +3,8 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -84,7 +86,10 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes, ActionResu
             && (live.Annotation(request.Annotation) ?? live.Annotation(request.ReasonAnnotation)) is not null
         )
         {
-            var isWithdrawn = live.Annotation(request.Annotation) is null;
+            // An empty value means completion only if the worker has written it.
+            var users = FieldOwners.Of(live, [new FieldDelta(request.Path, null, null)]);
+            var isWithdrawn =
+                live.Annotation(request.Annotation) is null || users.Any(user => user.Manager != request.Manager);
             await TryClearAsync(live, request, isWithdrawn, cancellationToken);
         }
     }
