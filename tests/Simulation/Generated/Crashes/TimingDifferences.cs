@@ -76,12 +76,14 @@ internal static partial class TimingDifferences
     }
 
     /// <summary>
-    /// Returns whether a missing dynamic setting is in the brokers' file. A broker that has started with that file does
-    /// not need the dynamic value.
+    /// Returns whether a missing dynamic setting is in the file of a cluster's only broker. It has started with that
+    /// file, so it does not need the dynamic value.
     /// </summary>
     public static bool IsReadFromFile(SnapshotDifference difference, RunOutcome outcome)
     {
         if (difference is not { Left: { } value, Right: null } || ObjectName.Parse(difference.Name).Sort != "broker")
+            return false;
+        if (outcome.Snapshot.Get($"kafka/{ObjectName.Parse(difference.Name).Scope}/cluster").Items("brokers").Count > 1)
             return false;
         var line = $"{difference.Path.Replace("config.", "", StringComparison.Ordinal)}={value}";
         return outcome
@@ -89,9 +91,23 @@ internal static partial class TimingDifferences
             .Any(map => map.Value.Text("data", "server.properties")?.Split('\n').Contains(line) == true);
     }
 
-    /// <summary>A worker has the result of an automatic action only in memory until it writes the status.</summary>
-    public static bool IsResultOfAction(SnapshotDifference difference) =>
-        difference.Path.StartsWith("status.automation.results", StringComparison.Ordinal);
+    /// <summary>
+    /// A worker has the result of an automatic action only in memory until it writes the status. A result may therefore
+    /// be missing or have no end, but it may not be wrong or additional.
+    /// </summary>
+    public static bool LacksResultOfAction(SnapshotDifference difference, RunOutcome reference, RunOutcome outcome)
+    {
+        if (!difference.Path.StartsWith("status.automation.results", StringComparison.Ordinal))
+            return false;
+        var expected = ResultsOf(reference);
+        return ResultsOf(outcome).TrueForAll(expected.Remove);
+
+        List<string> ResultsOf(RunOutcome run) =>
+            run
+                .Snapshot.Get(difference.Name)
+                .Items("status", "automation", "results")
+                .ConvertAll(result => $"{result.Text("action")}, {result.Text("reason")}: {result.Text("outcome")}");
+    }
 
     /// <summary>A duplicate is denied once its cluster ID is known. Before that, it is created and blocked.</summary>
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
