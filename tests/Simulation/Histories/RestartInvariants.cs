@@ -122,9 +122,21 @@ internal sealed class RestartInvariants(SimulatedKubernetes api, SimulatedKafka 
         && pod.Label(MetadataKeys.Role) switch
         {
             "broker" => IsEmptyBroker(key),
-            "controller" or "zookeeper" => HasSpareVoter(key),
+            "controller" or "zookeeper" => HasReadyMajority(pod),
             _ => false,
         };
+
+    private bool HasReadyMajority(KubeObject voter)
+    {
+        var ready = api
+            .Store.List(ResourceType.Pods, voter.Key.Namespace)
+            .Items.Count(pod =>
+                ObjectOwner.Of(pod.Key) == ObjectOwner.Of(voter.Key)
+                && pod.Label(MetadataKeys.Role) == voter.Label(MetadataKeys.Role)
+                && Pods.IsReady(pod)
+            );
+        return 2 * ready > StatefulSetOf(voter.Key)?.At("spec", "replicas")?.GetInt32();
+    }
 
     private bool IsEmptyBroker(ObjectKey key) =>
         kafka
