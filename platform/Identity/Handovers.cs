@@ -55,6 +55,11 @@ public sealed class Handovers
             ? reason
             : null;
 
+    /// <summary>Returns whether a deletion waits only for the removal of another resource of the same object.</summary>
+    internal static bool AwaitsOtherResource(Change deletion, KubeObject live) =>
+        deletion.Blocked?.Code == OrderingBlocks.DependentDeletionPending
+        && Declarations.ReadServerObject(live) is not null;
+
     /// <summary>Returns whether a source contains the resource, or it exists and is not managed by Git.</summary>
     internal static bool IsDeclared(ResourceKey key, Revision revision, ObservedState observed) =>
         revision.Resources.ContainsKey(key)

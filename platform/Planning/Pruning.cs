@@ -36,9 +36,22 @@ internal static class Pruning
         )
             return deletions;
         var delayed = deletions.ConvertAll(deletion =>
-            deletion.Blocked is null ? DeletionDelays.Apply(deletion, revision, observed) : deletion
+            MayStartDelay(deletion, observed) ? DeletionDelays.Apply(deletion, revision, observed) : deletion
         );
         return [.. DeletionDelays.HoldReferenced(DeletionDelays.HoldServers(delayed, observed), observed)];
+    }
+
+    /// <summary>
+    /// A deletion that waits only for another resource of the same object starts its delay too. The same commit could
+    /// otherwise shorten the delay, or delete the server's users and backups, during that wait.
+    /// </summary>
+    private static bool MayStartDelay(Change deletion, ObservedState observed)
+    {
+        if (deletion.Blocked is null)
+            return true;
+        var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
+        return Handovers.AwaitsOtherResource(deletion, live)
+            && (!DeletionDelays.HasStarted(live) || ReportedBlock.Of(live)!.Reason.Code == DeletionDelays.Reason);
     }
 
     private static IEnumerable<Change> PlanImmediate(

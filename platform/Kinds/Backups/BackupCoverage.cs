@@ -51,7 +51,8 @@ public static class BackupCoverage
         var uncovered = (
             from deletion in deletions
             let isDelayed = DeletionDelays.IsWaiting(deletion, observed)
-            let isImminent = deletion.Blocked is null || UnknownHeads.IsCauseOf(deletion.Blocked)
+            let isImminent = deletion.Blocked is null or { Code: OrderingBlocks.DependentDeletionPending }
+                || UnknownHeads.IsCauseOf(deletion.Blocked)
             where isDelayed || (isImminent && backup is not null)
             where deletion.Effects.Contains(checkpoint)
             from effect in deletion.Effects.OfType<TopicEffect.DeleteTopic>()

@@ -130,6 +130,21 @@ public sealed class HandoverPlanningTests
         Assert.Equal(RiskClass.DataLoss, ChangeOf(OldTopic).Risk);
     }
 
+    [Fact]
+    public void Commit_that_removes_two_resources_of_a_topic_cannot_also_remove_its_delay()
+    {
+        var world = new World()
+            .Has(Cluster("old", "127.0.0.1:9092", """ ,"deletionDelay":"24h" """), Connected("c1"))
+            .Has(OldTopic, Ready)
+            .Has(Topic("old", name: "abandoned"), (Action<JsonObject>)Ready + Newer)
+            .HasInGit(OldCluster);
+
+        var changes = world.Plan().Changes.ToDictionary(change => change.Key);
+
+        Assert.Equal(TimeSpan.FromHours(24), changes[OldTopic.Key].Delay);
+        Assert.Equal("DependentDeletionPending", changes[OldCluster.Key].Blocked?.Code);
+    }
+
     [Theory]
     [InlineData("", false)]
     [InlineData(""" ,"deletionPolicy":"Retain" """, true)]
