@@ -1,10 +1,8 @@
-using System.Text.Json;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Clusters.Automation;
@@ -18,32 +16,48 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
     private DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
 
     /// <summary>
-    /// Records the removal of a request. A completed action ends only with its change, because clients are still
-    /// affected while a replaced node starts.
+    /// Returns the record of an automatic request with the result of its removal, or null if there is no record. A
+    /// completed action ends only with its change, because clients are still affected while a replaced node starts.
     /// </summary>
     /// <param name="live">The cluster before the removal.</param>
-    /// <param name="isWithdrawn">Whether a loop has removed the request, instead of the step that applies it.</param>
-    public void RecordRemoval(KubeObject live, ClusterRequest request, bool isWithdrawn)
+    /// <param name="isWithdrawn">Whether a loop removes the request, instead of the step that applies it.</param>
+    public AutomaticRequest? Conclude(KubeObject live, ClusterRequest request, bool isWithdrawn)
     {
-        if (FindRecord(live, request) is not { } automatic)
-            return;
-        // An empty value remains if a worker has crashed while it removed a completed request.
+        var record = request.FindRecord(live);
+        if (record is not { Result: null })
+            return record;
+        // An empty value without a result remains if a worker of an earlier release has crashed during the removal.
         var isApplied =
             request == ClusterRequest.Replace
-                ? $"{NodeReplacement.RecordedIn(live)?.NodeId}" == automatic.Value
-                : request.ValueIn(live) == automatic.Value || live.Annotation(request.Annotation) is "";
+                ? $"{NodeReplacement.RecordedIn(live)?.NodeId}" == record.Value
+                : request.ValueIn(live) == record.Value || live.Annotation(request.Annotation) is "";
         var result =
             isApplied && !isWithdrawn
-                ? AutomaticActionResult.Of(automatic.Action, ActionOutcome.Completed)
-                : AutomaticActionResult.Of(automatic.Action, ActionOutcome.Canceled) with
+                ? AutomaticActionResult.Of(record.Action, ActionOutcome.Completed)
+                : AutomaticActionResult.Of(record.Action, ActionOutcome.Canceled) with
                 {
                     EndedAt = Now,
                 };
-        // After a change of worker, the loop may never have seen the request in its cache.
-        if (result.Outcome == ActionOutcome.Completed)
-            statuses.Update(live, status => status.WithRequest(automatic));
-        statuses.Update(live, status => status.WithResult(result));
+        return record with { Result = result, RemovedAt = Now };
     }
+
+    /// <summary>Adds the result of a concluded record to the status, unless the status has it already.</summary>
+    public void Record(KubeObject live, AutomaticRequest record) => statuses.Update(live, status =>
+        {
+            if (record.Result is not { } result || record.IsReportedIn(status))
+                return status;
+            // After a change of worker, the loop may never have seen the request in its cache.
+            var requested = result.Outcome == ActionOutcome.Completed ? status.WithRequest(record) : status;
+            return requested.WithResult(result);
+        });
+
+    /// <summary>Ends the completed actions whose change no worker applies any longer.</summary>
+    public void EndAbandoned(KubeObject live) =>
+        statuses.Update(live, status =>
+            (status.Results ?? [])
+                .Where(result => result.EndedAt is null)
+                .Aggregate(status, (updated, result) => updated.WithResult(result with { EndedAt = Now }))
+        );
 
     /// <summary>Ends the actions that a change has taken, and those that it has failed to take.</summary>
     public void RecordOutcome(ClusterRun run, Outcome outcome)
@@ -70,24 +84,6 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
                 select End(result, failure, outcome);
             return ended.Concat(failed).Aggregate(status, (updated, result) => updated.WithResult(result));
         });
-    }
-
-    /// <summary>Also returns the record of a request that a user has removed or overwritten.</summary>
-    private static AutomaticRequest? FindRecord(KubeObject live, ClusterRequest request)
-    {
-        try
-        {
-            var json = live.Annotation(request.ReasonAnnotation) ?? "null";
-            return
-                JsonSerializer.Deserialize<AutomaticRequest>(json, ResourceJson.Options)
-                    is { Value: not null, Action: not null } record
-                ? record
-                : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
     }
 
     private AutomaticActionResult End(AutomaticActionResult result, string? failure, Outcome outcome) =>

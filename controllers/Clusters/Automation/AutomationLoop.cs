@@ -47,6 +47,9 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             return LoopResult.Done;
         }
 
+        // A new request would overwrite the result of the last one, which the status does not have yet.
+        if (advice.Request.FindRecord(item.Live) is { Result: not null })
+            return LoopResult.Retry;
         var requested = new AutomaticRequest(advice.Value, action!);
         if (!await context.Requests.TrySetAsync(item.Live, advice.Request, requested, cancellationToken))
             return LoopResult.Retry;

@@ -15,6 +15,7 @@ internal static class AutomationServices
             .AddSingleton<AutomationContext>()
             .AddSingleton<AutomationStatusCache>()
             .AddSingleton<ClusterRequestWriter>()
+            .AddLoop<ActionResultLoop>()
             .AddSingleton<FailureObserver>()
             .AddSingleton<NodeReplacementStep>()
             .AddLoop<SelfHealingLoop>()

@@ -60,19 +60,35 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes, ActionResu
         CancellationToken cancellationToken
     )
     {
-        var annotations = new JsonObject { [request.Annotation] = "" };
-        if (request.FindAutomatic(live) is not null)
-            annotations[request.ReasonAnnotation] = live.Annotation(request.ReasonAnnotation);
-        if (!await TryApplyAsync(live, request, annotations, cancellationToken))
+        var record = results.Conclude(live, request, isWithdrawn: false);
+        var annotations = AnnotationsOf(request, record) ?? [];
+        annotations[request.Annotation] = "";
+        if (await TryWriteAsync(live, request, annotations, cancellationToken) is not { } emptied)
             return false;
-        results.RecordRemoval(live, request, isWithdrawn: false);
-        await kubernetes.ApplyAsync(
-            live.ToApplyPatch("metadata", []),
-            new ApplyOptions(request.Manager),
-            cancellationToken
-        );
+        if (record is null)
+        {
+            await kubernetes.ApplyAsync(
+                live.ToApplyPatch("metadata", []),
+                new ApplyOptions(request.Manager),
+                cancellationToken
+            );
+            return true;
+        }
+
+        results.Record(live, record);
+        // After a conflict, the empty value is removed together with the record.
+        await TryWriteAsync(emptied, request, AnnotationsOf(request, record), cancellationToken);
         return true;
     }
+
+    /// <summary>
+    /// Removes the record of a request that has ended, and the empty value that a crash may have left.
+    /// </summary>
+    public Task<bool> TryRemoveRecordAsync(
+        KubeObject live,
+        ClusterRequest request,
+        CancellationToken cancellationToken
+    ) => TryApplyAsync(live, request, annotations: null, cancellationToken);
 
     /// <summary>Removes an automatic request that is no longer needed.</summary>
     public Task<bool> TryWithdrawAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken) =>
@@ -81,8 +97,10 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes, ActionResu
     /// <summary>Removes the reason of a request that a user has withdrawn, or an empty value after a crash.</summary>
     public async Task RemoveLeftoversAsync(KubeObject live, ClusterRequest request, CancellationToken cancellationToken)
     {
+        // The record of a request that has ended stays until ActionResultLoop removes it.
         if (
             request.ValueIn(live) is null
+            && request.FindRecord(live) is not { Result: not null }
             && (live.Annotation(request.Annotation) ?? live.Annotation(request.ReasonAnnotation)) is not null
         )
         {
@@ -101,13 +119,28 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes, ActionResu
         CancellationToken cancellationToken
     )
     {
-        if (!await TryApplyAsync(live, request, annotations: null, cancellationToken))
+        var record = results.Conclude(live, request, isWithdrawn);
+        if (!await TryApplyAsync(live, request, AnnotationsOf(request, record), cancellationToken))
             return false;
-        results.RecordRemoval(live, request, isWithdrawn);
+        if (record is not null)
+            results.Record(live, record);
         return true;
     }
 
+    private static JsonObject? AnnotationsOf(ClusterRequest request, AutomaticRequest? record) =>
+        record is null
+            ? null
+            : new() { [request.ReasonAnnotation] = JsonSerializer.Serialize(record, ResourceJson.Options) };
+
     private async Task<bool> TryApplyAsync(
+        KubeObject live,
+        ClusterRequest request,
+        JsonObject? annotations,
+        CancellationToken cancellationToken
+    ) => await TryWriteAsync(live, request, annotations, cancellationToken) is not null;
+
+    /// <returns>The cluster after the write, or null after a conflict.</returns>
+    private async Task<KubeObject?> TryWriteAsync(
         KubeObject live,
         ClusterRequest request,
         JsonObject? annotations,
@@ -119,16 +152,15 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes, ActionResu
             metadata["annotations"] = annotations;
         try
         {
-            await kubernetes.ApplyAsync(
+            return await kubernetes.ApplyAsync(
                 live.ToApplyPatch("metadata", metadata),
                 new ApplyOptions(request.Manager),
                 cancellationToken
             );
-            return true;
         }
         catch (KubernetesApiException failure) when (failure.IsConflict)
         {
-            return false;
+            return null;
         }
     }
 }

@@ -39,10 +39,13 @@ public sealed record ClusterRequest(string Annotation, string ReasonAnnotation, 
 
     /// <returns>Null if nothing is requested, or if a user has set the current value.</returns>
     public AutomaticRequest? FindAutomatic(KubeObject? live) =>
+        FindRecord(live) is { Result: null } request && request.Value == ValueIn(live) ? request : null;
+
+    /// <summary>Also returns the record of a request that has ended, or that a user has removed or overwritten.</summary>
+    public AutomaticRequest? FindRecord(KubeObject? live) =>
         AnnotationJson.TryRead<AutomaticRequest>(live?.Annotation(ReasonAnnotation))
-            is { Value: not null, Action: not null } request
-        && request.Value == ValueIn(live)
-            ? request
+            is { Value: not null, Action: not null } record
+            ? record
             : null;
 
     internal Cause CauseOf(ResourceDifference difference) =>

@@ -29,9 +29,6 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
     /// <summary>Whether a broker may still report removed ACLs, so that they are added in two requests.</summary>
     public bool HasOldMetadata { get; init; }
 
-    /// <summary>Whether the worker crashes, and so loses what it has not written to a status yet.</summary>
-    public bool HasWorkerCrash { get; init; }
-
     /// <summary>Whether a pod is deleted so late that it starts with the files of the next commit.</summary>
     public bool HasLateRestart { get; init; }
 
@@ -72,9 +69,6 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
             .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
             .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
-            .Where(difference =>
-                !(HasWorkerCrash && TimingDifferences.LacksResultOfAction(difference, References[0], outcome))
-            )
             .Select(difference => new Failure($"the final state differs in {difference.Category}", $"{difference}"));
     }
 

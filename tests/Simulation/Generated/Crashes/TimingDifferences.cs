@@ -91,24 +91,6 @@ internal static partial class TimingDifferences
             .Any(map => map.Value.Text("data", "server.properties")?.Split('\n').Contains(line) == true);
     }
 
-    /// <summary>
-    /// A worker has the result of an automatic action only in memory until it writes the status. A result may therefore
-    /// be missing or have no end, but it may not be wrong or additional.
-    /// </summary>
-    public static bool LacksResultOfAction(SnapshotDifference difference, RunOutcome reference, RunOutcome outcome)
-    {
-        if (!difference.Path.StartsWith("status.automation.results", StringComparison.Ordinal))
-            return false;
-        var expected = ResultsOf(reference);
-        return ResultsOf(outcome).TrueForAll(expected.Remove);
-
-        List<string> ResultsOf(RunOutcome run) =>
-            run
-                .Snapshot.Get(difference.Name)
-                .Items("status", "automation", "results")
-                .ConvertAll(result => $"{result.Text("action")}, {result.Text("reason")}: {result.Text("outcome")}");
-    }
-
     /// <summary>A duplicate is denied once its cluster ID is known. Before that, it is created and blocked.</summary>
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
         reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";

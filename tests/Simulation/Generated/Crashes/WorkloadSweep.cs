@@ -102,9 +102,7 @@ internal sealed class WorkloadSweep
         {
             HasOutdatedView = fault is Fault.HiddenEvents,
             HasOldMetadata = fault is Fault.KafkaLagsAtNextCommit,
-            HasWorkerCrash =
-                fault is Fault.CrashBefore or Fault.CrashAfter or Fault.StaleSuccessor
-                && fault.Write.Process == ControlledProcess.Worker,
+
             HasLateRestart = fault is Fault.Freeze { Write.Kind: "delete Pod" },
         };
         return fault.NextCommit == NextCommit.DuringFault
