@@ -16,7 +16,7 @@ public static class DeletionDelays
     /// <summary>The reason of a deletion that waits for its deadline.</summary>
     public const string Reason = "DeletionDelayed";
 
-    /// <summary>The reason that a worker reports after the deadline. No plan contains it.</summary>
+    /// <summary>The reason that a worker reports after the deadline. A plan never introduces it.</summary>
     public const string Due = "DeletionDue";
 
     /// <summary>The reason of a change that must follow the delayed deletion of another resource.</summary>
@@ -148,9 +148,9 @@ public static class DeletionDelays
     internal static IEnumerable<Change> HoldServers(List<Change> deletions, ObservedState observed)
     {
         var removed = deletions.Select(deletion => deletion.Key).ToHashSet();
-        var held = deletions
-            .Where(deletion => IsWaiting(deletion, observed))
-            .SelectMany(deletion => AncestorsOf(deletion, observed))
+        var waiting = deletions.Where(deletion => IsWaiting(deletion, observed)).ToDictionary(deletion => deletion.Key);
+        var held = waiting
+            .Values.SelectMany(deletion => AncestorsOf(deletion, observed))
             .Where(removed.Contains)
             .ToHashSet();
         return held.Count == 0 ? deletions : deletions.Select(HoldIfNeeded);
@@ -160,6 +160,7 @@ public static class DeletionDelays
             if (
                 !CanBeHeld(deletion, observed)
                 || AncestorsOf(deletion, observed).Prepend(deletion.Key).LastOrDefault(held.Contains) is not { } server
+                || IsAwaited(deletion)
             )
                 return deletion;
             return deletion with
@@ -167,6 +168,11 @@ public static class DeletionDelays
                 Blocked = new BlockReason(Pending, $"the resource is deleted after the delayed deletions on {server}"),
             };
         }
+
+        // A delayed deletion waits for the other resources of its object, so those must not wait for it.
+        bool IsAwaited(Change deletion) =>
+            Declarations.ReadServerObject(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!) is { } resource
+            && Declarations.FindOthers(resource, observed).Any(other => waiting.ContainsKey(other.Key));
     }
 
     /// <summary>

@@ -35,9 +35,7 @@ internal static class Pruning
             || Suspension.CheckSource(revision.Commit.Source, observed) is not null
         )
             return deletions;
-        var delayed = deletions.ConvertAll(deletion =>
-            MayStartDelay(deletion, observed) ? DeletionDelays.Apply(deletion, revision, observed) : deletion
-        );
+        var delayed = deletions.ConvertAll(deletion => Delay(deletion, revision, observed));
         return [.. DeletionDelays.HoldReferenced(DeletionDelays.HoldServers(delayed, observed), observed)];
     }
 
@@ -45,13 +43,20 @@ internal static class Pruning
     /// A deletion that waits only for another resource of the same object starts its delay too. The same commit could
     /// otherwise shorten the delay, or delete the server's users and backups, during that wait.
     /// </summary>
-    private static bool MayStartDelay(Change deletion, ObservedState observed)
+    private static Change Delay(Change deletion, Revision revision, ObservedState observed)
     {
         if (deletion.Blocked is null)
-            return true;
+            return DeletionDelays.Apply(deletion, revision, observed);
         var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
-        return Handovers.AwaitsOtherResource(deletion, live)
-            && (!DeletionDelays.HasStarted(live) || ReportedBlock.Of(live)!.Reason.Code == DeletionDelays.Reason);
+        if (!Handovers.AwaitsOtherResource(deletion, live))
+            return deletion;
+        // Any other reason would make the next plan wait for the deadline again.
+        return DeletionDelays.HasStarted(live) && ReportedBlock.Of(live)!.Reason is { Code: DeletionDelays.Due } due
+            ? deletion with
+            {
+                Blocked = due,
+            }
+            : DeletionDelays.Apply(deletion, revision, observed);
     }
 
     private static IEnumerable<Change> PlanImmediate(

@@ -145,6 +145,22 @@ public sealed class HandoverPlanningTests
         Assert.Equal("DependentDeletionPending", changes[OldCluster.Key].Blocked?.Code);
     }
 
+    [Fact]
+    public void Delayed_topic_does_not_hold_the_other_resource_that_it_waits_for()
+    {
+        var kept = Dependent("KafkaTopic", "old", "kept", """ "topicName":"orders","deletionPolicy":"Retain" """);
+        var world = new World()
+            .Has(Cluster("old", "127.0.0.1:9092", """ ,"deletionDelay":"24h" """), Connected("c1"))
+            .Has(OldTopic, Ready)
+            .Has(kept, (Action<JsonObject>)Ready + Newer)
+            .HasInGit(Cluster("other", "localhost:9093"));
+
+        var changes = world.Plan().Changes.ToDictionary(change => change.Key);
+
+        Assert.Equal(TimeSpan.FromHours(24), changes[OldTopic.Key].Delay);
+        Assert.Null(changes[kept.Key].Blocked);
+    }
+
     [Theory]
     [InlineData("", false)]
     [InlineData(""" ,"deletionPolicy":"Retain" """, true)]
