@@ -39,18 +39,14 @@ internal sealed class ActionResultLoop(
         var live = item.Live;
         foreach (var (request, record) in EndedRequests(live))
         {
-            // The status omits the results of a disabled feature.
-            if (
-                ReadableClusters.Read(live).IsEnabled(record.Action.Feature)
-                && !record.IsReportedIn(AutomationStatus.Of(live))
-            )
+            if (request.HasUnreportedResult(live))
                 results.Record(live, record);
             else if (!await requests.TryRemoveRecordAsync(live, request, cancellationToken))
                 return LoopResult.Retry;
         }
 
         var idle = item.State<IdleTime>();
-        if (!HasOpenResult(live) || work.Get(item.Resource) is { Failure: null })
+        if (!HasOpenResult(live) || work.Get(item.Resource) is { Failure: null, Hold: null })
             idle.Since = null;
         else if (time.GetUtcNow() - (idle.Since ??= time.GetUtcNow()) >= RedeliveryTime)
             results.EndAbandoned(live);

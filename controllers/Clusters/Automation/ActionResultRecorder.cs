@@ -20,7 +20,9 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
     /// completed action ends only with its change, because clients are still affected while a replaced node starts.
     /// </summary>
     /// <param name="live">The cluster before the removal.</param>
-    /// <param name="isWithdrawn">Whether a loop removes the request, instead of the step that applies it.</param>
+    /// <param name="isWithdrawn">
+    /// Whether a loop or a user ends the request, instead of the step that applies it.
+    /// </param>
     public AutomaticRequest? Conclude(KubeObject live, ClusterRequest request, bool isWithdrawn)
     {
         var record = request.FindRecord(live);
@@ -38,7 +40,8 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
                 {
                     EndedAt = Now,
                 };
-        return record with { Result = result, RemovedAt = Now };
+        var isWithdrawnByLoop = isWithdrawn && request.ValueIn(live) == record.Value;
+        return record with { Result = result, RemovedAt = Now, IsWithdrawn = isWithdrawnByLoop ? true : null };
     }
 
     /// <summary>Adds the result of a concluded record to the status, unless the status has it already.</summary>
@@ -47,8 +50,11 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, TimeP
             if (record.Result is not { } result || record.IsReportedIn(status))
                 return status;
             // After a change of worker, the loop may never have seen the request in its cache.
-            var requested = result.Outcome == ActionOutcome.Completed ? status.WithRequest(record) : status;
-            return requested.WithResult(result);
+            if (result.Outcome == ActionOutcome.Completed)
+                status = status.WithRequest(record);
+            else if (record.IsWithdrawn == true)
+                status = status.WithoutRequest(record);
+            return status.WithResult(result);
         });
 
     /// <summary>Ends the completed actions whose change no worker applies any longer.</summary>

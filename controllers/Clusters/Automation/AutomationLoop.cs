@@ -23,11 +23,8 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         foreach (var (request, automatic) in OwnRequests(item.Live))
         {
             context.Statuses.Update(item.Live, status => status.WithRequest(automatic));
-            if (
-                MustWithdraw(item, automatic)
-                && await context.Requests.TryWithdrawAsync(item.Live, request, cancellationToken)
-            )
-                context.Statuses.Update(item.Live, status => status.WithoutRequest(automatic));
+            if (MustWithdraw(item, automatic))
+                await context.Requests.TryWithdrawAsync(item.Live, request, cancellationToken);
         }
 
         var advice = await FindNextAsync(item, cancellationToken);
@@ -48,7 +45,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         }
 
         // A new request would overwrite the result of the last one, which the status does not have yet.
-        if (advice.Request.FindRecord(item.Live) is { Result: not null })
+        if (advice.Request.HasUnreportedResult(item.Live))
             return LoopResult.Retry;
         var requested = new AutomaticRequest(advice.Value, action!);
         if (!await context.Requests.TrySetAsync(item.Live, advice.Request, requested, cancellationToken))

@@ -28,6 +28,9 @@ internal sealed class NodeReplacementStep(
     TimeProvider time
 ) : IClusterStep
 {
+    /// <summary>The next write of a request would overwrite that result.</summary>
+    private const string ResultWait = "the status to report the result of the last automatic action";
+
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
@@ -70,6 +73,8 @@ internal sealed class NodeReplacementStep(
         if (obstacle is not null)
             return Postpone(run, snapshot, node, obstacle);
 
+        if (ClusterRequest.Replace.HasUnreportedResult(live))
+            return new ClusterStepResult.Wait(ResultWait);
         var record = NodeReplacement.Of(node);
         if (!await requests.TryRecordAsync(live, record, cancellationToken))
             return new ClusterStepResult.Replan();
@@ -185,6 +190,8 @@ internal sealed class NodeReplacementStep(
         {
             if (GrowthRequest.AfterReplacement(live, record, observed) is not { } growth)
                 return await EndAsync(run, live, effect.Describe(), cancellationToken);
+            if (growth.Request.HasUnreportedResult(live))
+                return new ClusterStepResult.Wait(ResultWait);
             var action = growth.ToAction(AutomationFeature.VolumeGrowth, time.GetUtcNow());
             await requests.TrySetAsync(live, growth.Request, new(growth.Value, action), cancellationToken);
             return new ClusterStepResult.Replan();

@@ -16,6 +16,11 @@ public sealed record AutomaticRequest(string Value, AutomaticAction Action)
     public DateTimeOffset? RemovedAt { get; init; }
 
     /// <summary>
+    /// True if the loop that made the request has withdrawn it, so that its work may become due again.
+    /// </summary>
+    public bool? IsWithdrawn { get; init; }
+
+    /// <summary>
     /// Returns whether a status has the result, or a later one. The change can still fail after the removal, whereas an
     /// earlier failure belongs to an attempt that was retried.
     /// </summary>

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 
@@ -41,12 +42,20 @@ public sealed record ClusterRequest(string Annotation, string ReasonAnnotation, 
     public AutomaticRequest? FindAutomatic(KubeObject? live) =>
         FindRecord(live) is { Result: null } request && request.Value == ValueIn(live) ? request : null;
 
-    /// <summary>Also returns the record of a request that has ended, or that a user has removed or overwritten.</summary>
+    /// <summary>
+    /// Also returns the record of a request that has ended, or that a user has removed or overwritten.
+    /// </summary>
     public AutomaticRequest? FindRecord(KubeObject? live) =>
         AnnotationJson.TryRead<AutomaticRequest>(live?.Annotation(ReasonAnnotation))
             is { Value: not null, Action: not null } record
             ? record
             : null;
+
+    /// <summary>Returns whether only the record has the result. The status omits that of a disabled feature.</summary>
+    public bool HasUnreportedResult(KubeObject live) =>
+        FindRecord(live) is { Result: not null } record
+        && ReadableClusters.Read(live).IsEnabled(record.Action.Feature)
+        && !record.IsReportedIn(AutomationStatus.Of(live));
 
     internal Cause CauseOf(ResourceDifference difference) =>
         FindAutomatic(difference.Live) is { } automatic
