@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Kafka.ZooKeeper;
 using GitOpsKafka.Network;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Connections;
@@ -32,6 +33,8 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly KafkaHealth _health;
     private readonly KafkaPlacement _placement;
     private readonly KafkaMembership _membership;
+    private readonly KafkaControllers _controllers;
+    private readonly ZooKeeperMetadata _zooKeeper;
     private readonly KafkaFeatures _features;
     private readonly KafkaUsers _users;
     private readonly KafkaUserProbe _userProbe;
@@ -70,6 +73,8 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _settings = new KafkaBrokerSettings(calls);
         _placement = new KafkaPlacement(_metadata, calls, DescribeClusterAsync, timeout);
         _membership = new KafkaMembership(calls, DescribeClusterAsync, timeout);
+        _controllers = new KafkaControllers(new BrokerCalls(security, timeout / 3, forwarder));
+        _zooKeeper = new ZooKeeperMetadata(timeout / 3, forwarder);
         _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
         _users = new KafkaUsers(_metadata, controller);
         _userProbe = new KafkaUserProbe(_metadata, calls);
@@ -238,6 +243,17 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         DirectoryId directory,
         CancellationToken cancellationToken
     ) => _membership.RemoveVoterAsync(clusterId, id, directory, cancellationToken);
+
+    public Task<QuorumView> DescribeControllersAsync(
+        ImmutableArray<BrokerView> controllers,
+        CancellationToken cancellationToken
+    ) => _controllers.DescribeQuorumAsync(controllers, cancellationToken);
+
+    public Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
+        _zooKeeper.DescribeAsync(address, cancellationToken);
+
+    public Task ReleaseZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
+        _zooKeeper.ReleaseAsync(address, cancellationToken);
 
     public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
         _membership.UnregisterBrokerAsync(id, cancellationToken);

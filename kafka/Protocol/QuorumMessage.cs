@@ -42,8 +42,9 @@ internal static class QuorumMessage
         ReadErrorAndThrow(version, ref response);
         var leader = response.ReadInt32();
         response.ReadInt32(); // leader epoch
-        response.ReadInt64(); // high watermark
-        return ToQuorumView(leader, ReadReplicas(version, ref response), ReadReplicas(version, ref response));
+        var highWatermark = response.ReadInt64();
+        var quorum = ToQuorumView(leader, ReadReplicas(version, ref response), ReadReplicas(version, ref response));
+        return quorum with { HighWatermark = highWatermark };
     }
 
     private static void ReadErrorAndThrow(short version, ref ResponseReader response) =>

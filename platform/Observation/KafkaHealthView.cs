@@ -45,6 +45,9 @@ public sealed record QuorumView(int? Leader, ImmutableArray<VoterView> Voters)
     /// controllers that have not been added as voters yet.
     /// </summary>
     public ImmutableArray<VoterView> Observers { get; init; } = [];
+
+    /// <summary>The offset after the last committed record of the metadata log.</summary>
+    public long HighWatermark { get; init; }
 }
 
 /// <summary>The replication state of one voter or observer. Immutable.</summary>

@@ -205,6 +205,34 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
+    public virtual Task<QuorumView> DescribeControllersAsync(
+        ImmutableArray<BrokerView> controllers,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "describe-controllers",
+            admin => admin.DescribeControllersAsync(controllers, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<ZooKeeperView> DescribeZooKeeperAsync(
+        ZooKeeperAddress address,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "describe-zookeeper",
+            admin => admin.DescribeZooKeeperAsync(address, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task ReleaseZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
+        WriteWithoutResultAsync(
+            "release-zookeeper",
+            "",
+            admin => admin.ReleaseZooKeeperAsync(address, cancellationToken),
+            cancellationToken
+        );
+
     public virtual Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
         WriteAsync(
             "unregister-broker",

@@ -10,6 +10,7 @@ namespace GitOpsKafka.Platform.Ports;
 public interface IKafkaAdmin
     : IKafkaPlacement,
         IKafkaMembership,
+        IKafkaMigration,
         IKafkaFeatures,
         IKafkaUsers,
         IKafkaQuotas,

@@ -16,6 +16,18 @@ internal sealed record KafkaNode(int Id, string Role, string Host, string? Versi
     /// <summary>The rack in the annotation of the pod; null if it has none.</summary>
     public string? Rack { get; init; }
 
+    /// <summary>The cluster ID with which the node formats its volumes; null if it formats none.</summary>
+    public string? ClusterId { get; init; }
+
+    /// <summary>The content of <c>server.properties</c> when the node became ready; null if it is unknown.</summary>
+    public string? Properties { get; init; }
+
+    /// <summary>Whether the node is a broker in ZooKeeper mode.</summary>
+    public bool UsesZooKeeper => Properties?.Contains("\nbroker.id=", StringComparison.Ordinal) == true;
+
+    public bool IsMigrating =>
+        Properties?.Contains("\nzookeeper.metadata.migration.enable=true", StringComparison.Ordinal) == true;
+
     /// <summary>Empty with ephemeral storage.</summary>
     public ImmutableArray<MountedVolume> Volumes { get; init; } = [];
 }

@@ -12,22 +12,31 @@ internal sealed record MountedVolume(string Path, bool IsConfigured, string PvcU
 {
     public static ImmutableArray<MountedVolume> Of(KubeObject pod, ObjectStore store)
     {
-        var volumes = pod.At("spec", "volumes").Items().ToList();
-        var configMap = Find(
-            ResourceType.ConfigMaps,
-            volumes.Find(volume => volume.Text("name") == "config").At("configMap")?.Text("name")
-        );
-        var properties = configMap?.At("data")?.Text("server.properties");
+        var properties = PropertiesOf(pod, store);
         return
         [
-            .. from volume in volumes
-            let pvc = Find(ResourceType.PersistentVolumeClaims, volume.At("persistentVolumeClaim")?.Text("claimName"))
+            .. from volume in pod.At("spec", "volumes").Items()
+            let pvc = Find(
+                store,
+                pod,
+                ResourceType.PersistentVolumeClaims,
+                volume.At("persistentVolumeClaim")?.Text("claimName")
+            )
             where pvc is not null && volume.Text("name")!.StartsWith("data-", StringComparison.Ordinal)
             let path = $"/var/lib/kafka/{volume.Text("name")}/logs"
             select new MountedVolume(path, properties?.Contains(path, StringComparison.Ordinal) != false, pvc.Uid),
         ];
-
-        KubeObject? Find(ResourceType type, string? name) =>
-            name is null ? null : store.Find(new ObjectKey(type, pod.Key.Namespace, name))?.Object;
     }
+
+    /// <summary>Returns the <c>server.properties</c> that the pod mounts, or null if there is none.</summary>
+    public static string? PropertiesOf(KubeObject pod, ObjectStore store)
+    {
+        var volume = pod.At("spec", "volumes").Items().FirstOrDefault(volume => volume.Text("name") == "config");
+        return Find(store, pod, ResourceType.ConfigMaps, volume.At("configMap")?.Text("name"))
+            ?.At("data")
+            ?.Text("server.properties");
+    }
+
+    private static KubeObject? Find(ObjectStore store, KubeObject pod, ResourceType type, string? name) =>
+        name is null ? null : store.Find(new ObjectKey(type, pod.Key.Namespace, name))?.Object;
 }

@@ -130,7 +130,14 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
     {
         if (clusterLabel is [var cluster])
             Cluster(KeyOf(pod, cluster))
-                .OnNodeChanged(NodeOf(pod) with { Volumes = isReady ? MountedVolume.Of(pod, _store) : [] }, isReady);
+                .OnNodeChanged(
+                    NodeOf(pod) with
+                    {
+                        Volumes = isReady ? MountedVolume.Of(pod, _store) : [],
+                        Properties = isReady ? MountedVolume.PropertiesOf(pod, _store) : null,
+                    },
+                    isReady
+                );
         else if (clusterLabel is ["registry", var registry])
             RegistryOf(ResourceKey.Of(SchemaRegistry.KindName, pod.Key.Namespace, registry))
                 .OnPodChanged(pod.Key.Name, isReady);
@@ -154,6 +161,7 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
         )
         {
             Rack = pod.Annotation(NodeRuntimeAnnotations.Rack),
+            ClusterId = EnvironmentVariable(pod, "CLUSTER_ID"),
         };
     }
 

@@ -212,6 +212,31 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         CancellationToken cancellationToken
     ) => cluster.RespondAsync(isWrite: true, () => cluster.Quorum.RemoveVoter(id, directory), cancellationToken);
 
+    public Task<QuorumView> DescribeControllersAsync(
+        ImmutableArray<BrokerView> controllers,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.RespondWithoutBrokerAsync(HasQuorum, () =>
+            ((Observed<QuorumView>.Known)cluster.Quorum.Describe([], cluster.Now)).Value
+        );
+
+    public Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
+        cluster.RespondWithoutBrokerAsync(
+            () => cluster.Migration.IsAvailable,
+            () => cluster.Migration.Describe(cluster.Id)
+        );
+
+    public Task ReleaseZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
+        cluster.RespondWithoutBrokerAsync(
+            () => cluster.Migration.IsAvailable,
+            () =>
+            {
+                cluster.Migration.Release(HasQuorum());
+                cluster.Quorum.Dissolve();
+                return true;
+            }
+        );
+
     public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
         cluster.RespondAsync(isWrite: true, () => cluster.Brokers.Unregister(id), cancellationToken);
 
@@ -332,7 +357,12 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         CancellationToken cancellationToken
     ) => cluster.RespondAsync(isWrite: false, () => cluster.Groups.DescribeRetention(topics), cancellationToken);
 
-    private Observed<QuorumView> ObserveQuorum() => cluster.Quorum.Describe(cluster.Brokers.Live, cluster.Now);
+    private bool HasQuorum() => cluster.Quorum.Voters.Any() && !cluster.Quorum.IsLost;
+
+    private Observed<QuorumView> ObserveQuorum() =>
+        cluster.Migration.HasZooKeeperBrokers
+            ? new Observed<QuorumView>.Unknown("a broker in ZooKeeper mode does not describe the quorum")
+            : cluster.Quorum.Describe(cluster.Brokers.Live, cluster.Now);
 
     private KafkaView ClusterView()
     {

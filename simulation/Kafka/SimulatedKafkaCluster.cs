@@ -55,6 +55,9 @@ public sealed class SimulatedKafkaCluster
     /// <summary>How often the controller quorum lost its majority.</summary>
     public int QuorumLosses => Read(() => Quorum.Losses);
 
+    /// <summary>Each step of a migration after which real Kafka would have lost metadata or failed.</summary>
+    public IReadOnlyList<string> MigrationMistakes => Read<IReadOnlyList<string>>(() => [.. Migration.Mistakes]);
+
     /// <inheritdoc cref="SimulatedLogDirs.AbandonedReplicas"/>
     public int AbandonedReplicas => Read(() => Placement.AbandonedReplicas);
 
@@ -68,6 +71,8 @@ public sealed class SimulatedKafkaCluster
     internal BrokerSet Brokers { get; }
 
     internal SimulatedQuorum Quorum { get; }
+
+    internal SimulatedMigration Migration { get; } = new();
 
     internal SimulatedSettings Settings { get; } = new();
 
@@ -211,9 +216,11 @@ public sealed class SimulatedKafkaCluster
             // A resource that does not match its schema is never rolled out, so the nodes keep their configuration.
             if (cluster is not null && resource is null)
                 return;
-            Id = resource is null
-                ? ""
-                : ClusterRenderer.ClusterId(resource, cluster!.Uid) ?? $"made-by-kafka-{cluster.Uid}";
+            // A migration keeps the ID.
+            if (resource is null || Id.Length == 0)
+                Id = resource is null
+                    ? ""
+                    : ClusterRenderer.ClusterId(resource, cluster!.Uid) ?? $"made-by-kafka-{cluster.Uid}";
             Settings.Configure(resource);
             Users.HasAuthorizer = resource?.Spec.Authorization is not null;
             if (cluster is not null)
@@ -224,6 +231,7 @@ public sealed class SimulatedKafkaCluster
             Quotas.Reset();
             Users.Reset();
             Quorum.Reset();
+            Migration.Reset();
         }
 
         int NumberOrOne(string name) =>
@@ -248,10 +256,14 @@ public sealed class SimulatedKafkaCluster
 
     internal void OnNodeChanged(KafkaNode node, bool isReady)
     {
-        if (node.IsZooKeeper)
-            return;
         lock (_lock)
         {
+            Migration.OnNodeChanged(node, isReady, Id);
+            if (node.IsZooKeeper)
+                return;
+            // Retained volumes have the ID of a migrated cluster.
+            if (isReady && node is { Role: "controller", ClusterId: { } formatted } && Id.Length > 0)
+                Id = formatted;
             _replication.AdvanceTo(Now);
             // Kubernetes still reports the pod as Ready for a while.
             if (isReady && Brokers.Unresponsive.Contains(node.Id))
@@ -299,6 +311,17 @@ public sealed class SimulatedKafkaCluster
             {
                 return Task.FromException<T>(failure);
             }
+        }
+    }
+
+    /// <summary>Serves a request that goes directly to ZooKeeper or to a controller.</summary>
+    internal Task<T> RespondWithoutBrokerAsync<T>(Func<bool> isAvailable, Func<T> call)
+    {
+        lock (_lock)
+        {
+            return isAvailable()
+                ? Task.FromResult(call())
+                : Task.FromException<T>(new ServerApiException(isRejection: false, $"no server of {Key} responded"));
         }
     }
 

@@ -83,6 +83,13 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
         _voters.Clear();
     }
 
+    /// <summary>Discards the quorum in a rollback to ZooKeeper, which ends it on purpose.</summary>
+    public void Dissolve()
+    {
+        Losses = Math.Max(0, Losses - 1);
+        Reset();
+    }
+
     /// <summary>Gives a node a new directory. It observes until the old one is replaced. Source: KIP-853.</summary>
     public void LoseDisk(int id) => _lostDisks[id] = (short)(_lostDisks.GetValueOrDefault(id) + 1);
 
