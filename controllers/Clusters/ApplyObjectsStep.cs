@@ -47,7 +47,7 @@ internal sealed class ApplyObjectsStep(
         }
 
         return objects?[true].Any() == true
-            ? new ClusterStepResult.Wait(StartOrder.WaitReason(run.Cluster, snapshot.Nodes)!)
+            ? new ClusterStepResult.Wait(StartOrder.WaitReason(snapshot.Nodes)!)
             : new ClusterStepResult.Continue(snapshot);
     }
 

@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Clusters.Canary;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Migration;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Quorums;
@@ -51,6 +52,9 @@ internal static class ClusterModule
             .AddSingleton<RollingRestartStep>()
             .AddSingleton<LeaderElectionStep>()
             .AddSingleton<RebalanceStep>()
+            .AddSingleton<MigrationWriter>()
+            .AddSingleton<MigrationStep>()
+            .AddSingleton<MigrationRollbackStep>()
             .AddSingleton<FinalizeUpgradeStep>()
             .AddSingleton<FinalizeProtocolStep>()
             .AddSingleton<CatchUpReporter>()

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -37,20 +38,55 @@ internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvid
     /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>
     public async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
         KafkaCluster cluster,
+        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return new Observed<KafkaHealthView>.Known(
-                await kafka
-                    .For(cluster.Key)
-                    .DescribeHealthAsync(hasQuorum: cluster.Spec.Zookeeper is null, cancellationToken)
-            );
+            return new Observed<KafkaHealthView>.Known(await QueryHealthAsync(cluster, observed, cancellationToken));
         }
         catch (ServerApiException exception)
         {
             return new Observed<KafkaHealthView>.Unknown(exception.Message);
+        }
+    }
+
+    /// <inheritdoc cref="ObserveHealthAsync"/>
+    /// <exception cref="ServerApiException">No broker is reachable.</exception>
+    public async Task<KafkaHealthView> QueryHealthAsync(
+        KafkaCluster cluster,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var canBrokersForward = !cluster.MayHaveZooKeeperBrokers(observed);
+        var health = await kafka.For(cluster.Key).DescribeHealthAsync(hasQuorum: canBrokersForward, cancellationToken);
+        return canBrokersForward || MigrationEndpoints.ControllersOf(cluster, observed).IsEmpty
+            ? health
+            : health with
+            {
+                Quorum = await ObserveControllersAsync(cluster, observed, cancellationToken),
+            };
+    }
+
+    /// <summary>Queries the controllers directly, because a broker in ZooKeeper mode does not forward that request.</summary>
+    public async Task<Observed<QuorumView>> ObserveControllersAsync(
+        KafkaCluster cluster,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var controllers = MigrationEndpoints.ControllersOf(cluster, observed);
+            return new Observed<QuorumView>.Known(
+                await kafka.For(cluster.Key).DescribeControllersAsync(controllers, cancellationToken)
+            );
+        }
+        catch (ServerApiException exception)
+        {
+            return new Observed<QuorumView>.Unknown(exception.Message);
         }
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Healing;
+using GitOpsKafka.Controllers.Clusters.Migration;
 using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
@@ -20,6 +21,7 @@ internal sealed class ClusterSteps(
     AdmissionCheckStep checkAdmission,
     ScalingAnnotationStep recordScaling,
     ApplyObjectsStep applyObjects,
+    MigrationRollbackStep rollBackMigration,
     QuorumMembershipStep changeVoters,
     VolumeExpansionStep expandVolumes,
     DynamicSettingsStep applyDynamicSettings,
@@ -29,6 +31,7 @@ internal sealed class ClusterSteps(
     RollingRestartStep restartNodes,
     LeaderElectionStep electLeaders,
     RebalanceStep rebalance,
+    MigrationStep migrate,
     FinalizeUpgradeStep finalizeUpgrade,
     FinalizeProtocolStep finalizeProtocol
 )
@@ -47,6 +50,8 @@ internal sealed class ClusterSteps(
         recordScaling,
         // Every later step works toward the written objects. A write restarts no pod.
         applyObjects,
+        // The nodes of a failed migration may never become ready, so its rollback waits for no later step.
+        rollBackMigration,
         // A new controller must be running before it can vote, and restarts rely on the final quorum.
         changeVoters,
         // A node whose volume is full cannot restart or receive replicas.
@@ -64,6 +69,8 @@ internal sealed class ClusterSteps(
         electLeaders,
         // Partitions move to new brokers only when all nodes are ready, so that no restart interrupts a copy.
         rebalance,
+        // A migration enters its next phase when all other work is done.
+        migrate,
         // Finalizing prevents a downgrade, so it requires that every node runs the new release. Only one of these
         // steps applies to a cluster: the first to KRaft and the second to ZooKeeper.
         finalizeUpgrade,

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
@@ -32,7 +33,7 @@ internal sealed class CertificateLoop(
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var (cluster, observed) = (ReadableClusters.Read(item.Live), item.Observed);
-        var nodes = ClusterCertificates.TlsNodes(cluster);
+        var nodes = ClusterCertificates.TlsNodes(ClusterLayout.AddTo(cluster, observed));
         // Stop reporting on a cluster that no longer uses TLS, because the expiry of its certificates does not matter.
         if (nodes.IsEmpty)
             reporter.Remove(cluster.Key);

@@ -34,7 +34,7 @@ internal sealed class DynamicSettingsStep(
             || (
                 run.LastSentSettings is not null
                 && !snapshot.Nodes.IsSettled
-                && !await IsMinIsrUnblockedAsync(run, snapshot.Nodes, cancellationToken)
+                && !await IsMinIsrUnblockedAsync(run, snapshot, cancellationToken)
             )
         )
             return new ClusterStepResult.Continue(snapshot);
@@ -66,13 +66,13 @@ internal sealed class DynamicSettingsStep(
     /// </summary>
     private async Task<bool> IsMinIsrUnblockedAsync(
         ClusterRun run,
-        ClusterNodes nodes,
+        ClusterSnapshot snapshot,
         CancellationToken cancellationToken
     )
     {
         if (run.MinIsrWaitReason is null)
             return false;
-        var reason = await FindMinIsrWaitReasonAsync(run.Cluster, nodes, cancellationToken);
+        var reason = await FindMinIsrWaitReasonAsync(run.Cluster, snapshot, cancellationToken);
         run.MinIsrWaitReason = reason ?? run.MinIsrWaitReason;
         return reason is null;
     }
@@ -89,7 +89,7 @@ internal sealed class DynamicSettingsStep(
         var effect = SettingFiles.ForRunningBrokers(snapshot.FindEffect<ClusterEffect.Reconfigure>(), snapshot.Nodes);
         run.MinIsrWaitReason =
             effect?.Changes.Any(IsMinIsr) == true
-                ? await FindMinIsrWaitReasonAsync(run.Cluster, snapshot.Nodes, cancellationToken)
+                ? await FindMinIsrWaitReasonAsync(run.Cluster, snapshot, cancellationToken)
                 : null;
         return effect is null || run.MinIsrWaitReason is null
             ? effect
@@ -107,11 +107,12 @@ internal sealed class DynamicSettingsStep(
     /// <returns>The reason to wait; null if the value may change.</returns>
     private async Task<string?> FindMinIsrWaitReasonAsync(
         KafkaCluster cluster,
-        ClusterNodes nodes,
+        ClusterSnapshot snapshot,
         CancellationToken cancellationToken
     )
     {
-        var observedHealth = await observer.ObserveHealthAsync(cluster, cancellationToken);
+        var nodes = snapshot.Nodes;
+        var observedHealth = await observer.ObserveHealthAsync(cluster, snapshot.Observed, cancellationToken);
         if (observedHealth is not Observed<KafkaHealthView>.Known known)
             return "Kafka to report which replicas are in "
                 + $"sync{(observedHealth is Observed<KafkaHealthView>.Unknown unknown ? $" ({unknown.Reason})" : "")}";

@@ -64,7 +64,7 @@ internal sealed class NodeReplacementStep(
     )
     {
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
-        var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), cancellationToken);
+        var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), snapshot.Observed, cancellationToken);
         if (!await IsStillRequestedAsync(live, snapshot.Observed, node, health, cancellationToken))
             return await EndAsync(run, live, $"cancel the replacement of {node.Name}", cancellationToken);
         var obstacle = ReplacementSafety.FindObstacle(node, live, health, snapshot.Observed)
@@ -96,7 +96,11 @@ internal sealed class NodeReplacementStep(
         var obstacle = await observer.FindMachineObstacleAsync(node, cancellationToken);
         if (node.Pod?.NodeName is not null && record.MustDeletePod(node))
         {
-            var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), cancellationToken);
+            var health = await reader.ObserveHealthAsync(
+                ReadableClusters.Read(live),
+                snapshot.Observed,
+                cancellationToken
+            );
             obstacle ??= ReplacementSafety.FindObstacle(node, live, health, snapshot.Observed);
         }
         return obstacle is null

@@ -34,7 +34,7 @@ internal sealed class SelfHealingLoop(AutomationContext context, FailureObserver
             return Refill(live, nodes, timers);
         }
 
-        var health = await Context.Reader.ObserveHealthAsync(cluster, cancellationToken);
+        var health = await Context.Reader.ObserveHealthAsync(cluster, item.Observed, cancellationToken);
         var failures = await observer.ObserveAsync(live, observed, health, cancellationToken);
         timers.Lost.Keep(
             failures.Where(failure => failure.Loss is not null).Select(failure => failure.Node),

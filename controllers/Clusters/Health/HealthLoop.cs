@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -20,7 +21,7 @@ namespace GitOpsKafka.Controllers.Clusters.Health;
 /// until the next check, and no other work waits for it.
 /// </summary>
 internal sealed class HealthLoop(
-    IKafkaAdminProvider kafka,
+    ClusterReader reader,
     CertificateMetrics certificates,
     HealthResultCache resultCache,
     HealthReporter reporter,
@@ -45,7 +46,7 @@ internal sealed class HealthLoop(
         var (live, observed) = (item.Live, item.Observed);
         var cluster = ClusterLayout.AddTo(ReadableClusters.Read(live), observed);
         var nodes = ClusterNodes.Of(cluster, observed);
-        var view = nodes.Roles[^1].Ready == 0 ? null : await QueryHealthAsync(cluster, cancellationToken);
+        var view = nodes.Roles[^1].Ready == 0 ? null : await QueryHealthAsync(cluster, observed, cancellationToken);
         if (view is not null)
             await evictions.ReconcileAsync(cluster, observed, view, cancellationToken);
         var results = ClusterChecks.Evaluate(
@@ -73,13 +74,15 @@ internal sealed class HealthLoop(
         return Task.CompletedTask;
     }
 
-    private async Task<KafkaHealthView?> QueryHealthAsync(KafkaCluster cluster, CancellationToken cancellationToken)
+    private async Task<KafkaHealthView?> QueryHealthAsync(
+        KafkaCluster cluster,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
-            var health = await kafka
-                .For(cluster.Key)
-                .DescribeHealthAsync(hasQuorum: cluster.Spec.Zookeeper is null, cancellationToken);
+            var health = await reader.QueryHealthAsync(cluster, observed, cancellationToken);
             return health.WithoutCanary();
         }
         catch (ServerApiException failure)

@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -64,6 +65,7 @@ internal sealed class QuorumLoop(
 
     private static bool CanQueryQuorum(KubeObject live, ObservedState observed) =>
         ReadableClusters.Read(live) is { Spec.Zookeeper: null } cluster
+        && !cluster.MayHaveZooKeeperBrokers(observed)
         && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
 
     /// <summary>
@@ -91,7 +93,9 @@ internal sealed class QuorumLoop(
                 quorum = await kafka.For(key).DescribeQuorumAsync(cancellationToken);
                 metadataCache.Set(cluster.Uid, quorum);
                 await diskLosses.CheckAsync(cluster, observed, quorum, cancellationToken);
-            } while (await voterRestorer.RestoreAsync(ReadableClusters.Read(cluster), quorum, cancellationToken));
+            } while (
+                await voterRestorer.RestoreAsync(ReadableClusters.Read(cluster), observed, quorum, cancellationToken)
+            );
         }
         catch (ServerApiException exception)
         {

@@ -53,7 +53,7 @@ internal sealed class QuorumMembershipStep(
     {
         try
         {
-            return await ReconcileAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key)!, cancellationToken);
+            return await ReconcileAsync(run, snapshot.Observed, cancellationToken);
         }
         catch (ServerApiException exception)
         {
@@ -63,14 +63,15 @@ internal sealed class QuorumMembershipStep(
 
     private async Task<ClusterStepResult> ReconcileAsync(
         ClusterRun run,
-        KubeObject live,
+        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
+        var live = observed.Find(run.Desired.Manifest.Key)!;
         var quorum = await kafka.For(run.Cluster.Key).DescribeQuorumAsync(cancellationToken);
         metadataCache.Set(live.Uid, quorum);
         var decision = VoterDecision.Next(run.Cluster, quorum);
-        if (await voterWriter.WriteAsync(run.Cluster, live, decision, cancellationToken) is { } description)
+        if (await voterWriter.WriteAsync(run.Cluster, live, observed, decision, cancellationToken) is { } description)
         {
             run.CompletedSteps.Add(description);
             return new ClusterStepResult.Replan();

@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Logging;
@@ -28,7 +29,12 @@ internal sealed class VoterRestorer(
     /// count before it removes a voter, so that voter is not restored.
     /// </param>
     /// <returns>Whether the voters changed, in which case more work may remain.</returns>
-    public async Task<bool> RestoreAsync(KafkaCluster cached, QuorumView quorum, CancellationToken cancellationToken)
+    public async Task<bool> RestoreAsync(
+        KafkaCluster cached,
+        ObservedState observed,
+        QuorumView quorum,
+        CancellationToken cancellationToken
+    )
     {
         var key = cached.Key;
         // The cache only saves the request for a quorum that is complete.
@@ -48,6 +54,7 @@ internal sealed class VoterRestorer(
                 && await voterWriter.WriteAsync(
                     cluster,
                     live,
+                    observed,
                     VoterDecision.NextRepair(cluster, quorum),
                     cancellationToken
                 )

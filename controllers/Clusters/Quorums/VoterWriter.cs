@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Clusters.Quorums;
@@ -18,26 +19,19 @@ internal sealed class VoterWriter(IKafkaAdminProvider kafka, KubernetesEventReco
     public async Task<string?> WriteAsync(
         KafkaCluster cluster,
         KubeObject live,
+        ObservedState observed,
         VoterAction decision,
         CancellationToken cancellationToken
     )
     {
+        var clusterId = KnownClusterId.Of(cluster, live.Uid, observed)!;
         switch (decision)
         {
             case VoterAction.Add add:
-                await kafka
-                    .For(cluster.Key)
-                    .AddVoterAsync(ClusterRenderer.ClusterId(cluster, live.Uid)!, add.Voter, cancellationToken);
+                await kafka.For(cluster.Key).AddVoterAsync(clusterId, add.Voter, cancellationToken);
                 return await RecordEventAsync(live, "VoteGiven", $"add voter {add.Pod}", cancellationToken);
             case VoterAction.Remove { Directory: { } directory } remove:
-                await kafka
-                    .For(cluster.Key)
-                    .RemoveVoterAsync(
-                        ClusterRenderer.ClusterId(cluster, live.Uid)!,
-                        remove.Id,
-                        directory,
-                        cancellationToken
-                    );
+                await kafka.For(cluster.Key).RemoveVoterAsync(clusterId, remove.Id, directory, cancellationToken);
                 return await RecordEventAsync(live, "VoteTaken", $"remove voter {remove.Pod}", cancellationToken);
             default:
                 return null;

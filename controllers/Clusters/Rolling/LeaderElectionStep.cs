@@ -42,7 +42,10 @@ internal sealed class LeaderElectionStep(
             || !(run.HasRestartedNodes || IsResumed(run, snapshot.Observed.Find(run.Desired.Manifest.Key)))
         )
             return new ClusterStepResult.Continue(snapshot);
-        if (await observer.ObserveHealthAsync(run.Cluster, cancellationToken) is Observed<KafkaHealthView>.Known health)
+        if (
+            await observer.ObserveHealthAsync(run.Cluster, snapshot.Observed, cancellationToken)
+            is Observed<KafkaHealthView>.Known health
+        )
         {
             var candidates = NonPreferredLeaders.Of(health.Value);
             run.SettledAt ??= time.GetTimestamp();

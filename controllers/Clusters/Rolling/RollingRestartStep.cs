@@ -100,7 +100,7 @@ internal sealed class RollingRestartStep(
             var name = snapshot.Nodes.Nodes.FirstOrDefault(node => node.IsBroker && node.NodeId == broker)?.Pod.Name;
             if (name is null || !restart.Pods.Contains(name))
                 return false;
-            var health = await ObserveHealthAsync(run, cancellationToken);
+            var health = await ObserveHealthAsync(run, snapshot, cancellationToken);
             var state = BuildState(run, restart, snapshot) with { Order = [name], Health = health };
             if (RollingRestartDecision.Next(state) is not RollingRestartAction.Restart repair)
                 return false;
@@ -123,7 +123,7 @@ internal sealed class RollingRestartStep(
         var state = BuildState(run, restart, snapshot);
         if (RollingRestartDecision.Next(state) is var decision and not RollingRestartAction.QueryHealth)
             return decision;
-        var health = await ObserveHealthAsync(run, cancellationToken);
+        var health = await ObserveHealthAsync(run, snapshot, cancellationToken);
         var step = RollingRestartDecision.Next(state with { Health = health });
         return step is RollingRestartAction.Wait wait && health is Observed<KafkaHealthView>.Known known
             ? await catchUpReporter.ReportAsync(
@@ -138,10 +138,11 @@ internal sealed class RollingRestartStep(
 
     private async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
         ClusterRun run,
+        ClusterSnapshot snapshot,
         CancellationToken cancellationToken
     )
     {
-        var observed = await observer.ObserveHealthAsync(run.Cluster, cancellationToken);
+        var observed = await observer.ObserveHealthAsync(run.Cluster, snapshot.Observed, cancellationToken);
         return run.CatchUp.LimitCanaryWait(observed, run.ProgressTimeout / 2, time);
     }
 

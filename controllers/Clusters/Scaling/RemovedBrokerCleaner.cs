@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -22,7 +23,7 @@ internal sealed class RemovedBrokerCleaner(IKubernetesApi kubernetes, IKafkaAdmi
     )
     {
         // With ZooKeeper, a broker is registered only while it runs.
-        if (cluster.Spec.Zookeeper is null)
+        if (!cluster.MayHaveZooKeeperBrokers(observed))
         {
             foreach (var broker in brokers)
                 await kafka.For(cluster.Key).UnregisterBrokerAsync(broker, cancellationToken);

@@ -51,7 +51,7 @@ internal sealed class DowngradeGuard(IKafkaAdminProvider kafka, MetadataFactsCac
         var admin = kafka.For(run.Cluster.Key);
         if (
             (await admin.DescribeClusterAsync(cancellationToken)).ClusterId
-            != ClusterRenderer.ClusterId(run.Cluster, live.Uid)
+            != KnownClusterId.Of(run.Cluster, live.Uid, snapshot.Observed)
         )
             return "the cluster's address to reach this cluster (a different Kafka cluster responds there)";
         var features = await admin.DescribeFeaturesAsync(cancellationToken);

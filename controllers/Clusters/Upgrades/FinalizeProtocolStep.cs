@@ -47,7 +47,7 @@ internal sealed class FinalizeProtocolStep(ClusterReader observer, MetadataFacts
         ClusterSnapshot snapshot,
         CancellationToken cancellationToken
     ) =>
-        await observer.ObserveHealthAsync(run.Cluster, cancellationToken) switch
+        await observer.ObserveHealthAsync(run.Cluster, snapshot.Observed, cancellationToken) switch
         {
             Observed<KafkaHealthView>.Known known => FinalizeReadiness.WaitReason(
                 run.Cluster,

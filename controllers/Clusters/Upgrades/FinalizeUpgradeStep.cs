@@ -50,7 +50,7 @@ internal sealed class FinalizeUpgradeStep(
         var admin = kafka.For(run.Cluster.Key);
         if (
             (await admin.DescribeClusterAsync(cancellationToken)).ClusterId
-            != ClusterRenderer.ClusterId(run.Cluster, snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid)
+            != KnownClusterId.Of(run.Cluster, snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, snapshot.Observed)
         )
             return new ClusterStepResult.Wait(
                 "the cluster's address to reach this cluster (a different Kafka cluster responds there)"

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -211,6 +212,23 @@ public abstract record ClusterEffect : Effect
                 : $"finalize the upgrade: metadata version {From} → {To}, which prevents a downgrade";
 
         public override RiskClass Risk => IsProtocolUpgrade ? RiskClass.Restart : RiskClass.Safe;
+    }
+
+    /// <summary>Takes the remaining steps of a migration from ZooKeeper to KRaft, or of its rollback.</summary>
+    public sealed record Migrate(MigrationRecord Record, bool IsRollback) : ClusterEffect
+    {
+        public int Brokers { get; init; }
+
+        public int Controllers { get; init; }
+
+        /// <inheritdoc cref="UpgradePolicy.MigrationSoak"/>
+        public string? Soak { get; init; }
+
+        public override string Describe() => MigrationText.Of(this);
+
+        public override RiskClass Risk => RiskClass.Restart;
+
+        public override int CountRestarts() => MigrationText.CountRestarts(this);
     }
 
     /// <summary>Performs a rolling restart of the nodes, in the given order.</summary>

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -116,6 +117,7 @@ public sealed class ClusterKind
             .. TenantIsolationRules.All,
             .. NodeTemplateRules.All,
             .. ZooKeeperRules.All,
+            .. MigrationRules.All,
             .. RollingRestartRules.All,
             .. UpgradeWaveRules.All,
             .. MonitoringRules.All,
@@ -136,11 +138,13 @@ public sealed class ClusterKind
     {
         if (RollingRestartPause.IsSetOn(live) || !RollingRestartHold.Of(live).IsEmpty)
             return null;
-        if (LiveRelatedResources.Read(live) is not KafkaCluster { Spec: var spec })
+        if (LiveRelatedResources.Read(live) is not KafkaCluster { Spec: var spec, Status: var status })
             return TimeSpan.Zero;
         // Every maintenance window opens at least once a week.
         var window = spec.Rolling.Windows.Count > 0 ? TimeSpan.FromDays(7) : TimeSpan.Zero;
         var soak = DurationText.TryParse(spec.Upgrade.Soak) ?? TimeSpan.Zero;
+        if (status?.Migration is not null)
+            soak += DurationText.TryParse(spec.Upgrade.MigrationSoak) ?? TimeSpan.Zero;
         return window + soak + (DurationText.TryParse(spec.Rolling.DeadlinePerNode) ?? TimeSpan.Zero);
     }
 
@@ -203,7 +207,8 @@ public sealed class ClusterKind
         observed.Settings.ContainsKey(ResourceKinds.ResourceOf(live.Key));
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
-        reason.Code == FinalizePlanning.NotApproved && FinalizePlanning.IsAwaitingApproval(live);
+        reason.Code == FinalizePlanning.NotApproved
+        && (FinalizePlanning.IsAwaitingApproval(live) || MigrationPlanning.IsAwaitingApproval(live));
 
     internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
         UpgradeWaves.Apply(change, observed);

@@ -17,6 +17,9 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
     /// <summary>Whether every desired node exists, is ready and was created from the newest template.</summary>
     public bool IsSettled => Roles.All(role => role.IsSettled);
 
+    /// <summary>The ZooKeeper servers; null if the cluster has none.</summary>
+    public RoleNodes? Ensemble => Roles.FirstOrDefault(role => role.IsZooKeeper);
+
     /// <summary>The ids of the brokers whose machines are lost.</summary>
     public ImmutableSortedSet<int> LostBrokers =>
         [.. Nodes.Where(node => node is { IsBroker: true, Pod.IsMachineLost: true }).Select(node => node.NodeId)];
@@ -96,6 +99,8 @@ public sealed record RoleNodes(
     ImmutableArray<string> Unready
 )
 {
+    public bool IsZooKeeper { get; init; }
+
     public bool IsSettled => IsCurrent && Existing == Desired && Ready == Desired && Unready.IsEmpty;
 
     internal RoleNodes Add(RoleNodes pool) =>
@@ -122,7 +127,10 @@ public sealed record RoleNodes(
                     .DesiredOrdinals.Select(role.PodName)
                     .Where(name => !pods.Any(pod => pod.Name == name && IsReady(pod))),
             ]
-        );
+        )
+        {
+            IsZooKeeper = role.IsZooKeeper,
+        };
 
     private static bool IsGenerationObserved(KubeObject? statefulSet) =>
         statefulSet?.ObservedGeneration == statefulSet?.Generation && statefulSet is not null;

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -63,13 +64,13 @@ public sealed record KafkaClusterSpec
 
     [Description(
         "Dedicated KRaft controllers. If omitted in a KRaft cluster, every broker is also a controller, which "
-            + "is intended for development. Cannot be added or removed after creation."
+            + "is intended for development. Can be added after creation only in place of spec.zookeeper."
     )]
     public NodeRole? Controllers { get; init; }
 
     [Description(
         "A ZooKeeper ensemble to use instead of KRaft, for Kafka versions before 4.0. "
-            + "Cannot be added or removed after creation."
+            + "Replace it with spec.controllers to migrate the cluster to KRaft."
     )]
     public ZooKeeperNodes? Zookeeper { get; init; }
 
@@ -276,7 +277,7 @@ public sealed record KafkaClusterStatus
     [Description("Number of desired controllers that are ready.")]
     public int ReadyControllers { get; init; }
 
-    [Description("Number of desired ZooKeeper servers that are ready. Set only in ZooKeeper mode.")]
+    [Description("Number of desired ZooKeeper servers that are ready. Set while the cluster can use them.")]
     public int? ReadyZookeeper { get; init; }
 
     [Description("Current number of the brokers in spec.brokers. Used by the scale subresource.")]
@@ -336,4 +337,7 @@ public sealed record KafkaClusterStatus
 
     [Description("The broker volume that will be full first. Absent if none will be full within seven days.")]
     public DiskForecast? DiskForecast { get; init; }
+
+    [Description("The migration from ZooKeeper to KRaft, or its rollback. Absent if neither is in progress.")]
+    public MigrationStatus? Migration { get; init; }
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -13,5 +14,6 @@ public static class KnownClusterId
     /// records, or null until Kafka has reported it.
     /// </returns>
     public static string? Of(KafkaCluster cluster, string uid, ObservedState observed) =>
-        ClusterRenderer.ClusterId(cluster, uid) ?? observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.ClusterId;
+        ClusterRenderer.ClusterId(ClusterLayout.AddPoolsTo(cluster, observed), uid)
+        ?? observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.ClusterId;
 }

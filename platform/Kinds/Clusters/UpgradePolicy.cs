@@ -31,6 +31,16 @@ public sealed record UpgradePolicy
     )]
     public string? Soak { get; init; }
 
+    /// <summary>
+    /// The time in dual-write mode after which a migration is finalized; null if it needs an approval.
+    /// </summary>
+    [MinLength(2), MaxLength(16), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
+    [Description(
+        "How long a migration from ZooKeeper to KRaft stays in dual-write mode, such as 72h. The annotation "
+            + "gitopskafka.io/finalize: kraft ends that time. If omitted, the migration waits for the annotation."
+    )]
+    public string? MigrationSoak { get; init; }
+
     [MaxLength(64)]
     [Description(
         "Other namespaces whose KafkaClusters can list this cluster in upgrade.after, which reveals its "

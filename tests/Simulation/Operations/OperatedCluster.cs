@@ -44,7 +44,7 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
     public IEnumerable<PartitionMove> Moves =>
         platform.Events.OfType<PlatformEvent.ChangeProgressed>().SelectMany(step => step.Moves ?? []);
 
-    /// <param name="spec">The fields of the first spec other than the version, as the entries of a YAML map.</param>
+    /// <param name="spec">The fields of the first spec, as the entries of a YAML map. The version is optional.</param>
     public static void Run(string spec, Func<OperatedCluster, Task> scenario) =>
         SimulatedPlatform.Run(1, async platform =>
         {
@@ -133,6 +133,9 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
         );
     }
 
+    private static string VersionOf(string spec) =>
+        spec.Contains("version:") ? "" : $"version: {(spec.Contains("zookeeper") ? "3.9.2" : "4.3.1")},";
+
     private static ImmutableSortedDictionary<string, string> FilesOf(string spec) =>
         ImmutableSortedDictionary
             .Create<string, string>(StringComparer.Ordinal)
@@ -142,7 +145,7 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
                 apiVersion: gitopskafka.io/v1alpha1
                 kind: KafkaCluster
                 metadata: {name: orders, namespace: streaming}
-                spec: {version: {{(spec.Contains("zookeeper") ? "3.9.2" : "4.3.1")}}, {{spec.ReplaceLineEndings(" ")}} }
+                spec: { {{VersionOf(spec)}} {{spec.ReplaceLineEndings(" ")}} }
                 """
             );
 }

@@ -49,6 +49,7 @@ public static class ClusterCertificates
     }
 
     /// <summary>Returns the nodes that serve certificates, with controllers before brokers.</summary>
+    /// <param name="cluster">With its layout, which decides during a migration whether the controllers exist.</param>
     public static ImmutableArray<TlsNode> TlsNodes(KafkaCluster cluster) =>
         [
             .. from role in new ClusterIdentity(cluster, "").Roles

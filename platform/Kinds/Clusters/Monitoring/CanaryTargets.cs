@@ -17,9 +17,10 @@ internal static class CanaryTargets
         return new CanaryTarget(cluster.BrokerCount(), (int)minInSync)
         {
             // Only a running broker reports these fields.
-            HasStarted = cluster.Spec.Zookeeper is null
-                ? cluster.Status?.Releases is { Count: > 0 }
-                : !string.IsNullOrEmpty(cluster.Status?.ClusterId),
+            HasStarted =
+                cluster.Spec.Zookeeper is null && cluster.Status?.Migration is null
+                    ? cluster.Status?.Releases is { Count: > 0 }
+                    : !string.IsNullOrEmpty(cluster.Status?.ClusterId),
             HasReadyBroker = nodes.Roles[^1].Ready > 0,
             AreNodesReady = nodes.Roles.All(role => role.Existing == role.Desired && role.Ready == role.Desired),
             HasOutdatedNodes = nodes.Roles.Any(role => !role.IsCurrent),

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -28,10 +29,10 @@ internal static class ClusterGuards
     )
     {
         var identity = new ClusterIdentity(cluster, "");
-        return PoolGuard.Check(cluster, observed)
+        return MigrationGuard.Check(cluster, previous, observed)
+            ?? PoolGuard.Check(cluster, observed)
             ?? VolumeGuard.Check(identity, observed)
             ?? CheckVolumeExpansion(objects.Pvcs, observed)
-            ?? CheckModeChange(identity, previous)
             ?? CheckInternalTlsChange(cluster, previous)
             ?? CheckIsolationChange(cluster, previous)
             ?? CheckVoterCount(identity, previous, observed)
@@ -62,18 +63,6 @@ internal static class ClusterGuards
 
     private static bool CannotExpand(PvcExpansion pvc, ObservedState observed) =>
         pvc.StorageClass is null || new LiveRelatedResources(observed).AllowsVolumeExpansion(pvc.StorageClass) == false;
-
-    private static BlockReason? CheckModeChange(ClusterIdentity identity, KafkaCluster? previous) =>
-        previous is not null && previous.Spec.Zookeeper is not null != identity.UsesZooKeeper
-            ? new BlockReason(
-                "ModeChange",
-                $"the cluster stores its metadata in {ModeName(!identity.UsesZooKeeper)}, but the manifest "
-                    + $"specifies {ModeName(identity.UsesZooKeeper)}; metadata cannot be migrated: "
-                    + "revert the change to spec.zookeeper, or create a new cluster"
-            )
-            : null;
-
-    private static string ModeName(bool hasEnsemble) => hasEnsemble ? "ZooKeeper" : "KRaft";
 
     /// <summary>
     /// Blocks a change of internal TLS. In a rolling restart, the first restarted node would be cut off from the
@@ -108,10 +97,14 @@ internal static class ClusterGuards
     )
     {
         var desired = identity.Voters.Spec.Replicas;
-        if (
-            previous is null
-            || new ClusterIdentity(previous, "").Voters.Spec.Replicas is var current && current == desired
-        )
+        if (previous is null || identity.Migration is { IsOver: false })
+            return null;
+        // The revert of a migration that has not begun follows a spec without ZooKeeper servers.
+        var current =
+            identity.UsesZooKeeper && previous.Spec.Zookeeper is null
+                ? LiveMigration.CountServers(identity.Cluster, observed)
+                : new ClusterIdentity(previous, "").Voters.Spec.Replicas;
+        if (current == desired)
             return null;
         return identity.UsesZooKeeper
                 ? new BlockReason(

@@ -33,6 +33,7 @@ internal sealed record ClusterObjects(
         return new ClusterObjects(
             [
                 .. desired
+                    .Where(child => !IsOfUndeclaredRole(child, cluster))
                     .Select(child => EvictionHold.KeepHold(child, cluster, uid, observed))
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => rendered.Compare(child, observed))
@@ -68,6 +69,12 @@ internal sealed record ClusterObjects(
         && child.Live?.At("data", ConfigFiles.StartFile)?.GetString() is { } live
         && live != desired
         && StartScript.EarlierVersionsOf(desired).Contains(live);
+
+    /// <inheritdoc cref="NodeRoleView.IsUndeclared"/>
+    private static bool IsOfUndeclaredRole(KubeObject child, KafkaCluster cluster) =>
+        cluster.Layout.UndeclaredRole is { } role
+        && (child.Key.Type == ResourceType.StatefulSets || child.Key.Type == ResourceType.ConfigMaps)
+        && child.Label(MetadataKeys.Role) == (role is ZooKeeperNodes ? "zookeeper" : "controller");
 
     /// <summary>These features act on the termination messages of the current start script.</summary>
     private static bool NeedsVolumeReports(KafkaCluster cluster) =>

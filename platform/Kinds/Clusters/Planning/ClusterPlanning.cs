@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -30,6 +31,7 @@ internal static class ClusterPlanning
         var restarts = NodeRestarts.Plan(cluster, uid, children, observed);
         var voters = VoterChange.Plan(cluster, difference.Live);
         var repairs = RepairPlanning.EffectsOf(difference.Live, observed);
+        var migration = MigrationPlanning.Plan(cluster);
         var isPending = PendingSettings.Exist(cluster, observed);
         if (
             !difference.MustApply
@@ -38,6 +40,7 @@ internal static class ClusterPlanning
             && restarts is null
             && scale.Effects.IsEmpty
             && voters is null
+            && migration is null
         )
         {
             if (RepairPlanning.ToChange(difference, repairs) is { } repair)
@@ -73,6 +76,7 @@ internal static class ClusterPlanning
                 .. MoveEffects(difference, cluster, scale, observed),
                 .. new Effect?[] { restarts, voters }.OfType<Effect>(),
                 .. volumes,
+                .. migration is null ? Array.Empty<Effect>() : [migration],
             ],
             (
                 difference.IsManifestApplied
@@ -82,6 +86,7 @@ internal static class ClusterPlanning
                     : ExternalDifferences.None
             )
                 .With(voters)
+                .With(migration)
                 .With(repairs.FirstOrDefault()),
             ClusterGuards.Check(
                 cluster,
@@ -89,6 +94,7 @@ internal static class ClusterPlanning
                 observed,
                 difference.Previous is { } previous ? ReadableClusters.TryRead(previous) : null
             )
+                ?? MigrationGuard.CheckRemoval(cluster, scale.Effects)
                 ?? scale.Blocked
                 ?? VolumeRetirement.CheckFit(volumes)
         );
@@ -141,10 +147,14 @@ internal static class ClusterPlanning
     /// Plans the finalization or the rebalance, each of which is a change of its own. A finalization that waits for
     /// approval does not delay a rebalance.
     /// </summary>
-    private static Change? PlanFollowUp(ResourceDifference difference, KafkaCluster cluster, ObservedState observed) =>
-        FinalizePlanning.Plan(difference, cluster, observed) is var finalization && finalization is { Blocked: null }
+    private static Change? PlanFollowUp(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
+    {
+        var finalization = MigrationPlanning.PlanFinalization(difference, cluster, observed)
+            ?? FinalizePlanning.Plan(difference, cluster, observed);
+        return finalization is { Blocked: null }
             ? finalization
             : RebalancePlanning.Plan(difference, cluster, observed) ?? finalization;
+    }
 
     /// <summary>
     /// Plans an empty change that clears a rejection from the status after the rejected change was reverted. It waits
@@ -164,6 +174,7 @@ internal static class ClusterPlanning
     /// <summary>Returns effects that only describe which of the object updates scale the cluster.</summary>
     private static IEnumerable<Effect> ScalingEffects(KafkaCluster cluster, ObservedState observed) =>
         from role in new ClusterIdentity(cluster, "").Roles
+        where !role.IsUndeclared
         let live = observed.Find(role.StatefulSetKey)
         let current = live is null ? (int?)null : DetachedPods.MembersOf(live).Count
         where current is not null && current != role.Spec.Replicas

@@ -94,7 +94,7 @@ public static class FinalizeReadiness
     /// Requires only that all replicas are in sync, because a topic can permanently have fewer replicas than its
     /// <c>min.insync.replicas</c>.
     /// </summary>
-    private static string? WaitReason(ImmutableArray<PartitionHealth> partitions) =>
+    public static string? WaitReason(ImmutableArray<PartitionHealth> partitions) =>
         partitions.Where(partition => partition.IsOffline || partition.IsUnderReplicated).ToList()
             is { Count: > 0 } unhealthy
             ? $"{unhealthy.Count} {(unhealthy.Count == 1 ? "partition" : "partitions")} to have all replicas "

@@ -12,10 +12,11 @@ internal static class LeftoverControllerPvcs
     {
         if (
             cluster.Spec
-            is not {
-                Zookeeper: null,
-                Controllers: { Storage: { ReclaimPolicy: ReclaimPolicy.Delete } storage } controllers
-            }
+                is not {
+                    Zookeeper: null,
+                    Controllers: { Storage: { ReclaimPolicy: ReclaimPolicy.Delete } storage } controllers
+                }
+            || cluster.Layout.Migration is { IsOver: false }
         )
             return [];
         var role = new ClusterIdentity(cluster, "").Voters;

@@ -37,15 +37,20 @@ internal static class NodeRestarts
             // A ready node that is being removed needs no new configuration. An unready one may need it in order to be
             // drained.
             ImmutableArray<string> ReasonsOf(PodView pod) =>
-                [
-                    .. pod.FindRestartReasons(cluster, live, planned),
-                    .. AwaitsRemovedVolume(pod, role, observed)
-                        ? ["a removed volume that was never bound"]
-                        : Array.Empty<string>(),
-                    .. role.IsBroker
-                        ? settingsNeedingRestart[role.IdOffset + pod.Ordinal].Select(name => $"spec.config[{name}]")
-                        : [],
-                ];
+                role.IsUndeclared
+                    ? pod.RestartFor is { } reason
+                        ? [reason]
+                        : []
+                    :
+                    [
+                        .. pod.FindRestartReasons(cluster, live, planned),
+                        .. AwaitsRemovedVolume(pod, role, observed)
+                            ? ["a removed volume that was never bound"]
+                            : Array.Empty<string>(),
+                        .. role.IsBroker
+                            ? settingsNeedingRestart[role.IdOffset + pod.Ordinal].Select(name => $"spec.config[{name}]")
+                            : [],
+                    ];
             var outdated = PodView
                 .Of(live, observed)
                 .Where(pod =>

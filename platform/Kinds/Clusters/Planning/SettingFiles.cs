@@ -47,10 +47,10 @@ public static class SettingFiles
     /// <summary>Returns whether a live ConfigMap is missing or differs in a dynamic setting.</summary>
     public static bool HaveDynamicChanges(KafkaCluster cluster, ObservedState observed)
     {
-        var identity = new ClusterIdentity(cluster, "");
+        var identity = new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "");
         var names = DynamicSettings.Of(cluster.VersionOrNewest()).Select(definition => definition.Name).ToArray();
         return identity
-            .Roles.Where(role => !role.IsZooKeeper)
+            .Roles.Where(role => !role.IsZooKeeper && !role.IsUndeclared)
             .Select(role => Lines(ConfigMapOf(role, observed)))
             .Any(lines => names.Any(name => LineOf(lines, name) != Line(name, cluster.Settings().Text(name))));
     }
@@ -90,7 +90,7 @@ public static class SettingFiles
     {
         var identity = new ClusterIdentity(ClusterLayout.AddTo(cluster, observed), uid);
         var brokers = observed.Settings[cluster.Key].Brokers.Values.ToArray();
-        foreach (var role in identity.Roles.Where(role => !role.IsZooKeeper))
+        foreach (var role in identity.Roles.Where(role => !role.IsZooKeeper && !role.IsUndeclared))
         {
             if (ConfigMapOf(role, observed) is not { } live)
                 continue;

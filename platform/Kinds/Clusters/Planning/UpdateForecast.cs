@@ -81,7 +81,11 @@ public static class UpdateForecast
         UnmanagedResources.IsUnmanaged(old) || deltas is [{ Path: BrokerReplicasPath }];
 
     private static bool IsDisruptive(Effect effect) =>
-        effect is ClusterEffect.RestartNodes or ClusterEffect.MovePartitions or ClusterEffect.RetireVolumes;
+        effect
+            is ClusterEffect.RestartNodes
+                or ClusterEffect.MovePartitions
+                or ClusterEffect.RetireVolumes
+                or ClusterEffect.Migrate;
 
     /// <summary>
     /// Returns whether an effect that is already pending includes the other effect, so that the other adds no work.

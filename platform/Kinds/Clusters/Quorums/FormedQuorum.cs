@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -32,9 +34,13 @@ public static class FormedQuorum
     /// <returns>The object to apply; null if the quorum has not formed yet or the marker already exists.</returns>
     public static KubeObject? CreateMarker(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
-        var identity = new ClusterIdentity(cluster, live.Uid);
+        var identity = new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), live.Uid);
+        // A migration leaves its first phase with controllers only after their quorum has formed.
+        var hasFormed = identity.Migration is { IsOver: false } migration
+            ? migration is { HasControllers: true, Phase: not MigrationPhase.StartingControllers }
+            : HasFormed(cluster, live, observed);
         return
-            HasFormed(cluster, live, observed)
+            hasFormed
             && observed.Find(identity.Key(ResourceType.ConfigMaps, identity.Voters.ConfigMapName)) is { } configMap
             && configMap.At("data", FileOf(live.Uid)) is null
             ? configMap.ToApplyPatch(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -21,20 +22,16 @@ internal sealed class ClusterIdentity
     {
         Cluster = cluster;
         Uid = uid;
-        Roles = cluster.Spec switch
-        {
-            { Zookeeper: { } ensemble } =>
-            [
-                new NodeRoleView(this, "zookeeper", $"{Name}-zookeeper", ensemble, ZooKeeperIdOffset),
-                BrokerRole("broker"),
-            ],
-            { Controllers: { } controllers } =>
-            [
-                new NodeRoleView(this, "controller", $"{Name}-controllers", controllers, ControllerIdOffset),
-                BrokerRole("broker"),
-            ],
-            _ => [BrokerRole("combined")],
-        };
+        var undeclared = cluster.Layout.UndeclaredRole;
+        var roles = ImmutableArray.CreateBuilder<NodeRoleView>();
+        if (
+            (Migration?.HasControllers ?? cluster.Spec.Zookeeper is null)
+            && (cluster.Spec.Controllers ?? undeclared) is { } controllers
+        )
+            roles.Add(new NodeRoleView(this, "controller", $"{Name}-controllers", controllers, ControllerIdOffset));
+        if (Migration?.HasEnsemble != false && (cluster.Spec.Zookeeper ?? undeclared as ZooKeeperNodes) is { } ensemble)
+            roles.Add(new NodeRoleView(this, "zookeeper", $"{Name}-zookeeper", ensemble, ZooKeeperIdOffset));
+        Roles = [.. roles, BrokerRole(roles.Count == 0 ? "combined" : "broker")];
         Brokers = Roles[^1];
         Roles = Roles.AddRange(
             from pool in cluster.Pools().Concat(cluster.Layout.RemovedPools)
@@ -73,6 +70,7 @@ internal sealed class ClusterIdentity
 
     /// <summary>
     /// The roles, with controllers or ZooKeeper servers before brokers. A cluster with neither has one combined role.
+    /// During a migration, the controllers come before the ZooKeeper servers.
     /// </summary>
     public ImmutableArray<NodeRoleView> Roles { get; }
 
@@ -88,17 +86,25 @@ internal sealed class ClusterIdentity
     /// <summary>One role for each role label.</summary>
     public IEnumerable<NodeRoleView> RolesWithoutPools => Roles.Where(role => role.Pool is null);
 
-    /// <summary>Whether the cluster keeps its metadata in ZooKeeper.</summary>
-    public bool UsesZooKeeper => Cluster.Spec.Zookeeper is not null;
+    /// <summary>The ZooKeeper servers; null if the cluster has none.</summary>
+    public NodeRoleView? Ensemble => Roles.FirstOrDefault(role => role.IsZooKeeper);
+
+    public MigrationRecord? Migration => Cluster.Layout.Migration;
+
+    /// <summary>Whether the brokers are configured for ZooKeeper mode.</summary>
+    public bool UsesZooKeeper => Migration?.HasZooKeeperBrokers ?? Cluster.Spec.Zookeeper is not null;
 
     /// <summary>Whether the nodes run the <see cref="JmxExporter"/>.</summary>
     public bool HasMetrics => Cluster.Spec.Metrics is { JmxExporter: true };
 
     /// <summary>
     /// The Kafka cluster ID. It is derived from the namespace and name, so that a recreated KafkaCluster can reuse
-    /// retained volumes. Null with ZooKeeper, where Kafka generates the ID.
+    /// retained volumes. Null with ZooKeeper, where Kafka generates the ID. A migrated cluster keeps that ID.
     /// </summary>
-    public string? ClusterId => UsesZooKeeper ? null : KafkaUuid("cluster");
+    public string? ClusterId =>
+        Migration is { HasControllers: true } migration ? migration.ClusterId
+        : UsesZooKeeper ? null
+        : KafkaUuid("cluster");
 
     /// <summary>
     /// Returns the directory ID of a voter's metadata log. It is stable, so that the quorum recognizes a returning

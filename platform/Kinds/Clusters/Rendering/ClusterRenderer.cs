@@ -26,7 +26,10 @@ public static class ClusterRenderer
     public static ImmutableArray<ResourceType> ObservedTypes { get; } =
         Types.AddRange(ResourceType.Pods, ResourceType.PersistentVolumeClaims);
 
-    /// <summary>Returns the Kafka cluster ID, or null with ZooKeeper, where Kafka generates the ID.</summary>
+    /// <summary>
+    /// Returns the Kafka cluster ID, or null with ZooKeeper, where Kafka generates the ID. A cluster that may have been
+    /// migrated needs its layout, which <see cref="KnownClusterId"/> adds.
+    /// </summary>
     /// <param name="uid">The UID of the live KafkaCluster.</param>
     public static string? ClusterId(KafkaCluster cluster, string uid) => new ClusterIdentity(cluster, uid).ClusterId;
 

@@ -33,9 +33,10 @@ internal static class ListenerSettings
             ),
             ["advertised.listeners"] = string.Join(',', AdvertisedListeners(role)),
         };
-        if (!role.Identity.UsesZooKeeper)
+        if (role.JoinsQuorum)
             settings["controller.listener.names"] = Controller;
-        if (role.IsBroker)
+        // During a migration, the active controller sends requests to the brokers that are in ZooKeeper mode.
+        if (role.IsBroker || role.IsMigrating)
             settings["inter.broker.listener.name"] = Replication;
         // Without this setting, Kafka needs a restart to load a certificate that drops a name, as happens when a node's
         // address changes.
@@ -47,7 +48,7 @@ internal static class ListenerSettings
     private static IEnumerable<string> Protocols(NodeRoleView role)
     {
         var internalProtocol = role.Identity.Cluster.Spec.InternalTls ? "SSL" : "PLAINTEXT";
-        if (!role.Identity.UsesZooKeeper)
+        if (role.JoinsQuorum)
             yield return $"{Controller}:{internalProtocol}";
         yield return $"{Replication}:{internalProtocol}";
         foreach (var listener in role.ClientListeners)
@@ -92,8 +93,8 @@ internal static class ListenerSettings
         // not listen on it.
         string[] listeners = role switch
         {
-            { Identity.UsesZooKeeper: true } => [Replication],
-            { IsBroker: true } => [Controller, Replication],
+            { JoinsQuorum: false } => [Replication],
+            { IsBroker: true } or { IsMigrating: true } => [Controller, Replication],
             _ => [Controller],
         };
         return listeners.SelectMany(name =>

@@ -10,7 +10,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// Renders the NetworkPolicy for the nodes of one role. Only nodes and GitOpsKafka may connect to the internal ports,
 /// and only brokers to ZooKeeper, which is unauthenticated. The metrics port is open to all sources. So are the client
 /// ports, where Kafka authenticates clients, unless a listener lists its peers. The worker may connect to every TLS
-/// port to check the served certificate. Egress is not restricted. Source:
+/// port to check the served certificate, and to ZooKeeper and the controllers during a migration. Egress is not
+/// restricted. Source:
 /// https://kubernetes.io/docs/concepts/services-networking/network-policies/.
 /// </summary>
 internal static class NetworkPolicyRenderer
@@ -44,6 +45,7 @@ internal static class NetworkPolicyRenderer
     private static IEnumerable<V1NetworkPolicyIngressRule> IngressRules(ClusterIdentity identity, NodeRoleView role)
     {
         var nodes = PodPeer(identity, null);
+        var isMigrating = identity.Migration is { IsOver: false };
         if (role.IsZooKeeper)
         {
             yield return Rule(
@@ -51,13 +53,15 @@ internal static class NetworkPolicyRenderer
                 PodPeer(identity, identity.Brokers.Label),
                 PodPeer(identity, role.Label)
             );
+            if (isMigrating)
+                yield return Rule([ZooKeeperConfig.ClientPort], PodPeer(identity, "controller"), OperatorPeer());
             yield return Rule([ZooKeeperConfig.PeerPort, ZooKeeperConfig.ElectionPort], PodPeer(identity, role.Label));
         }
 
         if (role.IsVoter)
             yield return Rule(
                 [NodeRoleView.ControllerPort],
-                [nodes, .. CertificateProbePeers(identity.Cluster.Spec.InternalTls)]
+                identity.Cluster.Spec.InternalTls || isMigrating ? [nodes, OperatorPeer()] : [nodes]
             );
         if (role.IsBroker)
         {

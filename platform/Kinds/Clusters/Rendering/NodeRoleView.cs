@@ -58,6 +58,23 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
     /// <summary>Whether the nodes are ZooKeeper servers instead of Kafka nodes.</summary>
     public bool IsZooKeeper => Label == "zookeeper";
 
+    /// <summary>Whether the nodes are brokers in ZooKeeper mode.</summary>
+    public bool IsZooKeeperBroker => IsBroker && Identity.UsesZooKeeper;
+
+    /// <summary>Whether the nodes connect both to ZooKeeper and to the controllers.</summary>
+    public bool IsMigrating =>
+        Identity.Migration is { } migration
+        && (IsBroker ? migration.HasHybridBrokers : IsVoter && migration.AreControllersMigrating);
+
+    /// <summary>Whether the nodes replicate the KRaft metadata log.</summary>
+    public bool JoinsQuorum => IsMigrating || !(IsZooKeeper || IsZooKeeperBroker);
+
+    /// <summary>
+    /// Whether only a migration keeps the nodes. Their spec is unknown, so their ConfigMap and their StatefulSet stay
+    /// as they are.
+    /// </summary>
+    public bool IsUndeclared => ReferenceEquals(Spec, Identity.Cluster.Layout.UndeclaredRole);
+
     public string ProcessRoles => Label == "combined" ? "broker,controller" : Label;
 
     /// <summary>The port that accepts connections once the node is serving.</summary>

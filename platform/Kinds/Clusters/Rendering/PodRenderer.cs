@@ -58,7 +58,7 @@ internal static class PodRenderer
             Name = "NODE_ID_OFFSET",
             Value = role.IdOffset.ToString(CultureInfo.InvariantCulture),
         };
-        if (identity.ClusterId is { } clusterId)
+        if (role.JoinsQuorum && identity.ClusterId is { } clusterId)
         {
             yield return new V1EnvVar { Name = "CLUSTER_ID", Value = clusterId };
             yield return new V1EnvVar

@@ -34,13 +34,14 @@ internal static class Principals
         $"RULE:^CN={identity.Name}-(brokers|controllers)-[0-9]+(,.*)?$/{InternalName(identity, Node)}/,"
         + $"RULE:^CN={Operator}(,.*)?$/{InternalName(identity, Operator)}/,DEFAULT";
 
-    public static IEnumerable<KeyValuePair<string, string>> AuthorizerSettings(ClusterIdentity identity)
+    public static IEnumerable<KeyValuePair<string, string>> AuthorizerSettings(NodeRoleView role)
     {
+        var identity = role.Identity;
         if (identity.Cluster.Spec.Authorization is not { Type: AuthorizationType.Simple } authorization)
             yield break;
         yield return KeyValuePair.Create(
             "authorizer.class.name",
-            identity.UsesZooKeeper
+            role.IsZooKeeperBroker
                 ? "kafka.security.authorizer.AclAuthorizer"
                 : "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
         );

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
@@ -29,6 +30,8 @@ internal static class RoleMetadata
         metadata.Labels = role.Labels();
         if (role.Pool is { } pool)
             Annotate(metadata, PoolRecord.Annotation, PoolRecord.Serialize(pool, type));
+        else if (!role.IsZooKeeper && role.Identity.Migration is { } migration)
+            Annotate(metadata, MigrationRecord.Annotation, migration.Serialize());
         return metadata;
     }
 

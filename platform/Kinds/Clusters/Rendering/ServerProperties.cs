@@ -13,6 +13,8 @@ internal static class ServerProperties
 {
     private const string BootstrapServers = "controller.quorum.bootstrap.servers";
 
+    private const string ZooKeeperConnect = "zookeeper.connect";
+
     private static readonly string[] Placeholders =
     [
         "@NODE_ID@",
@@ -72,9 +74,10 @@ internal static class ServerProperties
         return
         [
             .. settings,
-            .. role.Identity.UsesZooKeeper ? ZooKeeperSettings(role) : KRaftSettings(role),
+            .. role.IsZooKeeperBroker ? ZooKeeperSettings(role) : KRaftSettings(role),
+            .. role.IsMigrating ? MigrationSettings(role) : [],
             .. ListenerSettings.Build(role),
-            .. Principals.AuthorizerSettings(role.Identity),
+            .. Principals.AuthorizerSettings(role),
         ];
     }
 
@@ -83,8 +86,28 @@ internal static class ServerProperties
         {
             ["process.roles"] = role.ProcessRoles,
             ["node.id"] = "@NODE_ID@",
-            [BootstrapServers] = string.Join(',', Addresses(role.Identity.Voters, NodeRoleView.ControllerPort)),
+            [BootstrapServers] = ControllerAddresses(role.Identity),
         };
+
+    /// <summary>Returns the settings that connect a node to the other of the two metadata stores.</summary>
+    private static Dictionary<string, string> MigrationSettings(NodeRoleView role)
+    {
+        var settings = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["zookeeper.metadata.migration.enable"] = "true",
+        };
+        if (role.IsBroker)
+            settings[BootstrapServers] = ControllerAddresses(role.Identity);
+        else
+            settings[ZooKeeperConnect] = ZooKeeperAddresses(role.Identity);
+        return settings;
+    }
+
+    private static string ControllerAddresses(ClusterIdentity identity) =>
+        string.Join(',', Addresses(identity.Voters, NodeRoleView.ControllerPort));
+
+    private static string ZooKeeperAddresses(ClusterIdentity identity) =>
+        $"{string.Join(',', Addresses(identity.Ensemble!, ZooKeeperConfig.ClientPort))}/{identity.Name}";
 
     /// <summary>
     /// Returns the settings for ZooKeeper mode. Each cluster uses its own chroot path, which Kafka creates. The
@@ -96,8 +119,7 @@ internal static class ServerProperties
         var settings = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             ["broker.id"] = "@NODE_ID@",
-            ["zookeeper.connect"] =
-                $"{string.Join(',', Addresses(role.Identity.Voters, ZooKeeperConfig.ClientPort))}/{role.Identity.Name}",
+            [ZooKeeperConnect] = ZooKeeperAddresses(role.Identity),
         };
         // Kafka reserves the IDs above 1000 for the ones that it generates.
         const string GeneratesIds = "broker.id.generation.enable";

@@ -35,7 +35,7 @@ internal static class StartScript
             role,
             ReportFullVolume
                 + (role.Spec.Storage is null ? "" : VolumeScript.Text)
-                + (role.Identity.UsesZooKeeper ? "" : RejoinQuorum(role.Identity))
+                + (role.IsZooKeeperBroker ? "" : RejoinQuorum(role.Identity))
         );
 
     /// <summary>
@@ -54,7 +54,8 @@ internal static class StartScript
     private static string Compose(NodeRoleView role, string recovery) =>
         Setup
         + recovery
-        + (role.Identity.UsesZooKeeper ? "" : FormatVolumes)
+        + (role.IsZooKeeperBroker ? "" : FormatVolumes)
+        + (role is { IsZooKeeperBroker: true, IsMigrating: true } ? ConvertVolumes : "")
         + AwaitAnnotations
         + JvmOptions
         + OAuthSettings.Script(role)
@@ -102,6 +103,20 @@ internal static class StartScript
             /opt/kafka/bin/kafka-storage.sh format --ignore-formatted --cluster-id "$CLUSTER_ID" --config $settings $FORMAT_ARGUMENTS
           if [ "$FORMAT_ARGUMENTS" = --no-initial-controllers ]; then for folder in $folders; do rm -f "$folder/bootstrap.checkpoint"; done; fi
         fi
+
+        """;
+
+    /// <summary>
+    /// Converts the volumes that were formatted in KRaft mode before a rollback, because a broker that has left
+    /// migration mode accepts only version 0 of <c>meta.properties</c>.
+    /// </summary>
+    private const string ConvertVolumes = """
+        for file in /var/lib/kafka/*/logs/meta.properties; do
+          grep -qsx 'version=1' "$file" || continue
+          sed -e 's/^version=1$/version=0/' -e 's/^node[.]id=/broker.id=/' "$file" > "$file.tmp"
+          sync "$file.tmp"
+          mv "$file.tmp" "$file"
+        done
 
         """;
 

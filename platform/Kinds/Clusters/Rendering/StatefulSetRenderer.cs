@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
@@ -76,14 +77,23 @@ internal static class StatefulSetRenderer
     private static List<V1PersistentVolumeClaim>? PvcTemplates(NodeRoleView role) =>
         role.Spec.Storage is null
             ? null
-            : role.MountedVolumes.OrderBy(volume => volume.Id).Select(PvcTemplate).ToList();
+            : role.MountedVolumes.OrderBy(volume => volume.Id).Select(volume => PvcTemplate(role, volume)).ToList();
 
-    private static V1PersistentVolumeClaim PvcTemplate(Volume volume) =>
+    private static V1PersistentVolumeClaim PvcTemplate(NodeRoleView role, Volume volume) =>
         new()
         {
             ApiVersion = "v1",
             Kind = "PersistentVolumeClaim",
-            Metadata = new V1ObjectMeta { Name = NodeRoleView.PvcTemplateName(volume) },
+            Metadata = new V1ObjectMeta
+            {
+                Name = NodeRoleView.PvcTemplateName(volume),
+                Annotations = role is { IsVoter: true, Identity.Migration: { } migration }
+                    ? new Dictionary<string, string>(StringComparer.Ordinal)
+                    {
+                        [MigrationRecord.ClusterIdAnnotation] = migration.ClusterId,
+                    }
+                    : null,
+            },
             Spec = new V1PersistentVolumeClaimSpec
             {
                 AccessModes = ["ReadWriteOnce"],

@@ -16,11 +16,11 @@ public static class StartOrder
     public static bool MustDefer(Effect effect, KafkaCluster cluster, ClusterNodes nodes) =>
         effect is Effect.ApplyObject { Exists: false, Desired.Key: var key }
         && IsBrokerStatefulSet(key, cluster)
-        && WaitReason(cluster, nodes) is not null;
+        && WaitReason(nodes) is not null;
 
     /// <summary>Returns one line that names what the brokers wait for, or null if they can start.</summary>
-    public static string? WaitReason(KafkaCluster cluster, ClusterNodes nodes) =>
-        cluster.Spec.Zookeeper is not null && nodes.Roles[0] is var ensemble && ensemble.Ready <= ensemble.Desired / 2
+    public static string? WaitReason(ClusterNodes nodes) =>
+        nodes.Roles[0] is { IsZooKeeper: true } ensemble && ensemble.Ready <= ensemble.Desired / 2
             ? $"a majority of the ZooKeeper servers to be ready; {ensemble.Ready} of {ensemble.Desired} are"
             : null;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -39,8 +40,10 @@ internal static class ClusterAnnotationRules
         (DeletionRules.CascadeAnnotation, (value, _) => value is "true" or "false", "must be \"true\" or \"false\""),
         (
             MetadataKeys.Finalize,
-            (value, _) => System.Version.TryParse(value, out var version) && version is { Build: >= 0, Revision: < 0 },
-            "must be a version such as 4.3.1"
+            (value, _) =>
+                value is MigrationPlanning.Approval or MigrationPlanning.ForcedRollback
+                || (System.Version.TryParse(value, out var version) && version is { Build: >= 0, Revision: < 0 }),
+            "must be a version such as 4.3.1, or kraft or zookeeper for a migration"
         ),
         (
             RotationRequests.Annotation,

@@ -108,7 +108,8 @@ internal static class QuorumRules
             .InPolicy(
                 new CelConstraint(
                     "spec.controllers",
-                    "has(self.spec.controllers) == has(oldSelf.spec.controllers)",
+                    "has(self.spec.controllers) == has(oldSelf.spec.controllers) || "
+                        + "has(self.spec.zookeeper) != has(oldSelf.spec.zookeeper)",
                     FieldErrorType.Forbidden,
                     ReplacesVotersDetail
                 ),
@@ -219,6 +220,8 @@ internal static class QuorumRules
                         $"cannot change from {before}: {MinQuorumDetail}"
                     ),
                 ],
+            // KC-112 checks a migration and its rollback.
+            _ when old.Spec.Zookeeper is null != cluster.Spec.Zookeeper is null => [],
             _ => [Finding.Forbidden(FieldPath.Spec.Field("controllers"), ReplacesVotersDetail)],
         };
 }

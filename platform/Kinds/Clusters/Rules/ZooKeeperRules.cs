@@ -5,7 +5,8 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
 /// <summary>
-/// KC-110 to KC-116: clusters that keep their metadata in ZooKeeper. KC-001 checks that the number of servers is odd.
+/// KC-110, KC-111 and KC-113 to KC-116: clusters that keep their metadata in ZooKeeper. KC-001 checks that the number
+/// of servers is odd.
 /// </summary>
 internal static class ZooKeeperRules
 {
@@ -13,7 +14,6 @@ internal static class ZooKeeperRules
     private const string NotSupported = "does not support ZooKeeper; remove this field, or use a version before 4.0";
     private const string SizeIsFixed = "servers of a running ensemble cannot be added or removed yet";
     private const string MustBeOne = "must have exactly one volume";
-    private const string AfterCreation = "after creation; create a new cluster and move the data";
 
     private static readonly string[] ManagedKeys =
     [
@@ -80,24 +80,6 @@ internal static class ZooKeeperRules
                     FieldErrorType.Forbidden,
                     NotBoth
                 )
-            ),
-        Rule.Transition<KafkaCluster>(
-                "KC-112",
-                Severity.Deny,
-                "A cluster does not switch between ZooKeeper and KRaft",
-                "The metadata is not migrated, so the brokers would start in a cluster without topics.",
-                CheckModeUnchanged
-            )
-            .InPolicy(
-                new CelConstraint(
-                    "spec.zookeeper",
-                    "has(self.spec.zookeeper) == has(oldSelf.spec.zookeeper)",
-                    FieldErrorType.Forbidden,
-                    $"cannot be %s {AfterCreation}"
-                )
-                {
-                    Value = "has(self.spec.zookeeper) ? 'added' : 'removed'",
-                }
             ),
         Rule.Transition<KafkaCluster>(
                 "KC-113",
@@ -168,15 +150,6 @@ internal static class ZooKeeperRules
     {
         if (cluster.Spec is { Zookeeper: not null, Controllers: not null })
             yield return Finding.Forbidden(Path, NotBoth);
-    }
-
-    private static IEnumerable<Finding> CheckModeUnchanged(KafkaCluster old, KafkaCluster cluster, RuleInput input)
-    {
-        if (old.Spec.Zookeeper is null != cluster.Spec.Zookeeper is null)
-            yield return Finding.Forbidden(
-                Path,
-                $"cannot be {(cluster.Spec.Zookeeper is null ? "removed" : "added")} {AfterCreation}"
-            );
     }
 
     private static IEnumerable<Finding> CheckSizeUnchanged(KafkaCluster old, KafkaCluster cluster, RuleInput input)

@@ -1,11 +1,13 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -42,11 +44,13 @@ public static class ClusterStatus
     )
     {
         var cluster = ReadableClusters.Read(live);
-        var identity = new ClusterIdentity(cluster, live.Uid);
+        var identity = new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), live.Uid);
         var nodes = ClusterNodes.Of(cluster, observed);
         var brokers = nodes.Roles[^1];
         var previous = cluster.Status?.Conditions ?? [];
-        var releases = ObservedReleases.Merge(cluster.Status?.Releases, metadata?.Releases, nodes);
+        // What the controllers have reported must not outlast a rollback to ZooKeeper.
+        var hasQuorum = !identity.UsesZooKeeper;
+        var releases = hasQuorum ? ObservedReleases.Merge(cluster.Status?.Releases, metadata?.Releases, nodes) : null;
         ImmutableArray<NodeStatus> statuses = [.. nodes.Nodes.Select(node => StatusOfNode(node, identity, releases))];
         return new KafkaClusterStatus
         {
@@ -62,8 +66,8 @@ public static class ClusterStatus
                 .. Conditions.Next(previous, checks, ClusterChecks.Types, live.Generation, now),
             ],
             ReadyBrokers = brokers.Ready,
-            ReadyControllers = identity.UsesZooKeeper ? 0 : nodes.Roles[0].Ready,
-            ReadyZookeeper = identity.UsesZooKeeper ? nodes.Roles[0].Ready : null,
+            ReadyControllers = identity.Voters.IsZooKeeper ? 0 : nodes.Roles[0].Ready,
+            ReadyZookeeper = identity.Migration is { IsFinal: true } ? null : nodes.Ensemble?.Ready,
             Replicas = nodes.Nodes.Count(node =>
                 !node.IsBeingRemoved && node.Pod.Name == identity.Brokers.PodName(node.Pod.Ordinal)
             ),
@@ -79,8 +83,8 @@ public static class ClusterStatus
             MetadataVersion = metadata?.Version
                 ?? cluster.Status?.MetadataVersion
                 ?? InitialProtocolVersion.Of(identity, nodes),
-            QuorumVersion = metadata?.QuorumVersion ?? cluster.Status?.QuorumVersion,
-            Voters = metadata?.Voters ?? cluster.Status?.Voters,
+            QuorumVersion = hasQuorum ? metadata?.QuorumVersion ?? cluster.Status?.QuorumVersion : null,
+            Voters = hasQuorum ? metadata?.Voters ?? cluster.Status?.Voters : null,
             Commit = live.Annotation(MetadataKeys.Commit),
             ClusterId = identity.ClusterId ?? reportedClusterId ?? cluster.Status?.ClusterId,
             Listeners = ListenerAddresses.Of(identity, nodes, observed),
@@ -88,6 +92,9 @@ public static class ClusterStatus
             Sla = cluster.Canary() is null ? null : sla ?? cluster.Status?.Sla,
             Automation = AutomationReports.For(cluster, cluster.Status?.Automation),
             DiskForecast = cluster.Status?.DiskForecast,
+            Migration = identity.Migration is { IsOver: false } migration
+                ? new MigrationStatus { Phase = migration.Phase, Since = migration.Since }
+                : null,
         };
     }
 
@@ -152,7 +159,8 @@ public static class ClusterStatus
             && ClusterNodes.Of(cluster, observed).IsSettled
             && !HasOutdatedObjects(cluster, live, observed)
             && NodeRestarts.Plan(cluster, live.Uid, [], observed) is null
-            && VoterChange.Plan(cluster, live) is null;
+            && VoterChange.Plan(cluster, live) is null
+            && FindMigration(cluster, observed) is null;
     }
 
     /// <summary>
@@ -162,7 +170,7 @@ public static class ClusterStatus
     public static bool NeedsClusterIdLookup(KubeObject live, ObservedState observed)
     {
         var cluster = ReadableClusters.Read(live);
-        return cluster.Spec.Zookeeper is not null
+        return cluster.MayHaveZooKeeperBrokers(observed)
             && string.IsNullOrEmpty(cluster.Status?.ClusterId)
             && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
     }
@@ -176,7 +184,11 @@ public static class ClusterStatus
         {
             Pod = node.Pod.Name,
             Id = node.NodeId,
-            Role = (node.IsBroker ? identity.Brokers : identity.Voters).Label,
+            Role = (
+                node.IsBroker ? identity.Brokers
+                : node.IsVoter ? identity.Voters
+                : identity.Ensemble!
+            ).Label,
             State = node.Pod switch
             {
                 { IsTerminating: true } => "Terminating",
@@ -213,6 +225,13 @@ public static class ClusterStatus
         {
             const string Message = "the running brokers have not confirmed the changed configuration";
             return new Health.Retrying(PendingSettings.Reason, Message) { IsRetryPending = true };
+        }
+
+        if (FindMigration(cluster, observed) is { } migration)
+        {
+            return FindTrueCondition(cluster, live, "Stalled") is { } failure
+                ? new Health.Stalled(failure.Reason, failure.Message)
+                : new Health.Progressing("Migrating", $"the migration is in the phase {migration.Record.Phase}");
         }
 
         return areReady && live.Annotation(MetadataKeys.Scaling) is null
@@ -292,6 +311,9 @@ public static class ClusterStatus
             .FirstOrDefault(version => version is not null && version != cluster.Spec.Version);
         return other is null ? "" : $", but the image has Kafka {other} and spec.version is {cluster.Spec.Version}";
     }
+
+    private static ClusterEffect.Migrate? FindMigration(KafkaCluster cluster, ObservedState observed) =>
+        MigrationPlanning.Plan(ClusterLayout.AddPoolsTo(cluster, observed));
 
     private static int CountReady(ClusterNodes nodes) => nodes.Roles.Sum(role => role.Ready);
 }

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Planning;
 
@@ -10,6 +12,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
 /// </summary>
 public sealed record ClusterLayout
 {
+    private static readonly ConditionalWeakTable<KafkaCluster, KafkaCluster> Migrated = [];
+
     /// <summary>The layout of a cluster that consists of exactly what its spec declares.</summary>
     public static ClusterLayout AsDeclared { get; } = new();
 
@@ -22,8 +26,14 @@ public sealed record ClusterLayout
     /// <summary>The volumes that were removed from the spec, by the name of their StatefulSet.</summary>
     internal ImmutableDictionary<string, RemovedVolumes> Volumes { get; init; } = [];
 
+    /// <summary>The migration from ZooKeeper to KRaft, which may be over; null if there has been none.</summary>
+    public MigrationRecord? Migration { get; init; }
+
+    /// <summary>The ZooKeeper servers or the controllers that the migration needs, and that the spec omits.</summary>
+    internal NodeRole? UndeclaredRole { get; init; }
+
     /// <summary>Returns the cluster with its live layout, apart from the <see cref="LeavingBrokers"/>.</summary>
-    /// <returns>The same instance if nothing is being removed.</returns>
+    /// <returns>The same instance if nothing is being removed and the cluster was never migrated.</returns>
     public static KafkaCluster AddTo(KafkaCluster cluster, ObservedState observed)
     {
         if (!ReferenceEquals(cluster.Layout, AsDeclared))
@@ -34,14 +44,35 @@ public sealed record ClusterLayout
     }
 
     /// <summary>Like <see cref="AddTo"/>, for a caller that needs only the nodes and not their volumes.</summary>
-    internal static KafkaCluster AddPoolsTo(KafkaCluster cluster, ObservedState observed) =>
-        ReferenceEquals(cluster.Layout, AsDeclared)
-        && PoolRecord.FindRemoved(cluster, observed) is { IsEmpty: false } pools
-            ? cluster with
-            {
-                Layout = new ClusterLayout { RemovedPools = pools },
-            }
-            : cluster;
+    internal static KafkaCluster AddPoolsTo(KafkaCluster cluster, ObservedState observed)
+    {
+        if (!ReferenceEquals(cluster.Layout, AsDeclared))
+            return cluster;
+        var pools = PoolRecord.FindRemoved(cluster, observed);
+        if (LiveMigration.Of(cluster, observed) is { } migration)
+            cluster = migration.IsOver
+                ? AfterMigration(cluster, migration, observed)
+                : WithMigration(cluster, migration, observed);
+        return pools.IsEmpty ? cluster : cluster with { Layout = cluster.Layout with { RemovedPools = pools } };
+    }
+
+    internal static KafkaCluster WithMigration(KafkaCluster cluster, MigrationRecord record, ObservedState observed)
+    {
+        var undeclared = LiveMigration.FindUndeclaredRole(cluster, record, observed);
+        return cluster with { Layout = cluster.Layout with { Migration = record, UndeclaredRole = undeclared } };
+    }
+
+    /// <summary>
+    /// Reuses the instance, because the rendered objects are cached by instance and the record is permanent.
+    /// </summary>
+    private static KafkaCluster AfterMigration(KafkaCluster cluster, MigrationRecord record, ObservedState observed)
+    {
+        if (Migrated.TryGetValue(cluster, out var known) && known.Layout.Migration == record)
+            return known;
+        known = WithMigration(cluster, record, observed);
+        Migrated.AddOrUpdate(cluster, known);
+        return known;
+    }
 
     /// <summary>Returns the cluster with the given brokers in addition to the desired ones.</summary>
     public static KafkaCluster WithBrokers(KafkaCluster cluster, ImmutableSortedSet<int> brokers)

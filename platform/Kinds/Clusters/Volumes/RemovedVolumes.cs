@@ -38,7 +38,7 @@ internal sealed record RemovedVolumes(IReadOnlyList<Volume> Retiring, IReadOnlyL
     public static ImmutableDictionary<string, RemovedVolumes> FindAll(KafkaCluster cluster, ObservedState observed) =>
         [
             .. from role in new ClusterIdentity(cluster, "").Roles
-            where role is { IsZooKeeper: false, Spec.Storage: not null }
+            where role is { IsZooKeeper: false, IsUndeclared: false, Spec.Storage: not null }
             let removed = Find(role, observed)
             where !removed.IsEmpty
             select KeyValuePair.Create(role.Name, removed),

@@ -19,7 +19,7 @@ internal static class VolumeGuard
 
     private static IEnumerable<string> FindProblems(NodeRoleView role, ObservedState observed)
     {
-        if (observed.Find(role.StatefulSetKey) is not { } statefulSet)
+        if (role.IsUndeclared || observed.Find(role.StatefulSetKey) is not { } statefulSet)
             yield break;
         var templates = VolumeClaims.TemplatesOf(statefulSet).ToDictionary(volume => volume.Id);
         var desired = role.Spec.Storage?.Volumes ?? [];

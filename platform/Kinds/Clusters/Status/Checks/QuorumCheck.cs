@@ -28,7 +28,10 @@ internal static class QuorumCheck
     )
     {
         var (voters, isServing) = (nodes.Roles[0], nodes.Roles[^1].Ready > 0);
-        return !identity.UsesZooKeeper && view?.Quorum is Observed<QuorumView>.Known known
+        // During a migration, the cluster depends on both the ZooKeeper servers and the controllers.
+        if (!voters.IsZooKeeper && nodes.Ensemble is { } ensemble && ensemble.Ready < ensemble.Desired)
+            return Evaluate(ensemble);
+        return !voters.IsZooKeeper && view?.Quorum is Observed<QuorumView>.Known known
                 ? Evaluate(identity, known.Value, thresholds)
             : isServing && voters.Ready <= voters.Desired / 2
                 ? CheckResult.Unhealthy(
@@ -37,7 +40,7 @@ internal static class QuorumCheck
                     $"{voters.Ready} of {voters.Desired} voters are ready, which is not a majority; "
                         + $"waiting for {string.Join(", ", voters.Unready)}"
                 )
-            : identity.UsesZooKeeper && (isServing || voters.Ready == voters.Desired) ? Evaluate(voters)
+            : voters.IsZooKeeper && (isServing || voters.Ready == voters.Desired) ? Evaluate(voters)
             : view?.Quorum is Observed<QuorumView>.Unknown unknown
                 ? CheckResult.Unknown(
                     Type,

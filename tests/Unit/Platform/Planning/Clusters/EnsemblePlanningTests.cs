@@ -38,7 +38,10 @@ public sealed class EnsemblePlanningTests
         var cluster = (KafkaCluster)Cluster.Value;
         var nodes = new ClusterNodes(
             [],
-            [new RoleNodes(false, 3, ready, ready, true, true, []), new RoleNodes(true, 3, 0, 0, false, false, [])]
+            [
+                new RoleNodes(false, 3, ready, ready, true, true, []) { IsZooKeeper = true },
+                new RoleNodes(true, 3, 0, 0, false, false, []),
+            ]
         );
         var effects = Assert.Single(new World().HasInGit(Cluster).Plan().Changes).Effects;
 
@@ -48,7 +51,7 @@ public sealed class EnsemblePlanningTests
         );
         Assert.Equal(
             isDeferred ? $"a majority of the ZooKeeper servers to be ready; {ready} of 3 are" : null,
-            StartOrder.WaitReason(cluster, nodes)
+            StartOrder.WaitReason(nodes)
         );
     }
 
@@ -132,14 +135,14 @@ public sealed class EnsemblePlanningTests
     }
 
     [Fact]
-    public void Plan_blocks_a_switch_between_ZooKeeper_and_KRaft()
+    public void Plan_blocks_a_switch_between_ZooKeeper_and_KRaft_that_is_not_a_migration()
     {
         var toKRaft = Assert.Single(InSync(Cluster).HasInGit(World.Cluster(version: "3.9.2")).Plan().Changes);
         var toZooKeeper = Assert.Single(InSync(World.Cluster(version: "3.9.2")).HasInGit(Cluster).Plan().Changes);
 
         Assert.Equal(("ModeChange", "ModeChange"), (toKRaft.Blocked?.Code, toZooKeeper.Blocked?.Code));
         Assert.StartsWith(
-            "the cluster stores its metadata in ZooKeeper, but the manifest specifies KRaft;",
+            "a migration from ZooKeeper needs spec.controllers with persistent storage;",
             toKRaft.Blocked?.Explanation
         );
     }

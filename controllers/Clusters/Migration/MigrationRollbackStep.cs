@@ -1,0 +1,154 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Platform.Kinds.Clusters.Migration.MigrationPhase;
+
+namespace GitOpsKafka.Controllers.Clusters.Migration;
+
+/// <summary>
+/// Rolls a migration back to ZooKeeper. It precedes the rolling restart, because the nodes of a failed migration may
+/// never become ready, and because no broker may restart while the cluster has no controller.
+/// </summary>
+internal sealed class MigrationRollbackStep(IKafkaAdminProvider kafka, ClusterReader reader, MigrationWriter writer)
+    : IClusterStep
+{
+    private const string Role = "controller";
+
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        // Once the controllers are being deleted, the rollback completes even if Git asks for the migration again.
+        if (
+            snapshot.FindEffect<ClusterEffect.Migrate>() is not { Record: var record } effect
+            || !(effect.IsRollback || record.Phase == RemovingControllers)
+        )
+            return new ClusterStepResult.Continue(snapshot);
+        try
+        {
+            return record.Phase switch
+            {
+                not RemovingControllers when IsForced(run, snapshot) => await BeginRemovalAsync(
+                    run,
+                    snapshot,
+                    record,
+                    cancellationToken
+                ),
+                MigratingBrokers or DualWrite => await writer.EnterAsync(
+                    run,
+                    snapshot,
+                    record,
+                    RevertingBrokers,
+                    cancellationToken
+                ),
+                RevertingBrokers when !AreBrokersReverted(snapshot) => new ClusterStepResult.Continue(snapshot),
+                RemovingControllers => await RemoveControllersAsync(run, snapshot, record, cancellationToken),
+                _ => await BeginRemovalAsync(run, snapshot, record, cancellationToken),
+            };
+        }
+        catch (ServerApiException failure)
+        {
+            return new ClusterStepResult.Wait($"ZooKeeper to respond ({failure.Message})");
+        }
+    }
+
+    private static bool IsForced(ClusterRun run, ClusterSnapshot snapshot) =>
+        snapshot.Observed.Find(run.Desired.Manifest.Key)!.Annotation(MetadataKeys.Finalize)
+        == MigrationPlanning.ForcedRollback;
+
+    private static bool AreBrokersReverted(ClusterSnapshot snapshot) =>
+        snapshot.Nodes.Roles[^1].IsSettled && snapshot.FindEffect<ClusterEffect.RestartNodes>() is null;
+
+    private async Task<ClusterStepResult> BeginRemovalAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        MigrationRecord record,
+        CancellationToken cancellationToken
+    )
+    {
+        var quorum = await reader.ObserveControllersAsync(run.Cluster, snapshot.Observed, cancellationToken);
+        // The brokers can elect a controller only if ZooKeeper is available, so it must respond even to a forced
+        // rollback.
+        var zooKeeper = await kafka
+            .For(run.Cluster.Key)
+            .DescribeZooKeeperAsync(MigrationEndpoints.ZooKeeperOf(run.Cluster, record), cancellationToken);
+        if (
+            IsForced(run, snapshot)
+            || MigrationReadiness.RollbackWaitReason(run.Cluster, record, zooKeeper, quorum) is not { } reason
+        )
+            return await writer.EnterAsync(run, snapshot, record, RemovingControllers, cancellationToken);
+        return new ClusterStepResult.Wait(
+            $"{reason}; the annotation {MetadataKeys.Finalize}={MigrationPlanning.ForcedRollback} skips this check, "
+                + "and can lose data"
+        );
+    }
+
+    /// <summary>
+    /// Hands the cluster back as soon as the quorum has no majority, because no partition can fail over until then. A
+    /// pod on a lost machine may never terminate.
+    /// </summary>
+    private async Task<ClusterStepResult> RemoveControllersAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        MigrationRecord record,
+        CancellationToken cancellationToken
+    )
+    {
+        var wait = new ClusterStepResult.Wait("the controllers to terminate");
+        var pods = LiveMigration.ObjectsOf(run.Cluster, ResourceType.Pods, Role, snapshot.Observed).Count();
+        if (
+            await writer.DeleteAsync(run, snapshot, ResourceType.StatefulSets, Role, cancellationToken)
+            || pods > record.Controllers / 2
+        )
+            return wait;
+
+        var (admin, address) = (kafka.For(run.Cluster.Key), MigrationEndpoints.ZooKeeperOf(run.Cluster, record));
+        var zooKeeper = await admin.DescribeZooKeeperAsync(address, cancellationToken);
+        if (zooKeeper is { HasKRaftController: true } or { HasMigrationState: true })
+        {
+            if (await StopKRaftBrokersAsync(run, snapshot, zooKeeper, cancellationToken))
+                return new ClusterStepResult.Wait("the brokers in KRaft mode to terminate");
+            await admin.ReleaseZooKeeperAsync(address, cancellationToken);
+            run.CompletedSteps.Add("let the brokers elect a controller in ZooKeeper");
+        }
+
+        if (pods > 0)
+            return wait;
+        // A later migration must not find this metadata log, so the reclaim policy does not apply.
+        return await writer.DeleteAsync(run, snapshot, ResourceType.PersistentVolumeClaims, Role, cancellationToken)
+            ? new ClusterStepResult.Wait("the PVCs of the controllers to be deleted")
+            : await writer.EnterAsync(run, snapshot, record, Reverted, cancellationToken);
+    }
+
+    /// <summary>
+    /// Stops the brokers that a forced rollback has left in KRaft mode. They would keep leading their partitions while
+    /// the controller in ZooKeeper elects other leaders.
+    /// </summary>
+    /// <returns>Whether any such broker still runs.</returns>
+    private async Task<bool> StopKRaftBrokersAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ZooKeeperView zooKeeper,
+        CancellationToken cancellationToken
+    )
+    {
+        var outdated = snapshot.FindEffect<ClusterEffect.RestartNodes>()?.Pods ?? [];
+        var pods = snapshot
+            .Nodes.Nodes.Where(node => node.IsBroker && !zooKeeper.Brokers.Contains(node.NodeId))
+            .Where(node => node.Pod.IsTerminating ? !node.Pod.IsMachineLost : outdated.Contains(node.Pod.Name))
+            .Select(node =>
+                snapshot.Observed.Find(new ObjectKey(ResourceType.Pods, run.Cluster.Metadata.Namespace, node.Pod.Name))!
+            )
+            .ToList();
+
+        // Until then, the StatefulSet controller would recreate a pod in KRaft mode.
+        if (!snapshot.Nodes.Roles[^1].IsObserved)
+            return true;
+        return await writer.DeleteAsync(run, pods, cancellationToken);
+    }
+}

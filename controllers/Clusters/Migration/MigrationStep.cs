@@ -1,0 +1,117 @@
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Platform.Kinds.Clusters.Migration.MigrationPhase;
+
+namespace GitOpsKafka.Controllers.Clusters.Migration;
+
+/// <summary>
+/// Starts the next phase of a migration to KRaft when the earlier steps have applied the current one, and Kafka and
+/// ZooKeeper confirm that. It keeps no state, so the worker can be killed at any point.
+/// </summary>
+internal sealed class MigrationStep(
+    IKafkaAdminProvider kafka,
+    ClusterReader reader,
+    MigrationWriter writer,
+    DeletionGate gate,
+    TimeProvider time
+) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.FindEffect<ClusterEffect.Migrate>() is not { IsRollback: false, Record: var record })
+            return new ClusterStepResult.Continue(snapshot);
+        // A paused rolling restart lets the later steps run.
+        if (!snapshot.Nodes.IsSettled || snapshot.Change!.Effects.Any(IsUnfinishedWork))
+            return new ClusterStepResult.Wait($"the nodes to complete the migration phase {record.Phase}");
+        if (record.Phase == RemovingZooKeeper)
+            return await RemoveEnsembleAsync(run, snapshot, record, cancellationToken);
+
+        var approval = snapshot.Observed.Find(run.Desired.Manifest.Key)!.Annotation(MetadataKeys.Finalize);
+        if (
+            record.Phase == DualWrite
+            && MigrationReadiness.SoakWaitReason(run.Cluster, record, approval, time.GetUtcNow()) is { } soak
+        )
+            return new ClusterStepResult.Wait(soak) { IsIntentional = true };
+        try
+        {
+            return await AdvanceAsync(run, snapshot, record, cancellationToken);
+        }
+        catch (ServerApiException failure)
+        {
+            return new ClusterStepResult.Wait($"Kafka and ZooKeeper to respond ({failure.Message})");
+        }
+    }
+
+    private static bool IsUnfinishedWork(Effect effect) =>
+        effect
+            is ClusterEffect.RestartNodes
+                or ClusterEffect.RetireVolumes
+                or Effect.ApplyObject
+                or Effect.ReplaceObject;
+
+    private async Task<ClusterStepResult> AdvanceAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        MigrationRecord record,
+        CancellationToken cancellationToken
+    )
+    {
+        var (cluster, admin) = (run.Cluster, kafka.For(run.Cluster.Key));
+        var health = (await reader.QueryHealthAsync(cluster, snapshot.Observed, cancellationToken)).WithoutCanary();
+        if (FinalizeReadiness.WaitReason(health.Partitions) is { } partitions)
+            return new ClusterStepResult.Wait(partitions) { Progress = partitions };
+        if (health.Quorum is Observed<QuorumView>.Unknown unknown)
+            return new ClusterStepResult.Wait($"the controllers to respond ({unknown.Reason})");
+
+        var zooKeeper = await admin.DescribeZooKeeperAsync(
+            MigrationEndpoints.ZooKeeperOf(cluster, record),
+            cancellationToken
+        );
+        if (zooKeeper.ClusterId != (await admin.DescribeClusterAsync(cancellationToken)).ClusterId)
+            return new ClusterStepResult.Wait("the brokers and ZooKeeper to report the same cluster ID");
+        var quorum = (health.Quorum as Observed<QuorumView>.Known)?.Value;
+        if (MigrationReadiness.WaitReason(cluster, record, zooKeeper, quorum) is { } reason)
+            return new ClusterStepResult.Wait(reason);
+
+        if (record.Phase == Preparing)
+            record = record with { ClusterId = zooKeeper.ClusterId, Controllers = cluster.Spec.Controllers!.Replicas };
+        // Git may have reverted the migration since this change was requested.
+        if (record.Phase == DualWrite)
+            gate.RequireRecentRequest();
+        return await writer.EnterAsync(run, snapshot, record, NextOf(record.Phase), cancellationToken);
+    }
+
+    private static MigrationPhase NextOf(MigrationPhase phase) =>
+        phase switch
+        {
+            Preparing => StartingControllers,
+            StartingControllers => CopyingMetadata,
+            CopyingMetadata or RevertingBrokers => MigratingBrokers,
+            MigratingBrokers => DualWrite,
+            DualWrite => Finalizing,
+            Finalizing => RemovingZooKeeper,
+            _ => throw new System.Diagnostics.UnreachableException($"An earlier step completes the phase {phase}."),
+        };
+
+    private async Task<ClusterStepResult> RemoveEnsembleAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        MigrationRecord record,
+        CancellationToken cancellationToken
+    ) =>
+        await writer.DeleteAsync(run, snapshot, ResourceType.StatefulSets, "zookeeper", cancellationToken)
+            ? new ClusterStepResult.Wait("the StatefulSet of the ZooKeeper servers to be deleted")
+            : await writer.EnterAsync(run, snapshot, record, Completed, cancellationToken);
+}

@@ -1,0 +1,56 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Clusters.Migration;
+
+/// <summary>Records the phases of a migration, and deletes the nodes that it leaves behind. Thread-safe.</summary>
+internal sealed class MigrationWriter(ObjectWriter writer, OutcomeReporter reporter, TimeProvider time)
+{
+    /// <summary>Reports the phase before it begins, so that a crash leaves none out of the audit log.</summary>
+    public async Task<ClusterStepResult> EnterAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        MigrationRecord current,
+        MigrationPhase phase,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
+        var now = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
+        var next = current with { Phase = phase, Step = current.Step + 1, Since = now };
+        var step = $"enter the migration phase {phase}";
+        await reporter.ReportProgressAsync(run.Request, live, step, 0, 1, cancellationToken);
+        await writer.WriteAsync(
+            MigrationPlanning.ToWrite(run.Cluster, next, live, snapshot.Observed),
+            cancellationToken
+        );
+        run.CompletedSteps.Add(step);
+        run.RestartTotal = 0;
+        return new ClusterStepResult.Replan();
+    }
+
+    /// <summary>Deletes the StatefulSet or the PVCs of a role.</summary>
+    /// <returns>Whether any such object still existed.</returns>
+    public Task<bool> DeleteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        ResourceType type,
+        string role,
+        CancellationToken cancellationToken
+    ) => DeleteAsync(run, [.. LiveMigration.ObjectsOf(run.Cluster, type, role, snapshot.Observed)], cancellationToken);
+
+    /// <returns>Whether any of the objects still existed.</returns>
+    public async Task<bool> DeleteAsync(ClusterRun run, List<KubeObject> objects, CancellationToken cancellationToken)
+    {
+        foreach (var live in objects.Where(live => !live.IsTerminating))
+        {
+            var deletion = new Effect.DeleteObject(live.Key, live.Uid);
+            await writer.WriteAsync(deletion, cancellationToken);
+            run.RecordOnce(deletion);
+        }
+
+        return objects.Count > 0;
+    }
+}

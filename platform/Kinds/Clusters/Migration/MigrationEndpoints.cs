@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+
+/// <summary>The addresses of the nodes that the worker cannot reach through a broker. Pure.</summary>
+public static class MigrationEndpoints
+{
+    public static ZooKeeperAddress ZooKeeperOf(KafkaCluster cluster, MigrationRecord record)
+    {
+        var ensemble = new ZooKeeperNodes { Replicas = record.Servers };
+        var spec = cluster.Spec with { Zookeeper = ensemble, Controllers = null };
+        var identity = new ClusterIdentity(cluster with { Spec = spec, Layout = ClusterLayout.AsDeclared }, "");
+        return new ZooKeeperAddress(AddressesOf(identity.Ensemble!, ZooKeeperConfig.ClientPort), $"/{identity.Name}");
+    }
+
+    /// <returns>Empty if the cluster has no dedicated controllers.</returns>
+    public static ImmutableArray<BrokerView> ControllersOf(KafkaCluster cluster, ObservedState observed) =>
+        new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").Voters
+            is { IsVoter: true, IsBroker: false } voters
+            ? AddressesOf(voters, NodeRoleView.ControllerPort)
+            : [];
+
+    private static ImmutableArray<BrokerView> AddressesOf(NodeRoleView role, int port) =>
+        [
+            .. role.DesiredOrdinals.Select(ordinal => new BrokerView(
+                role.IdOffset + ordinal,
+                role.Host(role.PodName(ordinal)),
+                port,
+                null
+            )),
+        ];
+}

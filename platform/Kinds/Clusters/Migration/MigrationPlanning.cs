@@ -1,0 +1,106 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
+
+/// <summary>
+/// Plans a migration from ZooKeeper to KRaft as two changes. The first ends in dual-write mode, where a revert still
+/// rolls the migration back. The second finalizes it. Pure.
+/// </summary>
+public static class MigrationPlanning
+{
+    /// <summary>The value of <see cref="MetadataKeys.Finalize"/> that approves the finalization.</summary>
+    public const string Approval = "kraft";
+
+    /// <summary>The value of <see cref="MetadataKeys.Finalize"/> that lets a rollback skip its checks.</summary>
+    public const string ForcedRollback = "zookeeper";
+
+    private const string PhasePath = "status.migration.phase";
+
+    /// <summary>Returns the write that starts a phase. The other objects follow from the record in it.</summary>
+    public static Effect ToWrite(KafkaCluster cluster, MigrationRecord record, KubeObject live, ObservedState observed)
+    {
+        var next = ClusterLayout.WithMigration(ClusterLayout.AddTo(cluster, observed), record, observed);
+        var identity = new ClusterIdentity(next, live.Uid);
+        var key = identity.Key(ResourceType.ConfigMaps, identity.Brokers.ConfigMapName);
+        return ClusterObjects
+            .Of(next, live.Uid, observed, changesSpec: true)
+            .Outdated.Single(child => child.Desired.Key == key)
+            .ToEffect();
+    }
+
+    /// <param name="cluster">The desired cluster with its layout.</param>
+    /// <returns>Null if no migration is in progress, or if only its finalization remains.</returns>
+    internal static ClusterEffect.Migrate? Plan(KafkaCluster cluster) =>
+        cluster.Layout.Migration is { IsOver: false } record && !AwaitsFinalization(cluster)
+            ? ToEffect(cluster, record)
+            : null;
+
+    /// <returns>Null unless the cluster is settled in dual-write mode and no other change is being continued.</returns>
+    internal static Change? PlanFinalization(
+        ResourceDifference difference,
+        KafkaCluster cluster,
+        ObservedState observed
+    )
+    {
+        if (
+            difference.Live is not { } live
+            || !AwaitsFinalization(cluster)
+            || !ClusterNodes.Of(cluster, observed).IsSettled
+        )
+            return null;
+        var record = cluster.Layout.Migration!;
+        var id = Planner.Hash(["finalize migration", difference.Desired.Key.ToString(), live.Uid, $"{record.Step}"]);
+        if (difference.ChangeId is { } currentId && currentId != id)
+            return null;
+        return new Change(
+            id,
+            difference.Desired.Key,
+            ChangeOperation.Update,
+            difference.DesiredStateCause,
+            difference.Desired,
+            difference.Desired.Manifest.Json,
+            [new FieldDelta(PhasePath, ToJson(MigrationPhase.DualWrite), ToJson(MigrationPhase.Completed))],
+            [ToEffect(cluster, record), .. RebalancePlanning.ConcurrentEffects(live, cluster, observed)],
+            CheckApproval(cluster, live)
+        )
+        {
+            HasFixedId = true,
+        };
+    }
+
+    internal static bool IsAwaitingApproval(KubeObject live) =>
+        ReadableClusters.TryRead(live)
+            is { Spec.Zookeeper: null, Status.Migration.Phase: MigrationPhase.DualWrite } cluster
+        && CheckApproval(cluster, live) is not null;
+
+    private static bool AwaitsFinalization(KafkaCluster cluster) =>
+        cluster is { Spec.Zookeeper: null, Layout.Migration.Phase: MigrationPhase.DualWrite };
+
+    private static ClusterEffect.Migrate ToEffect(KafkaCluster cluster, MigrationRecord record) =>
+        new(record, IsRollback: cluster.Spec.Zookeeper is not null)
+        {
+            Brokers = cluster.BrokerCount(),
+            Controllers = cluster.Spec.Controllers?.Replicas ?? record.Controllers,
+            Soak = cluster.Spec.Upgrade.MigrationSoak,
+        };
+
+    private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live) =>
+        cluster.Spec.Upgrade.MigrationSoak is not null || live.Annotation(MetadataKeys.Finalize) == Approval
+            ? null
+            : new BlockReason(
+                FinalizePlanning.NotApproved,
+                "all nodes run in KRaft mode, and the controllers still write to ZooKeeper: until the migration is "
+                    + "finalized, you can revert it in Git. "
+                    + $"To finalize it, set the annotation {MetadataKeys.Finalize}: {Approval} in Git, or run: "
+                    + $"kubectl annotate --overwrite kafkacluster {cluster.Metadata.Name} -n "
+                    + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={Approval}"
+            );
+
+    private static JsonElement ToJson(MigrationPhase phase) => JsonSerializer.SerializeToElement($"{phase}");
+}

@@ -1,0 +1,245 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using Xunit.Abstractions;
+
+namespace GitOpsKafka.Tests.EndToEnd.Operations;
+
+/// <summary>
+/// Migrates a cluster under load. Its users, ACLs, quotas and offsets are created outside Git, so that no worker could
+/// restore them, and Kafka's own tools read them back.
+/// </summary>
+[Collection(RealPlatformCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper output)
+{
+    private const string Old = "3.9.2";
+    private const string New = "4.3.1";
+    private const string Plain = "express-bootstrap.express.svc:9092";
+
+    private const string Security = """
+        internalTls: true
+          authorization: {superUsers: [ANONYMOUS]}
+          config: {
+        """;
+
+    private const string ScramListener = "    - {name: scram, port: 9093, authentication: {type: scram-sha-512} }\n";
+
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+
+    [SkippableFact]
+    public Task Migration_is_rolled_back_then_repeated_with_a_killed_worker_and_upgraded_to_Kafka_4() =>
+        RunAsync(async express =>
+        {
+            using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap })
+                .SetLogHandler((_, _) => { })
+                .Build();
+            await CreateStateAsync(express, admin);
+            var before = await DescribeStateAsync(express, admin);
+
+            await PushAsync(express, "controllers", Old);
+            await WaitForPhaseAsync("DualWrite");
+            await admin.CreateTopicsAsync([
+                new TopicSpecification
+                {
+                    Name = "meanwhile",
+                    NumPartitions = 3,
+                    ReplicationFactor = 3,
+                },
+            ]);
+            await BulkRecords.WriteAsync(express.Bootstrap, "meanwhile", 3, 30);
+            await PushAsync(express, "zookeeper", Old);
+            await WaitForPhaseAsync("RevertingBrokers");
+            await WaitForPhaseAsync(null);
+
+            Assert.Contains("meanwhile", await RunZooKeeperShellAsync(express, "ls", "/express/brokers/topics"));
+            Assert.Contains(
+                "\"kraftControllerEpoch\":-1",
+                await RunZooKeeperShellAsync(express, "get", "/express/controller")
+            );
+            await BulkRecords.AssertAllPresentAsync(express.Bootstrap, "meanwhile", 3, 30);
+            Assert.Equal(before, await DescribeStateAsync(express, admin));
+
+            await PushAsync(express, "controllers", Old);
+            foreach (var phase in (string[])["StartingControllers", "CopyingMetadata", "MigratingBrokers", "DualWrite"])
+                await KillWorkerInAsync(phase);
+            await platform.Cluster.Kubectl.GetAsync(
+                default,
+                "annotate",
+                "-n",
+                "express",
+                ExpressCluster.Resource,
+                "gitopskafka.io/finalize=kraft"
+            );
+            await KillWorkerInAsync("Finalizing");
+            await WaitForPhaseAsync(null);
+            await PushAsync(express, "controllers", New);
+            await express.WaitForMetadataVersionAsync("4.3-IV0");
+            Log("the upgrade is finalized");
+
+            Assert.Equal([1000, 1001, 1002], (await express.GetVotersAsync()).Keys);
+            await BulkRecords.AssertAllPresentAsync(express.Bootstrap, "meanwhile", 3, 30);
+            Assert.Equal(before, await DescribeStateAsync(express, admin));
+        });
+
+    private static Task PushAsync(ExpressCluster express, string quorum, string version)
+    {
+        express.Edit = manifests => Edit(manifests, quorum);
+        return express.PushAsync(version);
+    }
+
+    private static string Edit(string manifests, string quorum) =>
+        manifests.Replace("  controllers:", $"  {quorum}:").Replace("  listeners:\n", $"  listeners:\n{ScramListener}");
+
+    private static async Task CreateStateAsync(ExpressCluster express, IAdminClient admin)
+    {
+        await RunToolAsync(
+            express,
+            "kafka-configs.sh",
+            "--alter",
+            "--user",
+            "anna",
+            "--add-config",
+            "SCRAM-SHA-512=[password=secret]"
+        );
+        await RunToolAsync(
+            express,
+            "kafka-configs.sh",
+            "--alter",
+            "--user",
+            "anna",
+            "--add-config",
+            "producer_byte_rate=500000"
+        );
+        await RunToolAsync(
+            express,
+            "kafka-configs.sh",
+            "--alter",
+            "--user-defaults",
+            "--add-config",
+            "consumer_byte_rate=90000000"
+        );
+        await RunToolAsync(
+            express,
+            "kafka-acls.sh",
+            "--add",
+            "--allow-principal",
+            "User:anna",
+            "--operation",
+            "Describe",
+            "--topic",
+            "parcels"
+        );
+        await admin.AlterConsumerGroupOffsetsAsync([new("archive", [new TopicPartitionOffset("parcels", 0, 1)])]);
+    }
+
+    /// <summary>Anna's list of topics shows that her password works, and that her ACL is the only one that she has.</summary>
+    private static async Task<string[]> DescribeStateAsync(ExpressCluster express, IAdminClient admin)
+    {
+        const string Client = """
+            security.protocol=SASL_PLAINTEXT
+            sasl.mechanism=SCRAM-SHA-512
+            sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="anna" password="secret";
+            """;
+        await express.Pods.ExecAsync("express-brokers-0", Client, "sh", "-c", "cat > /tmp/anna.properties");
+        string[] asAnna =
+        [
+            "--bootstrap-server",
+            "express-bootstrap.express.svc:9093",
+            "--command-config",
+            "/tmp/anna.properties",
+            "--list",
+        ];
+        Assert.Equal(
+            "parcels",
+            (await express.Pods.RunKafkaToolAsync("express-brokers-0", null, "kafka-topics.sh", asAnna)).Trim()
+        );
+
+        var users = await RunToolAsync(express, "kafka-configs.sh", "--describe", "--entity-type", "users");
+        var offsets = await admin.ListConsumerGroupOffsetsAsync([new("archive", [new TopicPartition("parcels", 0)])]);
+        string[] state =
+        [
+            (await admin.DescribeClusterAsync()).ClusterId,
+            $"offset {offsets[0].Partitions[0].Offset}",
+            .. Regex.Matches(users, @"\w+_byte_rate=[0-9.E]+").Select(match => match.Value).Order(),
+        ];
+        Assert.Equal(4, state.Length);
+        return state;
+    }
+
+    private static Task<string> RunToolAsync(ExpressCluster express, string tool, params string[] arguments) =>
+        express.Pods.RunKafkaToolAsync("express-brokers-0", null, tool, ["--bootstrap-server", Plain, .. arguments]);
+
+    private static Task<string> RunZooKeeperShellAsync(ExpressCluster express, params string[] command) =>
+        express.Pods.RunKafkaToolAsync(
+            "express-zookeeper-0",
+            null,
+            "zookeeper-shell.sh",
+            ["localhost:2181", .. command]
+        );
+
+    private async Task RunAsync(Func<ExpressCluster, Task> scenario)
+    {
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        await using var express = new ExpressCluster(platform, Security)
+        {
+            Edit = manifests => Edit(manifests, "zookeeper"),
+        };
+        try
+        {
+            await express.StartAsync(Old, New);
+            await scenario(express);
+            var report = await express.Load.StopAsync();
+            output.WriteLine($"{report}");
+            report.AssertRecordsIntact();
+        }
+        catch
+        {
+            output.WriteLine(
+                await new ClusterDiagnostics(platform.Kubernetes, platform.Cluster.Kubectl).DescribeAsync()
+            );
+            output.WriteLine(platform.Worker.LogTail());
+            throw;
+        }
+    }
+
+    private async Task KillWorkerInAsync(string phase)
+    {
+        await WaitForPhaseAsync(phase);
+        await platform.Worker.KillAndRestartAsync();
+    }
+
+    /// <param name="phase">Null to wait until the cluster is ready and no migration is in progress.</param>
+    private async Task WaitForPhaseAsync(string? phase)
+    {
+        await Eventually.TrueAsync(
+            async () =>
+            {
+                var status = (
+                    await platform.FindAsync(ExpressCluster.Resource, ExpressCluster.Namespace)
+                )!.Value.GetProperty("status");
+                return phase
+                    == (
+                        status.TryGetProperty("migration", out var migration)
+                            ? migration.GetProperty("phase").GetString()
+                            : null
+                    );
+            },
+            $"the phase {phase}",
+            TimeSpan.FromMinutes(10)
+        );
+        if (phase is null)
+            await platform.WaitForConditionAsync(
+                ExpressCluster.Resource,
+                "True",
+                TimeSpan.FromMinutes(10),
+                ExpressCluster.Namespace
+            );
+        Log(phase ?? "the cluster is ready");
+    }
+
+    private void Log(string state) => output.WriteLine($"{_clock.Elapsed:mm\\:ss} {state}");
+}
