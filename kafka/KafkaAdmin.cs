@@ -34,6 +34,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly KafkaPlacement _placement;
     private readonly KafkaMembership _membership;
     private readonly KafkaControllers _controllers;
+    private readonly KafkaLoggers _loggers;
     private readonly ZooKeeperMetadata _zooKeeper;
     private readonly KafkaFeatures _features;
     private readonly KafkaUsers _users;
@@ -74,6 +75,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _placement = new KafkaPlacement(_metadata, calls, DescribeClusterAsync, timeout);
         _membership = new KafkaMembership(calls, DescribeClusterAsync, timeout);
         _controllers = new KafkaControllers(new BrokerCalls(security, timeout / 3, forwarder));
+        _loggers = new KafkaLoggers(new BrokerCalls(security, timeout / 3, forwarder));
         _zooKeeper = new ZooKeeperMetadata(timeout / 3, forwarder);
         _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
         _users = new KafkaUsers(_metadata, controller);
@@ -254,6 +256,17 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
 
     public Task ReleaseZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
         _zooKeeper.ReleaseAsync(address, cancellationToken);
+
+    public Task<ImmutableSortedDictionary<string, string>> DescribeLoggersAsync(
+        BrokerView node,
+        CancellationToken cancellationToken
+    ) => _loggers.DescribeAsync(node, cancellationToken);
+
+    public Task SetLoggersAsync(
+        BrokerView node,
+        IReadOnlyDictionary<string, string> levels,
+        CancellationToken cancellationToken
+    ) => _loggers.SetAsync(node, levels, cancellationToken);
 
     public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
         _membership.UnregisterBrokerAsync(id, cancellationToken);

@@ -5,6 +5,8 @@ using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Connect;
@@ -119,6 +121,14 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
             return false;
         }
     }
+
+    public Task SetLoggerAsync(string name, LoggerLevel level, CancellationToken cancellationToken) =>
+        RequestAsync(
+            HttpMethod.Put,
+            $"admin/loggers/{PathSegment.Of(name)}?scope=cluster",
+            new { level = Print.EnumValue(level) },
+            cancellationToken
+        );
 
     private Task<ImmutableArray<string>> ListNamesAsync(CancellationToken cancellationToken) =>
         RequestAsync(HttpMethod.Get, "connectors", null, ConnectResponses.ReadConnectorNames, cancellationToken);

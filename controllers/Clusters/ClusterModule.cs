@@ -79,5 +79,6 @@ internal static class ClusterModule
             .AddLoop<TeardownLoop>()
             .AddLoop<ThrottleLoop>()
             .AddLoop<PodSupervisionLoop>()
-            .AddLoop<NodeFactsLoop>();
+            .AddLoop<NodeFactsLoop>()
+            .AddLoop<NodeLogLevelLoop>();
 }

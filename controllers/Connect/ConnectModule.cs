@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Connect;
@@ -8,5 +9,9 @@ namespace GitOpsKafka.Controllers.Connect;
 internal static class ConnectModule
 {
     public static IServiceCollection AddConnectModule(this IServiceCollection services) =>
-        services.AddKindController<ConnectController>().AddConnectApis().AddSingleton<ConnectObjectReader>();
+        services
+            .AddKindController<ConnectController>()
+            .AddConnectApis()
+            .AddSingleton<ConnectObjectReader>()
+            .AddLoop<WorkerLogLevelLoop>();
 }

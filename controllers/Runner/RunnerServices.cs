@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.LogLevels;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Controllers.Writes;
@@ -23,6 +24,7 @@ internal static class RunnerServices
             .AddSingleton<WorkTracker>()
             .AddSingleton<WorkerAssignment>()
             .AddSingleton<KubernetesEventRecorder>()
+            .AddSingleton<LogLevelRecorder>()
             .AddSingleton<EventBudget>()
             .AddMetrics()
             .AddSingleton<ChangeMetrics>()

@@ -61,6 +61,14 @@ internal sealed class RecordedConnects(IConnectApiProvider inner, WriteRecorder 
                 cancellationToken
             );
 
+        public override Task SetLoggerAsync(string name, LoggerLevel level, CancellationToken cancellationToken) =>
+            RecordAsync(
+                "set-logger",
+                $"set logger {name} to {Print.EnumValue(level)}",
+                () => base.SetLoggerAsync(name, level, cancellationToken),
+                cancellationToken
+            );
+
         private Task<bool> RecordAsync(
             string operation,
             string description,

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Controllers.Writes;
 
@@ -29,6 +30,16 @@ internal sealed class RecordedKafka(IKafkaAdminProvider inner, WriteRecorder rec
         ) =>
             Describe(() => $"configure {(broker is null ? "all brokers" : $"broker {broker}")}: {KeysOf(changes)}")
                 .AlterBrokerConfigAsync(broker, changes, cancellationToken);
+
+        public override Task SetLoggersAsync(
+            BrokerView node,
+            IReadOnlyDictionary<string, string> levels,
+            CancellationToken cancellationToken
+        ) =>
+            Describe(() =>
+                    $"set {Print.Count(levels.Count, "logger")} of node {node.Id} to {string.Join(", ", levels.Values.Distinct())}"
+                )
+                .SetLoggersAsync(node, levels, cancellationToken);
 
         public override Task ReloadCertificatesAsync(
             int broker,

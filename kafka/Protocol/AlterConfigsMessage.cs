@@ -51,6 +51,15 @@ internal static class AlterConfigsMessage
     public static BrokerRequest<bool> ValidateForAllBrokers(IReadOnlyDictionary<string, string?> changes) =>
         Create("validate broker configuration", "", changes, validateOnly: true);
 
+    /// <summary>Sets the levels of the loggers of one node. The request must be sent to that node.</summary>
+    public static BrokerRequest<bool> ForLoggers(int node, IReadOnlyDictionary<string, string?> levels) =>
+        Create(
+            $"set the log levels of node {node}",
+            ConfigsMessage.BrokerResourceName(node),
+            levels,
+            resourceType: ConfigsMessage.LoggerResource
+        );
+
     /// <summary>Alters the configuration of a group, which need not exist (Kafka 4.0 and later).</summary>
     public static BrokerRequest<Error> ForGroup(
         string group,
@@ -68,12 +77,13 @@ internal static class AlterConfigsMessage
         string operation,
         string name,
         IReadOnlyDictionary<string, string?> changes,
-        bool validateOnly = false
+        bool validateOnly = false,
+        byte resourceType = ConfigsMessage.BrokerResource
     ) =>
         new(
             operation,
             Versions,
-            version => WriteSingle(version, ConfigsMessage.BrokerResource, name, changes, validateOnly),
+            version => WriteSingle(version, resourceType, name, changes, validateOnly),
             (_, response) => ReadResponse(operation, response)
         );
 

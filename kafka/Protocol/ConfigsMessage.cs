@@ -15,6 +15,8 @@ internal static class ConfigsMessage
 {
     public const byte TopicResource = 2;
     public const byte BrokerResource = 4;
+    public const byte LoggerResource = 8;
+
     public const byte GroupResource = 32;
 
     private const ConfigSource DynamicGroupConfig = (ConfigSource)8;
@@ -65,6 +67,16 @@ internal static class ConfigsMessage
             Versions,
             version =>
                 Write(version, BrokerResource, [BrokerResourceName(broker)], setting: null, includeSynonyms: true),
+            static (_, response) => ReadResponse(response)
+        );
+
+    /// <summary>Describes the loggers of a broker or a controller, with their levels as the values.</summary>
+    public static BrokerRequest<ImmutableArray<ConfigsResponse>> ForLoggers(int node) =>
+        new(
+            $"describe the loggers of node {node}",
+            Versions,
+            version =>
+                Write(version, LoggerResource, [BrokerResourceName(node)], setting: null, includeSynonyms: false),
             static (_, response) => ReadResponse(response)
         );
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Ports;
 
@@ -46,4 +47,7 @@ public abstract class DelegatingConnectApi(IConnectApi inner) : IConnectApi
 
     public virtual Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken) =>
         inner.DeleteConnectorAsync(name, cancellationToken);
+
+    public virtual Task SetLoggerAsync(string name, LoggerLevel level, CancellationToken cancellationToken) =>
+        inner.SetLoggerAsync(name, level, cancellationToken);
 }

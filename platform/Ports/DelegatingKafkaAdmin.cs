@@ -233,6 +233,23 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
+    public virtual Task<ImmutableSortedDictionary<string, string>> DescribeLoggersAsync(
+        BrokerView node,
+        CancellationToken cancellationToken
+    ) => ReadAsync("describe-loggers", admin => admin.DescribeLoggersAsync(node, cancellationToken), cancellationToken);
+
+    public virtual Task SetLoggersAsync(
+        BrokerView node,
+        IReadOnlyDictionary<string, string> levels,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "set-loggers",
+            $"{node.Id}",
+            admin => admin.SetLoggersAsync(node, levels, cancellationToken),
+            cancellationToken
+        );
+
     public virtual Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
         WriteAsync(
             "unregister-broker",

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Ports;
 
@@ -55,4 +56,10 @@ public interface IConnectApi
     /// <summary>Deletes a connector. Kafka Connect keeps its offsets.</summary>
     /// <returns>False if the connector did not exist.</returns>
     Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Sets the level of a logger and of all loggers below it on every running worker, until that worker stops. Workers
+    /// before Kafka 3.7 do not pass the request on to each other (KIP-976).
+    /// </summary>
+    Task SetLoggerAsync(string name, LoggerLevel level, CancellationToken cancellationToken);
 }

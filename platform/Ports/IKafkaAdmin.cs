@@ -11,6 +11,7 @@ public interface IKafkaAdmin
     : IKafkaPlacement,
         IKafkaMembership,
         IKafkaMigration,
+        IKafkaLogging,
         IKafkaFeatures,
         IKafkaUsers,
         IKafkaQuotas,

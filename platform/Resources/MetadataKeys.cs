@@ -44,6 +44,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the certificate annotations on pods.</summary>
     public const string CertificateManager = "gitopskafka-certificates";
 
+    /// <summary>The field manager of the annotation of a pod that records its log levels.</summary>
+    public const string LoggingManager = "gitopskafka-logging";
+
     /// <summary>The field manager of the <see cref="Scaling"/> annotation.</summary>
     public const string ScalingManager = "gitopskafka-scaling";
 
@@ -100,6 +103,7 @@ public static class MetadataKeys
         ReplaceManager,
         GrowthManager,
         CertificateManager,
+        LoggingManager,
         ScalingManager,
         EvictionManager,
         ValidationManager,

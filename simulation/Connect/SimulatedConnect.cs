@@ -38,6 +38,9 @@ public sealed class SimulatedConnect : IConnectApi
     /// <summary>The offsets by connector name. They outlive the connector, as in Kafka Connect.</summary>
     internal Dictionary<string, ImmutableArray<ConnectorOffset>> Offsets { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The log levels that were set at run time, by logger.</summary>
+    internal Dictionary<string, LoggerLevel> Loggers { get; } = new(StringComparer.Ordinal);
+
     internal bool IsUp => !IsUnreachable && _isUp();
 
     public Task ProbeAsync(CancellationToken cancellationToken) => DescribeConnectorsAsync(cancellationToken);
@@ -102,6 +105,14 @@ public sealed class SimulatedConnect : IConnectApi
             var existed = _connectors.ContainsKey(name);
             _connectors = _connectors.Remove(name);
             return existed;
+        });
+
+    public Task SetLoggerAsync(string name, LoggerLevel level, CancellationToken cancellationToken) =>
+        RespondAsync(() =>
+        {
+            if (name == Logging.RootLogger)
+                Loggers.Clear();
+            return Loggers[name] = level;
         });
 
     /// <summary>Makes the connector's task fail with the given error.</summary>

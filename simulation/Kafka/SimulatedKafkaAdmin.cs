@@ -237,6 +237,21 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             }
         );
 
+    public Task<ImmutableSortedDictionary<string, string>> DescribeLoggersAsync(
+        BrokerView node,
+        CancellationToken cancellationToken
+    ) => cluster.RespondWithoutBrokerAsync(() => cluster.Loggers.IsRunning(node.Id), () => cluster.Loggers.Of(node.Id));
+
+    public Task SetLoggersAsync(
+        BrokerView node,
+        IReadOnlyDictionary<string, string> levels,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.RespondWithoutBrokerAsync(
+            () => cluster.Loggers.IsRunning(node.Id),
+            () => cluster.Loggers.Set(node.Id, levels)
+        );
+
     public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
         cluster.RespondAsync(isWrite: true, () => cluster.Brokers.Unregister(id), cancellationToken);
 

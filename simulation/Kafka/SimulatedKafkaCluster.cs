@@ -74,6 +74,8 @@ public sealed class SimulatedKafkaCluster
 
     internal SimulatedMigration Migration { get; } = new();
 
+    internal SimulatedLoggers Loggers { get; } = new();
+
     internal SimulatedSettings Settings { get; } = new();
 
     internal SimulatedFeatures Features { get; } = new();
@@ -261,6 +263,8 @@ public sealed class SimulatedKafkaCluster
             Migration.OnNodeChanged(node, isReady, Id);
             if (node.IsZooKeeper)
                 return;
+            Loggers.OnNodeChanged(node.Id, isReady);
+
             // Retained volumes have the ID of a migrated cluster.
             if (isReady && node is { Role: "controller", ClusterId: { } formatted } && Id.Length > 0)
                 Id = formatted;

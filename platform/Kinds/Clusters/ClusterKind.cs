@@ -106,6 +106,7 @@ public sealed class ClusterKind
             .. SettingRules.All,
             .. RiskRules.All,
             .. MemoryRules.All,
+            .. LoggingRules.All,
             .. ListenerRules.All,
             .. NetworkPolicyPeerRules.All,
             .. ExternalAccessRules.All,

@@ -183,6 +183,9 @@ public record NodeRole
     [Description("JVM options of each node.")]
     public JvmOptions? Jvm { get; init; }
 
+    [Description("Log levels and format. A level changes without a restart, except on ZooKeeper servers.")]
+    public Logging? Logging { get; init; }
+
     [Description("Customizes the pods of the nodes. Values that the operator manages are rejected.")]
     public PodTemplate? Template { get; init; }
 }

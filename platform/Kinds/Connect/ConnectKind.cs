@@ -47,6 +47,7 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
             .. WorkerSettingRules.All,
             .. ConnectPluginRules.All,
             .. ConnectVersionRules.All,
+            .. WorkerLoggingRules.All,
         ];
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Rollout;

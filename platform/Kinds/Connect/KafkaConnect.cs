@@ -90,6 +90,9 @@ public sealed record KafkaConnectSpec : StatelessPods
 
     [MaxLength(64), Description("Secrets that connector configurations can reference as ${secrets:NAME:KEY}.")]
     public IReadOnlyList<ObjectRef> Secrets { get; init; } = [];
+
+    [Description("Log levels and format. A level changes without a restart.")]
+    public Logging? Logging { get; init; }
 }
 
 public sealed record KafkaConnectStatus : StatelessPodsStatus

@@ -57,6 +57,9 @@ internal sealed class LocalizedConnect(IConnectApi inner, string localFolder) : 
     public Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken) =>
         inner.DeleteConnectorAsync(name, cancellationToken);
 
+    public Task SetLoggerAsync(string name, LoggerLevel level, CancellationToken cancellationToken) =>
+        inner.SetLoggerAsync(name, level, cancellationToken);
+
     private ImmutableSortedDictionary<string, string> Localize(IReadOnlyDictionary<string, string> config) =>
         Replace(config, ConnectSettings.SecretsFolder, localFolder);
 

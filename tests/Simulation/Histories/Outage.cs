@@ -125,6 +125,9 @@ internal sealed class Outage(IKafkaAdminProvider kafka, IConnectApiProvider conn
         public Task SetStateAsync(string name, ConnectorState state, CancellationToken cancellationToken) =>
             outage.WriteAsync(key, () => inner.SetStateAsync(name, state, cancellationToken));
 
+        public Task SetLoggerAsync(string name, LoggerLevel level, CancellationToken cancellationToken) =>
+            outage.WriteAsync(key, () => inner.SetLoggerAsync(name, level, cancellationToken));
+
         public Task RestartFailedAsync(string name, CancellationToken cancellationToken) =>
             outage.WriteAsync(key, () => inner.RestartFailedAsync(name, cancellationToken));
 

@@ -759,6 +759,11 @@ internal static class ReasonsPage
             "The cluster is deleted with `--cascade=orphan`, so its generated objects are kept.",
             "None.",
         ],
+        [
+            "LogLevelsNotSet",
+            "A node or Kafka Connect did not accept the log levels. The worker keeps trying.",
+            "Check that the worker can reach the pod in the message.",
+        ],
         ["MakeAuthority", "The worker generated the first CA, or adopted a user-provided CA.", "None."],
         [
             "NodeHasNoRack",

@@ -39,6 +39,7 @@ internal sealed record ClusterObjects(
                     .Select(child => rendered.Compare(child, observed))
                     .Select(DetachedPods.RecreateIfDetaching)
                     .Where(child => child.MustApply && (!HasOnlyEarlierScript(child) || NeedsVolumeReports(cluster)))
+                    .Where(child => !IsEarlierNetworkPolicy(child, cluster, observed))
                     .Where(child => changesSpec || !MissedRemovals.CanWait(child, cluster, observed)),
             ],
             [
@@ -69,6 +70,11 @@ internal sealed record ClusterObjects(
         && child.Live?.At("data", ConfigFiles.StartFile)?.GetString() is { } live
         && live != desired
         && StartScript.EarlierVersionsOf(desired).Contains(live);
+
+    /// <summary>Such a policy stays until it changes anyway, so that an upgrade changes no cluster.</summary>
+    private static bool IsEarlierNetworkPolicy(ChildDifference child, KafkaCluster cluster, ObservedState observed) =>
+        NetworkPolicyRenderer.WithoutOperatorAccess(child.Desired, cluster) is { } earlier
+        && !ChildDifference.Of(earlier, observed, cluster.Spec.DriftDetection).MustApply;
 
     /// <inheritdoc cref="NodeRoleView.IsUndeclared"/>
     private static bool IsOfUndeclaredRole(KubeObject child, KafkaCluster cluster) =>

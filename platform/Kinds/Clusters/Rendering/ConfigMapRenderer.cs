@@ -25,7 +25,7 @@ internal static class ConfigMapRenderer
 
     public static Dictionary<string, string> Data(NodeRoleView role)
     {
-        var logging = NodeLogging.ForVersion(role.Identity.Cluster.Spec.Version);
+        var logging = NodeLogging.ForVersion(role.Identity.Cluster.Spec.Version, role.Spec.Logging);
         var data = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConfigFile(role)] = role.IsZooKeeper ? ZooKeeperConfig.Render(role) : ServerProperties.Render(role),

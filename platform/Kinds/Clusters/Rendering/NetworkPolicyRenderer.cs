@@ -10,7 +10,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// Renders the NetworkPolicy for the nodes of one role. Only nodes and GitOpsKafka may connect to the internal ports,
 /// and only brokers to ZooKeeper, which is unauthenticated. The metrics port is open to all sources. So are the client
 /// ports, where Kafka authenticates clients, unless a listener lists its peers. The worker may connect to every TLS
-/// port to check the served certificate, and to ZooKeeper and the controllers during a migration. Egress is not
+/// port to check the served certificate, and to ZooKeeper during a migration. Egress is not
 /// restricted. Source:
 /// https://kubernetes.io/docs/concepts/services-networking/network-policies/.
 /// </summary>
@@ -42,6 +42,25 @@ internal static class NetworkPolicyRenderer
             }
         );
 
+    /// <summary>
+    /// Returns the policy of the controllers as earlier releases rendered it, without access for the worker. The result
+    /// is null for any other object, and if the worker needs that access.
+    /// </summary>
+    public static KubeObject? WithoutOperatorAccess(KubeObject rendered, KafkaCluster cluster)
+    {
+        if (
+            rendered.Key.Type != ResourceType.NetworkPolicies
+            || rendered.Label(MetadataKeys.Role) is not ("controller" or "combined")
+            || cluster.Spec.InternalTls
+            || cluster.Spec.Controllers?.Logging is not null
+            || cluster.Layout.Migration is not null
+        )
+            return null;
+        var json = rendered.ToNode();
+        json["spec"]!["ingress"]![0]!["from"]!.AsArray().RemoveAt(1);
+        return KubeObject.Of(rendered.Key.Type, json);
+    }
+
     private static IEnumerable<V1NetworkPolicyIngressRule> IngressRules(ClusterIdentity identity, NodeRoleView role)
     {
         var nodes = PodPeer(identity, null);
@@ -59,10 +78,7 @@ internal static class NetworkPolicyRenderer
         }
 
         if (role.IsVoter)
-            yield return Rule(
-                [NodeRoleView.ControllerPort],
-                identity.Cluster.Spec.InternalTls || isMigrating ? [nodes, OperatorPeer()] : [nodes]
-            );
+            yield return Rule([NodeRoleView.ControllerPort], nodes, OperatorPeer());
         if (role.IsBroker)
         {
             yield return Rule([NodeRoleView.ReplicationPort], nodes, OperatorPeer());

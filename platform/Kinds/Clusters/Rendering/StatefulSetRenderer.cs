@@ -59,7 +59,7 @@ internal static class StatefulSetRenderer
     /// <summary>
     /// Returns a hash of the configuration that requires a restart. The hash is part of the pod template, which
     /// identifies the nodes that run an old configuration. It excludes dynamic settings (<see cref="DynamicSettings"/>)
-    /// and files that nodes reload (<see cref="JmxExporter"/>).
+    /// as well as log levels and files that nodes reload (<see cref="JmxExporter"/>).
     /// </summary>
     public static string ConfigHash(NodeRoleView role)
     {
@@ -68,6 +68,8 @@ internal static class StatefulSetRenderer
         {
             data[ConfigMapRenderer.PropertiesFile] = ServerProperties.ForConfigHash(role);
             data[ConfigFiles.StartFile] = StartScript.ForConfigHash(role);
+            var logging = NodeLogging.ForConfigHash(role.Identity.Cluster.Spec.Version, role.Spec.Logging);
+            data[logging.File] = logging.Text;
         }
 
         data.Remove(JmxExporter.File);

@@ -11,7 +11,7 @@ internal static class ConnectFiles
 {
     public static Dictionary<string, string> Render(ConnectIdentity identity)
     {
-        var logging = NodeLogging.ForVersion(identity.Version);
+        var logging = NodeLogging.ForVersion(identity.Version, identity.Connect.Spec.Logging);
         var files = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConnectSettings.File] = WorkerProperties(ConnectSettings.Build(identity)),
@@ -49,6 +49,8 @@ internal static class ConnectFiles
         );
         files[ConfigFiles.StartFile] = ConnectScript.ForConfigHash(identity.HasMetrics);
         files.Remove(JmxExporter.File);
+        var logging = NodeLogging.ForConfigHash(identity.Version, identity.Connect.Spec.Logging);
+        files[logging.File] = logging.Text;
         if (identity.Dependencies.User?.Status is { } user)
             files["credential"] = $"{user.CertificateExpiry:O} {user.Rotation}";
         // A graceful rotation also happens without a request, for example when a user-provided password changes.

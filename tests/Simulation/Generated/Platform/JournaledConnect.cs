@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Connect;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
@@ -79,6 +80,9 @@ internal sealed class JournaledConnect(
             server => server.DeleteConnectorAsync(name, cancellationToken),
             cancellationToken
         );
+
+    public async Task SetLoggerAsync(string name, LoggerLevel level, CancellationToken cancellationToken) =>
+        await (await connect(true)).Server.SetLoggerAsync(name, level, cancellationToken);
 
     private async Task<T> ReadAsync<T>(Func<SimulatedConnect, Task<T>> read) =>
         await read((await connect(false)).Server);

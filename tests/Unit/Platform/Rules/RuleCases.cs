@@ -18,6 +18,7 @@ internal static class RuleCases
         .. PoolCases.All,
         .. AutomationCases.All,
         .. TemplateCases.All,
+        .. LoggingCases.All,
         .. ZooKeeperCases.All,
         .. TopicCases.All,
         .. InheritedRetentionCases.All,
