@@ -29,7 +29,7 @@ public abstract class StatelessKindDefinition<TResource>(string plural)
     public PodGroup[] PodGroupsOf(Resource resource)
     {
         var pods = PodsOf((TResource)resource);
-        return [new PodGroup(FieldPath.Spec, pods.Resources, pods.Template)];
+        return [new PodGroup(FieldPath.Spec, pods.Resources, pods.Template) { Jvm = pods.Jvm }];
     }
 
     public DriftDetection? DriftDetectionOf(Resource resource) => PodsOf((TResource)resource).DriftDetection;

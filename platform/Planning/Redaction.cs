@@ -112,6 +112,8 @@ public static class Redaction
                 JsonSerializer.SerializeToElement(string.Join('\n', text.GetString()!.Split('\n').Select(RedactLine))),
             { ValueKind: JsonValueKind.String } text when LiteralSecrets.IsEmbeddedIn(text.GetString()!) =>
                 PlaceholderJson,
+            { ValueKind: JsonValueKind.String or JsonValueKind.Array } options when HasSecretJvmOption(options) =>
+                PlaceholderJson,
             { ValueKind: JsonValueKind.Object or JsonValueKind.Array } composite
                 when JsonSerializer.SerializeToNode(composite) is { } copy && RedactVariables(copy) =>
                 JsonSerializer.SerializeToElement(copy, RelaxedEscaping),
@@ -144,6 +146,12 @@ public static class Redaction
         };
         return parts.OfType<JsonNode>().Aggregate(false, (isRedacted, part) => RedactVariables(part) || isRedacted);
     }
+
+    private static bool HasSecretJvmOption(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Array
+            ? value.EnumerateArray().Any(HasSecretJvmOption)
+            : value.ValueKind == JsonValueKind.String
+                && value.GetString()!.Split(' ').Any(LiteralSecrets.IsInJvmOption);
 
     private static string RedactLine(string line) =>
         line.IndexOf('=') is > 0 and var separator && IsSecret(line[..separator], line[(separator + 1)..])

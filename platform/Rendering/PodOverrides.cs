@@ -30,6 +30,7 @@ internal static class PodOverrides
         var pod = template["spec"]!.AsObject();
         // This runs before sidecars are added, because they have their own security contexts.
         OverrideSecurity(pod, podTemplate);
+        OverrideProbes(pod["containers"]![0]!, podTemplate.Probes);
         AddToPod(pod, podTemplate);
         AddSpreadConstraints(pod, podTemplate.TopologySpreadConstraints, json["spec"]!["selector"]!);
         return KubeObject.Of(statefulSet.Key.Type, json);
@@ -110,6 +111,21 @@ internal static class PodOverrides
         {
             var defaults = container!["securityContext"] ??= new JsonObject();
             Override(defaults.AsObject(), ToJson(podTemplate.ContainerSecurityContext)!.AsObject());
+        }
+    }
+
+    private static void OverrideProbes(JsonNode container, PodProbeSettings? probes)
+    {
+        (string Field, ProbeTiming? Timing)[] all =
+        [
+            ("startupProbe", probes?.Startup),
+            ("readinessProbe", probes?.Readiness),
+            ("livenessProbe", probes?.Liveness),
+        ];
+        foreach (var (field, timing) in all)
+        {
+            if (timing is not null && container[field] is JsonObject probe)
+                Override(probe, ToJson(timing)!.AsObject());
         }
     }
 

@@ -7,4 +7,11 @@ public sealed record JvmOptions
 {
     [MaxLength(32), Description("Heap size (Xms and Xmx) as a Kubernetes quantity, for example 2Gi.")]
     public Quantity? Heap { get; init; }
+
+    [MaxLength(64)]
+    [Description(
+        "Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. "
+            + "They take precedence over Kafka's defaults."
+    )]
+    public IReadOnlyList<string>? Options { get; init; }
 }

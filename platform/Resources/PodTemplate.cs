@@ -52,6 +52,9 @@ public sealed record PodTemplate
     )]
     public int? TerminationGracePeriodSeconds { get; init; }
 
+    [Description("Overrides the timing of the probes of the main container.")]
+    public PodProbeSettings? Probes { get; init; }
+
     [Description("Security context of the pod, merged into the defaults field by field.")]
     public FreeFormObject? SecurityContext { get; init; }
 

@@ -25,6 +25,7 @@ public static class ReservedPodNames
         "LOG_DIR",
         "LOGGING_OPTIONS",
         "HEAP_OPTIONS",
+        "GITOPSKAFKA_JVM_OPTIONS",
         "METRICS_JAR",
         "METRICS_JAR_URL",
         "METRICS_JAR_SHA256",

@@ -23,6 +23,7 @@ public static class RuleSet
         .. TenantRules.All,
         .. DuplicateRules.All,
         .. ComputeRules.All,
+        .. JvmOptionRules.All,
         .. PodSecurityRules.All,
         .. DeletionRules.All,
         .. LabelAndAnnotationRules.All,

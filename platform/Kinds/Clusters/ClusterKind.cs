@@ -156,7 +156,10 @@ public sealed class ClusterKind
             nodes.Path,
             nodes.Role.Resources,
             nodes.Role.Template
-        ));
+        )
+        {
+            Jvm = nodes.Role.Jvm,
+        });
 
     public DriftDetection? DriftDetectionOf(Resource resource) => ((KafkaCluster)resource).Spec.DriftDetection;
 

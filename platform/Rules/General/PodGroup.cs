@@ -7,6 +7,9 @@ namespace GitOpsKafka.Platform.Rules.General;
 /// <summary>A group of identical pods that a resource specifies, with their path in the resource. Immutable.</summary>
 public sealed record PodGroup(FieldPath Path, ComputeResources? Resources, PodTemplate? Template)
 {
+    /// <summary>Null if the pods run no JVM, or keep its defaults.</summary>
+    public JvmOptions? Jvm { get; init; }
+
     /// <summary>The kinds that have pods.</summary>
     public static ImmutableArray<string> Kinds { get; } =
     [.. ResourceKinds.All.Where(kind => kind is IWorkloadKind).Select(kind => kind.Name)];

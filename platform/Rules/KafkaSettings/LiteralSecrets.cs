@@ -57,6 +57,12 @@ internal static partial class LiteralSecrets
         return EndsWithAny(name, LikelyEndings) && IsLiteral(masked) && !masked.Contains(Placeholder);
     }
 
+    /// <summary>Returns true for a system property with a secret, such as <c>-Ddb.password=VALUE</c>.</summary>
+    public static bool IsInJvmOption(string option) =>
+        option.StartsWith("-D", StringComparison.Ordinal)
+        && option[2..].Split('=', 2) is [var name, var value]
+        && IsCertain(name, value);
+
     /// <summary>Returns true if the name says that the value is, or contains, a credential.</summary>
     public static bool IsCredentialName(string name) =>
         EndsWithAny(name, [.. SecretEndings, .. LikelyEndings, "jaasconfig", "userinfo"]);

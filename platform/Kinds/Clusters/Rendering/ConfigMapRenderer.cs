@@ -29,9 +29,7 @@ internal static class ConfigMapRenderer
         var data = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConfigFile(role)] = role.IsZooKeeper ? ZooKeeperConfig.Render(role) : ServerProperties.Render(role),
-            [ConfigFiles.StartFile] = role.IsZooKeeper
-                ? ZooKeeperScript.Render(role.Identity)
-                : StartScript.Render(role),
+            [ConfigFiles.StartFile] = role.IsZooKeeper ? ZooKeeperScript.Render(role) : StartScript.Render(role),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
         };

@@ -89,6 +89,8 @@ internal static class PodRenderer
             yield return variable;
         if (role.Spec.Jvm?.Heap is { } heap)
             yield return new V1EnvVar { Name = "HEAP_OPTIONS", Value = HeapOptions(heap) };
+        foreach (var variable in JvmArguments.Environment(role.Spec.Jvm))
+            yield return variable;
     }
 
     /// <summary>

@@ -59,6 +59,7 @@ internal static class StartScript
         + AwaitAnnotations
         + JvmOptions
         + OAuthSettings.Script(role)
+        + JvmArguments.Script(role.Spec.Jvm)
         + (role.Identity.HasMetrics ? JmxExporter.Script : "")
         + Serve;
 

@@ -9,8 +9,8 @@ internal static class ZooKeeperScript
     /// Returns the script. A server reads its ID from the file <c>myid</c> in its data directory. The JVM options are
     /// set in the script instead of on the container, for the reasons in <see cref="StartScript.Render"/>.
     /// </summary>
-    public static string Render(ClusterIdentity identity) =>
-        Setup + (identity.HasMetrics ? JmxExporter.Script : "") + Serve;
+    public static string Render(NodeRoleView role) =>
+        Setup + JvmArguments.Script(role.Spec.Jvm) + (role.Identity.HasMetrics ? JmxExporter.Script : "") + Serve;
 
     private const string Setup = """
         #!/bin/sh

@@ -15,7 +15,11 @@ internal static class ConnectFiles
         var files = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConnectSettings.File] = WorkerProperties(ConnectSettings.Build(identity)),
-            [ConfigFiles.StartFile] = ConnectScript.Start(identity.HasMetrics, HasPassword(identity)),
+            [ConfigFiles.StartFile] = ConnectScript.Start(
+                identity.HasMetrics,
+                HasPassword(identity),
+                identity.Connect.Spec.Jvm
+            ),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
         };

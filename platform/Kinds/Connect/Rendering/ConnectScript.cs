@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connect.Rendering;
 
@@ -39,10 +40,10 @@ internal static class ConnectScript
     /// Returns the start script. Connect does not pass its own connection settings to connectors, so the script repeats
     /// them under the prefix of each client.
     /// </summary>
-    public static string Start(bool hasMetrics, bool hasPassword)
+    public static string Start(bool hasMetrics, bool hasPassword, JvmOptions? jvm = null)
     {
         var settings = hasPassword ? Settings.Replace(AsciiPassword, Password, StringComparison.Ordinal) : Settings;
-        return settings + (hasMetrics ? JmxExporter.Script : "") + Serve;
+        return settings + JvmArguments.Script(jvm) + (hasMetrics ? JmxExporter.Script : "") + Serve;
     }
 
     /// <summary>

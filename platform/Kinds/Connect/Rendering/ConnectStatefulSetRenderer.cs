@@ -137,6 +137,8 @@ internal static class ConnectStatefulSetRenderer
             yield return variable;
         if (HeapOptions(identity.Connect.Spec) is { } options)
             yield return new V1EnvVar { Name = "HEAP_OPTIONS", Value = options };
+        foreach (var variable in JvmArguments.Environment(identity.Connect.Spec.Jvm))
+            yield return variable;
     }
 
     /// <summary>

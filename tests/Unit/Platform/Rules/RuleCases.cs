@@ -18,7 +18,7 @@ internal static class RuleCases
         .. PoolCases.All,
         .. AutomationCases.All,
         .. TemplateCases.All,
-        .. LoggingCases.All,
+        .. JavaProcessCases.All,
         .. ZooKeeperCases.All,
         .. TopicCases.All,
         .. InheritedRetentionCases.All,

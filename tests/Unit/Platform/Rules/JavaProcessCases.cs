@@ -1,13 +1,12 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.ConnectSamples;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RuleCase;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
-internal static class LoggingCases
+internal static class JavaProcessCases
 {
     private static readonly Logging Json = new() { Format = LogFormat.Json };
 
@@ -28,10 +27,30 @@ internal static class LoggingCases
         ),
         Warns(
             "KC-172",
-            Create(Cluster(Debug("kafka"))),
-            "spec.brokers.logging: kafka.request.logger writes every request with its client and principal "
+            Create(Cluster(Debug("kafka.request.logger"))),
+            "spec.brokers.logging: kafka.request.logger writes requests with SCRAM credentials "
                 + "to the log at level DEBUG",
-            Create(Cluster(Debug("kafka.req")))
+            Create(Cluster(Debug("kafka")))
+        ),
+        Denies(
+            "GEN-141",
+            Create(Options("-Xmx4g")),
+            "spec.brokers.jvm.options[0]: Invalid value: \"-Xmx4g\": set jvm.heap instead",
+            Create(Options("-Xmn1g"))
+        ),
+        Denies(
+            "GEN-141",
+            Create(Options("-Da=1 -Db=2")),
+            "spec.brokers.jvm.options[0]: Invalid value: \"-Da=1 -Db=2\": must be one option that starts with - and "
+                + "has no spaces",
+            Create(Options("-Da=$(id)"))
+        ),
+        Denies(
+            "GEN-141",
+            Create(Options("-Djavax.net.ssl.keyStorePassword=hunter2")),
+            "spec.brokers.jvm.options[0]: Invalid value: contains a secret; mount a Secret, and name its file in "
+                + "-XX:VMOptionsFile",
+            Create(Options("-Djavax.net.ssl.keyStore=/keys/client.p12"))
         ),
         Denies(
             "CN-23",
@@ -40,6 +59,9 @@ internal static class LoggingCases
             Create(Etl with { Spec = Etl.Spec with { Logging = Json } }, Prod)
         ),
     ];
+
+    private static KafkaCluster Options(string option) =>
+        Prod.Brokers(Prod.Spec.Brokers with { Jvm = Prod.Spec.Brokers.Jvm! with { Options = [option] } });
 
     private static Logging Debug(string logger) =>
         new() { Loggers = new Dictionary<string, LoggerLevel> { [logger] = LoggerLevel.Debug } };
