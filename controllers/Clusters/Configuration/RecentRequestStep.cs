@@ -10,6 +10,8 @@ namespace GitOpsKafka.Controllers.Clusters.Configuration;
 /// </summary>
 internal sealed class RecentRequestStep(DeletionGate gate) : IClusterStep
 {
+    private static readonly string[] ConfigPaths = ["spec.config", "spec.tieredStorage"];
+
     public Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
@@ -19,7 +21,9 @@ internal sealed class RecentRequestStep(DeletionGate gate) : IClusterStep
         var writes = snapshot.Change?.Effects.OfType<Effect.ApplyObject>() ?? [];
         if (
             run.MayLoseData
-            && run.Request.Deltas.Any(delta => delta.Path.StartsWith("spec.config", StringComparison.Ordinal))
+            && run.Request.Deltas.Any(delta =>
+                ConfigPaths.Any(path => delta.Path.StartsWith(path, StringComparison.Ordinal))
+            )
             && writes.Any(write => write.Desired.Key.Type == ResourceType.ConfigMaps)
         )
             gate.RequireRecentRequest();

@@ -9,8 +9,15 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 public sealed record Authorization
 {
     [DefaultValue(AuthorizationType.Simple)]
-    [Description("Authorizer type. The only value is simple, which uses Kafka's built-in ACLs.")]
+    [Description("Either simple, which uses Kafka's built-in ACLs, or custom, which uses the plugin in className.")]
     public AuthorizationType Type { get; init; }
+
+    [
+        MinLength(1),
+        MaxLength(512),
+        Description("Java class of a custom authorizer. It must allow everything to the principals in super.users.")
+    ]
+    public string? ClassName { get; init; }
 
     [MaxLength(64), Description("Principals that are allowed all operations, without the \"User:\" prefix.")]
     public IReadOnlyList<string> SuperUsers { get; init; } = [];

@@ -6,4 +6,7 @@ public enum AuthorizationType
 {
     [JsonStringEnumMemberName("simple")]
     Simple,
+
+    [JsonStringEnumMemberName("custom")]
+    Custom,
 }

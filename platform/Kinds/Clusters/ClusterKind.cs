@@ -107,6 +107,7 @@ public sealed class ClusterKind
             .. RiskRules.All,
             .. MemoryRules.All,
             .. LoggingRules.All,
+            .. PluginRules.All,
             .. ListenerRules.All,
             .. NetworkPolicyPeerRules.All,
             .. ExternalAccessRules.All,

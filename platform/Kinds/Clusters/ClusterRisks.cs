@@ -9,8 +9,8 @@ internal static class ClusterRisks
     public static IEnumerable<Hazard> Between(KafkaCluster previous, KafkaCluster cluster)
     {
         var settings = new SettingComparison(
-            SettingComparison.ConfigOf(previous.Spec.Config),
-            SettingComparison.ConfigOf(cluster.Spec.Config)
+            SettingComparison.ConfigOf(previous.DeclaredConfig()),
+            SettingComparison.ConfigOf(cluster.DeclaredConfig())
         );
         return BrokerSettingRisks
             .Of(settings, previous.VersionOrNewest(), cluster.VersionOrNewest())
@@ -23,7 +23,7 @@ internal static class ClusterRisks
     public static IEnumerable<Hazard> Of(ClusterEffect.Reconfigure effect, KafkaCluster cluster, RiskContext context)
     {
         var live = context.FindLive(cluster.Key) as KafkaCluster ?? cluster;
-        var desired = SettingComparison.ConfigOf(cluster.Spec.Config);
+        var desired = SettingComparison.ConfigOf(cluster.DeclaredConfig());
         var version = cluster.VersionOrNewest();
         return from change in effect.Changes
             where change.Before is not null && change.Before != live.Settings().Text(change.Name)
@@ -51,6 +51,8 @@ internal static class ClusterRisks
             yield break;
         if (previous.Authorization is null)
             yield return "the start of authorization";
+        else if (previous.Authorization.ClassName != authorization.ClassName)
+            yield return "the change of the authorizer";
         else if (previous.Authorization.SuperUsers.Except(authorization.SuperUsers, StringComparer.Ordinal).Any())
             yield return "the removal of a super user";
     }

@@ -1,5 +1,7 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -7,7 +9,13 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 /// <summary>Resolves the effective settings of a cluster: the configured value, or else Kafka's default.</summary>
 public static class ClusterSettings
 {
-    internal static Settings Settings(this KafkaCluster cluster) => new(cluster.Spec.Config);
+    /// <summary>
+    /// Returns <c>spec.config</c> together with the settings that <c>spec.tieredStorage</c> stands for.
+    /// </summary>
+    internal static IReadOnlyDictionary<string, ConfigValue> DeclaredConfig(this KafkaCluster cluster) =>
+        TieredStorageSettings.AddTo(cluster.Spec);
+
+    internal static Settings Settings(this KafkaCluster cluster) => new(cluster.DeclaredConfig());
 
     internal static KafkaVersion VersionOrNewest(this KafkaCluster cluster) =>
         KafkaVersions.Find(cluster.Spec.Version) ?? KafkaVersions.Newest;

@@ -123,6 +123,15 @@ public sealed record KafkaClusterSpec
     )]
     public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();
 
+    [MaxLength(16)]
+    [Description(
+        "Plugins for brokers and controllers, such as an authorizer. They are on the class path, except the one that tieredStorage names."
+    )]
+    public IReadOnlyList<PluginImage>? PluginImages { get; init; }
+
+    [Description("Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default.")]
+    public TieredStorageSpec? TieredStorage { get; init; }
+
     [Description("Configures rolling restarts.")]
     public RollingPolicy Rolling { get; init; } = new();
 

@@ -12,8 +12,8 @@ internal static class ConnectRisks
 
     public static IEnumerable<Hazard> Between(KafkaConnectSpec previous, KafkaConnectSpec spec)
     {
-        foreach (var plugin in previous.Plugins.ExceptBy(spec.Plugins.Select(kept => kept.Name), old => old.Name))
-            yield return new Hazard(RiskClass.Availability, $"the removal of plugin {plugin.Name}");
+        foreach (var plugin in PluginsOf(previous).Except(PluginsOf(spec), StringComparer.Ordinal))
+            yield return new Hazard(RiskClass.Availability, $"the removal of plugin {plugin}");
         foreach (var secret in previous.Secrets.ExceptBy(spec.Secrets.Select(kept => kept.Name), old => old.Name))
             yield return new Hazard(RiskClass.Availability, $"the removal of Secret {secret.Name}");
         if (previous.BootstrapServers != spec.BootstrapServers || previous.UserRef != spec.UserRef)
@@ -28,4 +28,7 @@ internal static class ConnectRisks
         if (ConnectorSettingRisks.SkipsOnReset(settings, OffsetReset))
             yield return new Hazard(RiskClass.SkippedRecords, settings.Describe(OffsetReset));
     }
+
+    private static IEnumerable<string> PluginsOf(KafkaConnectSpec spec) =>
+        spec.Plugins.Select(plugin => plugin.Name).Concat(spec.PluginImages?.Select(plugin => plugin.Name) ?? []);
 }

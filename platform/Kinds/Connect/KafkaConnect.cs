@@ -88,6 +88,9 @@ public sealed record KafkaConnectSpec : StatelessPods
     )]
     public IReadOnlyList<FetchedPlugin> Plugins { get; init; } = [];
 
+    [MaxLength(64), Description("Plugins whose files are in OCI images.")]
+    public IReadOnlyList<PluginImage>? PluginImages { get; init; }
+
     [MaxLength(64), Description("Secrets that connector configurations can reference as ${secrets:NAME:KEY}.")]
     public IReadOnlyList<ObjectRef> Secrets { get; init; } = [];
 

@@ -120,7 +120,10 @@ internal static class TopicRisks
 
     private static IReadOnlyDictionary<string, string> DefaultsOf(Resource? parent) =>
         parent is KafkaCluster cluster
-            ? TopicSettingRisks.DefaultsOf(SettingComparison.ConfigOf(cluster.Spec.Config), cluster.VersionOrNewest())
+            ? TopicSettingRisks.DefaultsOf(
+                SettingComparison.ConfigOf(cluster.DeclaredConfig()),
+                cluster.VersionOrNewest()
+            )
             : TopicSettingRisks.AssumedDefaults;
 
     private static Dictionary<string, string> Overlay(

@@ -101,6 +101,15 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
                     : [],
             ];
 
+    /// <summary>The plugins that the nodes have. Only brokers use remote storage.</summary>
+    public IEnumerable<PluginImage> Plugins => IsBroker ? Identity.Cluster.Spec.PluginImages ?? [] : ClassPathPlugins;
+
+    /// <summary>The plugins without that of tiered storage, which Kafka isolates in its own class loader.</summary>
+    public IEnumerable<PluginImage> ClassPathPlugins =>
+        Identity.Cluster.Spec is { PluginImages: { } plugins } spec && !IsZooKeeper
+            ? plugins.Where(plugin => plugin.Name != spec.TieredStorage?.Plugin)
+            : [];
+
     /// <summary>The name of the Secret with the certificates of these nodes.</summary>
     public string CertificateSecretName => CertificateSecrets.LeafSecretName(Name);
 

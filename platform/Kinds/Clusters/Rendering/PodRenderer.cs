@@ -26,9 +26,15 @@ internal static class PodRenderer
             SecurityContext = PodSecurity.PodContext(),
             Affinity = SpreadOverNodes(identity.Selector(role.Label)),
             TopologySpreadConstraints = SpreadOverRacks(identity, role),
+            InitContainers = InitContainers(role),
             Containers = [Container(identity, role)],
-            Volumes = [.. Volumes(role), .. OAuthSettings.Volumes(role)],
+            Volumes = [.. Volumes(role), .. OAuthSettings.Volumes(role), .. PluginImages.Volumes(role.Plugins)],
         };
+
+    private static List<V1Container>? InitContainers(NodeRoleView role) =>
+        PluginImages.InitContainers(role.Plugins, Resources(role.Spec.Resources)).ToList() is { Count: > 0 } containers
+            ? containers
+            : null;
 
     private static V1Container Container(ClusterIdentity identity, NodeRoleView role) =>
         new()
@@ -43,7 +49,7 @@ internal static class PodRenderer
             ReadinessProbe = PodProbes.Readiness(role),
             LivenessProbe = PodProbes.Liveness(role),
             SecurityContext = PodSecurity.ContainerContext(),
-            VolumeMounts = [.. Mounts(role), .. OAuthSettings.Mounts(role)],
+            VolumeMounts = [.. Mounts(role), .. OAuthSettings.Mounts(role), .. PluginImages.Mounts(role.Plugins)],
         };
 
     private static IEnumerable<V1EnvVar> Environment(ClusterIdentity identity, NodeRoleView role)

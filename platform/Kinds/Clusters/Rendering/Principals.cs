@@ -37,14 +37,12 @@ internal static class Principals
     public static IEnumerable<KeyValuePair<string, string>> AuthorizerSettings(NodeRoleView role)
     {
         var identity = role.Identity;
-        if (identity.Cluster.Spec.Authorization is not { Type: AuthorizationType.Simple } authorization)
+        if (identity.Cluster.Spec.Authorization is not { } authorization)
             yield break;
-        yield return KeyValuePair.Create(
-            "authorizer.class.name",
-            role.IsZooKeeperBroker
-                ? "kafka.security.authorizer.AclAuthorizer"
-                : "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
-        );
+        var builtIn = role.IsZooKeeperBroker
+            ? "kafka.security.authorizer.AclAuthorizer"
+            : "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+        yield return KeyValuePair.Create("authorizer.class.name", authorization.ClassName ?? builtIn);
         yield return KeyValuePair.Create(
             "super.users",
             string.Join(

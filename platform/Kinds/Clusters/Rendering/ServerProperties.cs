@@ -78,6 +78,7 @@ internal static class ServerProperties
             .. role.IsMigrating ? MigrationSettings(role) : [],
             .. ListenerSettings.Build(role),
             .. Principals.AuthorizerSettings(role),
+            .. TieredStorageSettings.MetadataClient(role),
         ];
     }
 
@@ -138,7 +139,10 @@ internal static class ServerProperties
     }
 
     private static IEnumerable<KeyValuePair<string, string>> UserSettings(NodeRoleView role) =>
-        role.Identity.Cluster.Spec.Config.Select(setting => KeyValuePair.Create(setting.Key, setting.Value.Text));
+        role
+            .Identity.Cluster.DeclaredConfig()
+            .Where(setting => TieredStorageSettings.AppliesTo(role, setting.Key))
+            .Select(setting => KeyValuePair.Create(setting.Key, setting.Value.Text));
 
     private static IEnumerable<string> Addresses(NodeRoleView voters, int port) =>
         Enumerable

@@ -36,6 +36,7 @@ internal static class StartScript
             ReportFullVolume
                 + (role.Spec.Storage is null ? "" : VolumeScript.Text)
                 + (role.IsZooKeeperBroker ? "" : RejoinQuorum(role.Identity))
+                + (role is { IsZooKeeperBroker: true, Identity.Migration: not null } ? ConvertVolumes : "")
         );
 
     /// <summary>
@@ -53,9 +54,9 @@ internal static class StartScript
 
     private static string Compose(NodeRoleView role, string recovery) =>
         Setup
+        + PluginImages.Script(role.ClassPathPlugins)
         + recovery
         + (role.IsZooKeeperBroker ? "" : FormatVolumes)
-        + (role is { IsZooKeeperBroker: true, IsMigrating: true } ? ConvertVolumes : "")
         + AwaitAnnotations
         + JvmOptions
         + OAuthSettings.Script(role)

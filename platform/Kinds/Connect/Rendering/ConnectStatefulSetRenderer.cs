@@ -76,13 +76,23 @@ internal static class ConnectStatefulSetRenderer
             TerminationGracePeriodSeconds = TerminationGraceSeconds(identity.Connect.Spec),
             SecurityContext = PodSecurity.PodContext(),
             Affinity = PodRenderer.SpreadOverNodes(identity.Selector()),
-            InitContainers =
-                identity.Connect.Spec.Plugins.Count == 0
-                    ? null
-                    : [Container(identity, "plugins", ConnectScript.FetchFile)],
+            InitContainers = InitContainers(identity),
             Containers = [WorkerContainer(identity)],
-            Volumes = [.. ConnectVolumes.Volumes(identity)],
+            Volumes =
+            [
+                .. ConnectVolumes.Volumes(identity),
+                .. PluginImages.Volumes(identity.Connect.Spec.PluginImages),
+            ],
         };
+
+    private static List<V1Container>? InitContainers(ConnectIdentity identity)
+    {
+        var spec = identity.Connect.Spec;
+        var containers = PluginImages.InitContainers(spec.PluginImages, PodRenderer.Resources(spec.Resources)).ToList();
+        if (spec.Plugins.Count > 0)
+            containers.Add(Container(identity, "plugins", ConnectScript.FetchFile));
+        return containers.Count == 0 ? null : containers;
+    }
 
     /// <summary>
     /// Returns the termination grace period. All tasks together have 5 seconds to stop, or the configured timeout, and
@@ -96,6 +106,7 @@ internal static class ConnectStatefulSetRenderer
     {
         var worker = Container(identity, ReservedPodNames.Container, ConfigFiles.StartFile);
         worker.Env = [.. Environment(identity)];
+        worker.VolumeMounts = [.. worker.VolumeMounts, .. PluginImages.Mounts(identity.Connect.Spec.PluginImages)];
         worker.Ports =
         [
             Port("http", ConnectIdentity.Port),

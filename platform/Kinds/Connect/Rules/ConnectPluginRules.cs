@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
 
 namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
 
@@ -12,6 +13,13 @@ internal static class ConnectPluginRules
 
     public static IEnumerable<Rule> All { get; } =
     [
+        Rule.State<KafkaConnect>(
+            "CN-24",
+            Severity.Deny,
+            PluginImageChecks.Title,
+            PluginImageChecks.Rationale,
+            (connect, _) => PluginImageChecks.Check(connect.Spec.PluginImages, [connect.Spec.Template])
+        ),
         Rule.State<KafkaConnect>(
                 "CN-07",
                 Severity.Deny,

@@ -19,6 +19,7 @@ internal static class RuleCases
         .. AutomationCases.All,
         .. TemplateCases.All,
         .. JavaProcessCases.All,
+        .. PluginCases.All,
         .. ZooKeeperCases.All,
         .. TopicCases.All,
         .. InheritedRetentionCases.All,

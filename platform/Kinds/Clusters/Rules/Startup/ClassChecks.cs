@@ -6,7 +6,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rules.Startup;
 
 /// <summary>
 /// Checks of the settings that name Java classes, which a node loads at startup. Only the contents of the official
-/// image are known: with another image or extra volumes, any well-formed class name passes.
+/// image are known: with another image, plugins or volumes, any well-formed class name passes.
 /// </summary>
 internal static partial class ClassChecks
 {
@@ -111,8 +111,10 @@ internal static partial class ClassChecks
         return warning?.AsWarning();
     }
 
-    private static bool HasOfficialClassPath(KafkaCluster cluster) =>
-        cluster.Spec.Image is null && NodeGroup.Of(cluster, MountsVolumes).Length == 0;
+    public static bool IsClassName(string text) => ClassName().IsMatch(text);
+
+    public static bool HasOfficialClassPath(KafkaCluster cluster) =>
+        cluster.Spec is { Image: null, PluginImages: null or [] } && NodeGroup.Of(cluster, MountsVolumes).Length == 0;
 
     private static bool MountsVolumes(NodeRole role) => role.Template?.ExtraVolumeMounts is { Count: > 0 };
 

@@ -1,0 +1,81 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+/// <summary>Translates <c>spec.tieredStorage</c> into broker settings. Pure.</summary>
+internal static class TieredStorageSettings
+{
+    private const string MetadataListener = "remote.log.metadata.manager.listener.name";
+    private const string PluginPrefix = "rsm.config.";
+    private const string MetadataPrefix = "rlmm.config.remote.log.metadata.";
+
+    /// <summary>Returns <c>spec.config</c> with the settings that tiered storage adds.</summary>
+    public static IReadOnlyDictionary<string, ConfigValue> AddTo(KafkaClusterSpec spec)
+    {
+        if (spec.TieredStorage is not { } storage)
+            return spec.Config;
+        var config = new Dictionary<string, ConfigValue>(spec.Config, StringComparer.Ordinal);
+        foreach (var (name, value) in OfPlugin(storage).Concat(MetadataDefaults(spec)))
+            config.TryAdd(name, new ConfigValue(value));
+        return config;
+    }
+
+    /// <summary>
+    /// A controller lacks the plugin, and would not start if its configuration referred to a broker's file.
+    /// </summary>
+    public static bool AppliesTo(NodeRoleView role, string setting) =>
+        role.IsBroker
+        || !setting.StartsWith(PluginPrefix, StringComparison.Ordinal)
+        || role.Identity.Cluster.Spec.Config.ContainsKey(setting);
+
+    /// <summary>Returns the settings that the fields stand for, which <c>spec.config</c> must not repeat.</summary>
+    public static IEnumerable<(string Name, string Value)> OfPlugin(TieredStorageSpec storage)
+    {
+        yield return (StorageRules.TieredStorageSetting, "true");
+        yield return ("remote.log.storage.manager.class.name", storage.ClassName ?? "");
+        if ((storage.Plugin is { } plugin ? $"{PluginImages.FolderOf(plugin)}/*" : storage.ClassPath) is { } classPath)
+            yield return ("remote.log.storage.manager.class.path", classPath);
+        foreach (var (name, value) in storage.Config?.Where(setting => setting.Value is not null) ?? [])
+            yield return (PluginPrefix + name, value.Text);
+    }
+
+    /// <summary>
+    /// Returns the certificates with which a broker reads and writes the topic <c>__remote_log_metadata</c> through the
+    /// listener between brokers. Kafka passes only the address and the protocol of that listener to the client.
+    /// </summary>
+    public static IEnumerable<KeyValuePair<string, string>> MetadataClient(NodeRoleView role)
+    {
+        var spec = role.Identity.Cluster.Spec;
+        if (spec is not { TieredStorage: not null, InternalTls: true } || !role.IsBroker)
+            return [];
+        var listener = spec.Config.GetValueOrDefault(MetadataListener)?.Text ?? ListenerSettings.Replication;
+        if (!listener.Equals(ListenerSettings.Replication, StringComparison.OrdinalIgnoreCase))
+            return [];
+        KeyValuePair<string, string>[] settings =
+        [
+            new($"{MetadataPrefix}common.client.ssl.keystore.type", "PEM"),
+            new($"{MetadataPrefix}common.client.ssl.keystore.location", CertificatePaths.NodeKeystore),
+            new($"{MetadataPrefix}common.client.ssl.truststore.type", "PEM"),
+            new($"{MetadataPrefix}common.client.ssl.truststore.location", CertificatePaths.ClusterTrust),
+        ];
+        return settings.Where(setting => !spec.Config.ContainsKey(setting.Key));
+    }
+
+    /// <summary>
+    /// Kafka would give the metadata topic three replicas even in a smaller cluster. It gets as many as the offsets
+    /// topic instead, because a value that followed the number of brokers would restart them.
+    /// </summary>
+    private static IEnumerable<(string Name, string Value)> MetadataDefaults(KafkaClusterSpec spec)
+    {
+        yield return (MetadataListener, ListenerSettings.Replication);
+        if (new Settings(spec.Config).Number("offsets.topic.replication.factor") is > 0 and < 3 and var replicas)
+        {
+            yield return ($"{MetadataPrefix}topic.replication.factor", replicas.ToString(CultureInfo.InvariantCulture));
+            yield return ($"{MetadataPrefix}topic.min.isr", "1");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Rules.General;
+
+/// <summary>Checks of <c>spec.pluginImages</c> for the kinds whose pods run Apache Kafka.</summary>
+internal static class PluginImageChecks
+{
+    public const string Title = "Plugin images are pinned, and their paths are usable";
+
+    public const string Rationale =
+        "A floating tag can change a plugin at any restart, and a pod does not start with a wrong path.";
+
+    /// <param name="templates">The templates of the pods that get the plugins.</param>
+    public static IEnumerable<Finding> Check(
+        IReadOnlyList<PluginImage>? plugins,
+        IEnumerable<PodTemplate?> templates
+    ) =>
+        from entry in (plugins ?? []).Index()
+        where entry.Item is not null
+        from finding in Check(FieldPath.Spec.Field("pluginImages").Index(entry.Index), entry.Item, templates)
+        select finding;
+
+    private static IEnumerable<Finding> Check(FieldPath path, PluginImage plugin, IEnumerable<PodTemplate?> templates)
+    {
+        var image = plugin.Image ?? "";
+        if (
+            image.Any(char.IsWhiteSpace) || KafkaImage.Parse(image) is { HasDigest: false, Tag: null or "" or "latest" }
+        )
+            yield return Finding.Invalid(path.Field("image"), Print.Value(image), "a fixed tag or digest is required");
+
+        if (
+            plugin.Path is { } folder
+            && (!folder.StartsWith('/') || folder.Split('/').Contains("..", StringComparer.Ordinal))
+        )
+            yield return Finding.Invalid(
+                path.Field("path"),
+                Print.Value(folder),
+                "must be an absolute path without .."
+            );
+        else if (plugin.Delivery == PluginDelivery.InitContainer && (plugin.Path ?? "").Trim('/').Length == 0)
+            yield return Finding.Required(
+                path.Field("path"),
+                "the directory that the init container copies, such as /plugins"
+            );
+
+        var mounts = templates.SelectMany(template => template?.ExtraVolumeMounts ?? []);
+        if (mounts.Any(mount => mount?.GetString("mountPath")?.TrimEnd('/') == PluginImages.FolderOf(plugin.Name)))
+            yield return Finding.Duplicate(
+                path.Field("name"),
+                Print.Value(plugin.Name),
+                "template.extraVolumeMounts uses the directory of this plugin"
+            );
+    }
+}
