@@ -4,6 +4,7 @@ using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Check;
 using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Commands;
+using GitOpsKafka.Cli.Connectors;
 using GitOpsKafka.Cli.Demo;
 using GitOpsKafka.Cli.Import;
 using GitOpsKafka.Cli.Init;
@@ -45,6 +46,7 @@ internal static class RootCommandFactory
             SuspendCommands.CreateResume(services),
             RebalanceCommand.Create(services),
             ReplaceCommand.Create(services),
+            OffsetsCommand.Create(services),
             BackupCommand.Create(services),
             AuditCommand.Create(services),
             RemoveFinalizersCommand.Create(services),

@@ -71,6 +71,24 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
         CancellationToken cancellationToken
     ) => RequestAsync(HttpMethod.Get, $"{PathOf(name)}/offsets", null, ConnectResponses.ReadOffsets, cancellationToken);
 
+    public async Task ChangeOffsetsAsync(
+        string name,
+        IReadOnlyList<ConnectorOffset>? offsets,
+        CancellationToken cancellationToken
+    )
+    {
+        // The configuration decides how much of the connector's explanation an error can show.
+        var connector = (await DescribeConnectorsAsync(cancellationToken)).GetValueOrDefault(name);
+        await RequestAsync(
+            offsets is null ? HttpMethod.Delete : HttpMethod.Patch,
+            $"{PathOf(name)}/offsets",
+            offsets is null ? null : new { offsets },
+            _ => true,
+            cancellationToken,
+            connector?.Config
+        );
+    }
+
     public Task CreateConnectorAsync(
         string name,
         ConnectorState state,
@@ -169,7 +187,8 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
         string path,
         object? body,
         Func<JsonElement, T> read,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        IReadOnlyDictionary<string, string>? storedConfig = null
     )
     {
         using var request = new HttpRequestMessage(method, new Uri(address, path))
@@ -190,7 +209,12 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
             )
                 throw RejectName();
             if (!response.IsSuccessStatusCode)
-                throw ConnectResponses.ToException(connect, response.StatusCode, content, ConfigOf(path, body));
+                throw ConnectResponses.ToException(
+                    connect,
+                    response.StatusCode,
+                    content,
+                    storedConfig ?? ConfigOf(path, body)
+                );
             return read(content.Length == 0 ? default : JsonElement.Parse(content));
         }
         catch (ServerApiException failure)

@@ -21,7 +21,8 @@ internal sealed class ConnectorController(
     StatusWriter status,
     IConnectApiProvider connects,
     ConnectRejections rejections,
-    PolicyReader policies
+    PolicyReader policies,
+    OffsetChanger offsets
 ) : DependentController(resources, cache), IRetriedController
 {
     public override string Kind => KafkaConnector.KindName;
@@ -84,6 +85,8 @@ internal sealed class ConnectorController(
 
         try
         {
+            if (change?.Effects.Any(effect => effect is ConnectorEffect.ChangeConnectorOffsets) == true)
+                return await ChangeOffsetsAsync(run, change, observed, cancellationToken);
             await WriteAsync(run, change?.Effects ?? [], observed, cancellationToken);
         }
         catch (ServerApiException rejection) when (rejection.IsRejection)
@@ -122,6 +125,28 @@ internal sealed class ConnectorController(
             cancellationToken
         );
         return run.Complete(observed);
+    }
+
+    /// <summary>Stops and configures the connector or, if that is done, changes its offsets.</summary>
+    private async Task<StepResult> ChangeOffsetsAsync(
+        ChangeRun run,
+        Change change,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!await offsets.IsPendingAsync(run, cancellationToken))
+            return new StepResult.Replan();
+        var effects = change.Effects.Where(effect => effect is ConnectorEffect).ToList();
+        var index = effects.FindIndex(effect => effect is ConnectorEffect.ChangeConnectorOffsets);
+        if (index > 0)
+        {
+            await WriteAsync(run, effects[..index], observed, cancellationToken);
+            return ConnectorWriter.WaitUntilApplied(ParentOf(run.Desired));
+        }
+
+        await offsets.ApplyAsync(run, effects[index], cancellationToken);
+        return new StepResult.Replan();
     }
 
     /// <summary>Sends the preserved values with the effects, and keeps them out of the message of a failure.</summary>

@@ -12,6 +12,7 @@ internal static class ConnectorModule
             .AddKindController<ConnectorController>()
             .AddSingleton<ConnectorMonitor>()
             .AddSingleton<ConnectRejections>()
+            .AddSingleton<OffsetChanger>()
             .AddSingleton<ConnectorRemover>()
             .AddLoop<ConnectLoop>()
             .AddLoop<ExternalConnectLoop>()

@@ -56,7 +56,8 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             // The reconciler requests a change for a connector that differs from its resource. Only the change that
             // ends a hold may replace the hold in the status.
             var view = views.GetValueOrDefault(connector.ConnectorName);
-            if (view is not null && ConnectorConfig.IsApplied(connector, view) && Hold.ReportedBy(live) is null)
+            var awaitsChange = Hold.ReportedBy(live) is not null || (!isObserved && OffsetRequests.IsAwaited(live));
+            if (view is not null && ConnectorConfig.IsApplied(connector, view) && !awaitsChange)
                 await ReconcileAsync(live, WithAllowedRestarts(connector, isObserved), view, api, cancellationToken);
             else if (UnconfirmedStatus.End(live, time.GetUtcNow()) is { } confirmed)
                 await _writer.TryWriteIfUnchangedAsync(live, confirmed, cancellationToken);
@@ -149,7 +150,11 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             return;
         // The next pass repeats a write that fails or is outdated, but it could not count the restart.
         if (isRestarted)
-            await _writer.TryWriteAsync(live, next, cancellationToken);
+            await _writer.TryUpdateAsync(
+                live,
+                current => ConnectorStatus.Restarted(current, view, restarts, time.GetUtcNow()),
+                cancellationToken
+            );
         else
             await _writer.TryWriteIfUnchangedAsync(live, next, cancellationToken);
     }

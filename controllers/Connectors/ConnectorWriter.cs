@@ -20,7 +20,7 @@ internal static class ConnectorWriter
         foreach (var effect in effects)
         {
             if (await WriteAsync(connect, effect, cancellationToken))
-                run.CompletedSteps.Add(effect.Describe());
+                run.RecordOnce(effect);
         }
     }
 

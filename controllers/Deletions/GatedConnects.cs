@@ -1,16 +1,29 @@
 using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Deletions;
 
-/// <summary>Passes the deletion of a connector through the <see cref="DeletionGate"/>. Thread-safe.</summary>
+/// <summary>
+/// Passes the deletion of a connector or its offsets through the <see cref="DeletionGate"/>. Thread-safe.
+/// </summary>
 internal sealed class GatedConnects(IConnectApiProvider inner, DeletionGate gate) : IConnectApiProvider
 {
     public IConnectApi For(ResourceKey connect) => new Api(inner.For(connect), connect, gate);
 
     private sealed class Api(IConnectApi inner, ResourceKey connect, DeletionGate gate) : DelegatingConnectApi(inner)
     {
+        public override Task ChangeOffsetsAsync(
+            string name,
+            IReadOnlyList<ConnectorOffset>? offsets,
+            CancellationToken cancellationToken
+        )
+        {
+            gate.RequireRecentRequest();
+            return base.ChangeOffsetsAsync(name, offsets, cancellationToken);
+        }
+
         public override async Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken)
         {
             await gate.RequireAsync(new Destruction(DestructibleType.Connector, name, connect), cancellationToken);

@@ -13,6 +13,18 @@ internal sealed class RecordedConnects(IConnectApiProvider inner, WriteRecorder 
     private sealed class Api(IConnectApi inner, ResourceKey connect, WriteRecorder recorder)
         : DelegatingConnectApi(inner)
     {
+        public override Task ChangeOffsetsAsync(
+            string name,
+            IReadOnlyList<ConnectorOffset>? offsets,
+            CancellationToken cancellationToken
+        ) =>
+            RecordAsync(
+                "change-offsets",
+                $"change the offsets of connector {name}",
+                () => base.ChangeOffsetsAsync(name, offsets, cancellationToken),
+                cancellationToken
+            );
+
         public override Task CreateConnectorAsync(
             string name,
             ConnectorState state,

@@ -26,6 +26,12 @@ public abstract class DelegatingConnectApi(IConnectApi inner) : IConnectApi
         CancellationToken cancellationToken
     ) => inner.DescribeOffsetsAsync(name, cancellationToken);
 
+    public virtual Task ChangeOffsetsAsync(
+        string name,
+        IReadOnlyList<ConnectorOffset>? offsets,
+        CancellationToken cancellationToken
+    ) => inner.ChangeOffsetsAsync(name, offsets, cancellationToken);
+
     public virtual Task CreateConnectorAsync(
         string name,
         ConnectorState state,

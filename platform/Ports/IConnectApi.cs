@@ -33,6 +33,10 @@ public interface IConnectApi
     /// <summary>Returns the positions that a connector has stored. Kafka Connect 3.5 added this request.</summary>
     Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(string name, CancellationToken cancellationToken);
 
+    /// <summary>Changes the positions of a stopped connector. Kafka Connect 3.6 added this request.</summary>
+    /// <param name="offsets">The positions to write, where a JSON null deletes one; null to delete all of them.</param>
+    Task ChangeOffsetsAsync(string name, IReadOnlyList<ConnectorOffset>? offsets, CancellationToken cancellationToken);
+
     /// <summary>Creates a connector with an initial state, so that a paused or stopped connector never runs.</summary>
     Task CreateConnectorAsync(
         string name,

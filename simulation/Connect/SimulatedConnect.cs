@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
@@ -72,6 +74,29 @@ public sealed class SimulatedConnect : IConnectApi
         string name,
         CancellationToken cancellationToken
     ) => RespondAsync(() => Offsets.GetValueOrDefault(name, []));
+
+    public Task ChangeOffsetsAsync(
+        string name,
+        IReadOnlyList<ConnectorOffset>? offsets,
+        CancellationToken cancellationToken
+    ) =>
+        RespondAsync(() =>
+        {
+            if (_connectors.GetValueOrDefault(name) is not { TargetState: ConnectorState.Stopped })
+                throw new ServerApiException(isRejection: true, "Connectors must be in the STOPPED state")
+                {
+                    Code = 400,
+                };
+            var kept = Offsets
+                .GetValueOrDefault(name, [])
+                .Where(stored =>
+                    offsets?.Any(offset => JsonElement.DeepEquals(offset.Partition, stored.Partition)) == false
+                );
+            return Offsets[name] = [
+                .. kept,
+                .. offsets?.Where(offset => offset.Offset.ValueKind != JsonValueKind.Null) ?? [],
+            ];
+        });
 
     public Task CreateConnectorAsync(
         string name,

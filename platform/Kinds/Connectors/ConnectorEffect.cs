@@ -49,6 +49,18 @@ public abstract record ConnectorEffect : Effect
         public override RiskClass Risk => State == ConnectorState.Running ? RiskClass.Safe : RiskClass.Availability;
     }
 
+    /// <summary>Changes the offsets of a stopped connector.</summary>
+    /// <param name="Request">The ID of the request.</param>
+    /// <param name="Partitions">The number of offsets to alter; null to delete all offsets.</param>
+    public sealed record ChangeConnectorOffsets(string Connector, string Request, int? Partitions) : ConnectorEffect
+    {
+        public override string Describe() =>
+            (Partitions is { } count ? $"alter {Print.Count(count, "offset")}" : "reset all offsets")
+            + $" of connector {Connector} for request {Print.Value(Request)}; records may be skipped or copied again";
+
+        public override RiskClass Risk => RiskClass.SkippedRecords;
+    }
+
     /// <summary>Names what the finalizer of a deleted KafkaConnector removes from Kafka Connect.</summary>
     /// <param name="Preserved">The keys whose values exist only in Kafka Connect.</param>
     public sealed record DeleteConnector(string Connector, ImmutableArray<string> Preserved) : ConnectorEffect

@@ -70,6 +70,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
             .. ConnectorPluginRules.All,
             .. TransformRules.All,
             .. ConnectorLoopRules.All,
+            .. OffsetRequestRules.All,
             .. ExternalServiceRules.ForDependents<KafkaConnector>(),
         ];
 
@@ -117,7 +118,7 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
         ConnectorRisks.Between((KafkaConnector)previous, (KafkaConnector)desired);
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
-        ConnectorRenames.Rate((KafkaConnector)desired, context);
+        ConnectorRenames.Rate((KafkaConnector)desired, context).Concat(ConnectorRisks.OfNew((KafkaConnector)desired));
 
     internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
         effect is ConnectorEffect.ConfigureConnector configure

@@ -12,7 +12,7 @@ namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>
 /// Plans one connector: the KafkaConnector resource and, if the Connect workers responded, the connector in Kafka
-/// Connect. Offsets are never changed.
+/// Connect.
 /// </summary>
 internal static class ConnectorPlanning
 {
@@ -34,8 +34,14 @@ internal static class ConnectorPlanning
             return policy.Plan(difference, Observe(difference, connector, view));
 
         var restartRequest = PendingRestartRequest(difference, connector);
-        ImmutableArray<Effect> effects = [.. PlanEffects(difference, connector, view, restartRequest)];
-        var drift = IsSettled(difference) ? effects.SelectMany(effect => DeltasOf(effect, connector, view)) : [];
+        var offsets = OffsetRequests.FindPending(connector, difference.Live);
+        ImmutableArray<Effect> effects = offsets is null
+            ? [.. PlanEffects(difference, connector, view, restartRequest)]
+            : [.. PlanOffsetChange(difference, connector, view, offsets)];
+        var drift =
+            offsets is null && IsSettled(difference)
+                ? effects.SelectMany(effect => DeltasOf(effect, connector, view))
+                : [];
         var comparison = new Comparison(effects, [.. drift])
         {
             Block = PreservedConfig.CheckAvailable(connector, view)
@@ -48,6 +54,30 @@ internal static class ConnectorPlanning
         return restartRequest is null
             ? change
             : difference.AttributeToAnnotation(change, NodeAnnotations.RestartReason);
+    }
+
+    /// <summary>The connector stays stopped until the request is recorded, so that a retry changes nothing.</summary>
+    private static IEnumerable<Effect> PlanOffsetChange(
+        ResourceDifference difference,
+        KafkaConnector connector,
+        ConnectorView? view,
+        OffsetRequest request
+    )
+    {
+        var name = connector.ConnectorName;
+        if (view is { TargetState: not ConnectorState.Stopped })
+            yield return new ConnectorEffect.SetConnectorState(name, ConnectorState.Stopped);
+        var stopped = connector with { Spec = connector.Spec with { State = ConnectorState.Stopped } };
+        foreach (var effect in PlanEffects(difference, stopped, view, restartRequest: null))
+        {
+            if (effect is not ConnectorEffect.SetConnectorState)
+                yield return effect;
+        }
+
+        var partitions = request.Action == OffsetAction.Alter ? request.Offsets?.Count ?? 0 : (int?)null;
+        yield return new ConnectorEffect.ChangeConnectorOffsets(name, request.Id, partitions);
+        if (connector.Spec.State != ConnectorState.Stopped)
+            yield return new ConnectorEffect.SetConnectorState(name, connector.Spec.State);
     }
 
     private static Comparison Observe(ResourceDifference difference, KafkaConnector connector, ConnectorView? view)

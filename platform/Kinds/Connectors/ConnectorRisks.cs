@@ -14,6 +14,13 @@ internal static class ConnectorRisks
         foreach (var hazard in RateState(previous.Spec.State, connector.Spec.State))
             yield return hazard;
 
+        if (
+            connector.Spec.Offsets is { } request
+            && request.Id != previous.Spec.Offsets?.Id
+            && previous.Status?.OffsetRequests?.Any(handled => handled.Id == request.Id) != true
+        )
+            yield return new Hazard(RiskClass.SkippedRecords, "the change of its offsets");
+
         var settings = new SettingComparison(ConnectorConfig.Of(previous), ConnectorConfig.Of(connector));
         foreach (
             var hazard in ConnectorSettingRisks.Of(
@@ -30,6 +37,11 @@ internal static class ConnectorRisks
                 yield return new Hazard(RiskClass.DataLoss, $"the removal of the only copy of {key}");
         }
     }
+
+    public static IEnumerable<Hazard> OfNew(KafkaConnector connector) =>
+        connector.Spec.Offsets is null
+            ? []
+            : [new Hazard(RiskClass.SkippedRecords, "an offset request that a new resource does not apply")];
 
     /// <summary>Rates a new configuration against the one that Kafka Connect reports.</summary>
     public static IEnumerable<Hazard> Of(

@@ -36,7 +36,7 @@ public static class ConnectorStatus
     /// </summary>
     public static KafkaConnectorStatus Of(KubeObject live, Health health, DateTimeOffset now)
     {
-        var previous = ResourceJson.TryRead<KafkaConnector>(live.Json)?.Status ?? new KafkaConnectorStatus();
+        var previous = OffsetRequests.PreviousStatus(ResourceJson.TryRead<KafkaConnector>(live.Json));
         return previous with
         {
             ObservedGeneration = live.Generation,

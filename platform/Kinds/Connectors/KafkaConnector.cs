@@ -84,6 +84,12 @@ public sealed record KafkaConnectorSpec
     )]
     public AutoRestart? AutoRestart { get; init; }
 
+    [Description(
+        "Stops the connector, changes its offsets once, and returns it to its state. A request that the resource has "
+            + "when it is created is skipped."
+    )]
+    public OffsetRequest? Offsets { get; init; }
+
     [DefaultValue(false), Description("If true, the connector cannot be deleted.")]
     public bool DeletionProtection { get; init; }
 }
@@ -110,4 +116,7 @@ public sealed record KafkaConnectorStatus : ResourceStatus
 
     [Description("Last handled value of the gitopskafka.io/restart-for annotation.")]
     public string? RestartedFor { get; init; }
+
+    [Description("The last 100 requests in spec.offsets that were handled, oldest first.")]
+    public IReadOnlyList<HandledOffsetRequest>? OffsetRequests { get; init; }
 }

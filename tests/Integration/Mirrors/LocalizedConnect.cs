@@ -35,6 +35,12 @@ internal sealed class LocalizedConnect(IConnectApi inner, string localFolder) : 
         CancellationToken cancellationToken
     ) => inner.DescribeOffsetsAsync(name, cancellationToken);
 
+    public Task ChangeOffsetsAsync(
+        string name,
+        IReadOnlyList<ConnectorOffset>? offsets,
+        CancellationToken cancellationToken
+    ) => inner.ChangeOffsetsAsync(name, offsets, cancellationToken);
+
     public Task CreateConnectorAsync(
         string name,
         ConnectorState state,

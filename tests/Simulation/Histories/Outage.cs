@@ -109,6 +109,12 @@ internal sealed class Outage(IKafkaAdminProvider kafka, IConnectApiProvider conn
             CancellationToken cancellationToken
         ) => outage.ReadAsync(key, () => inner.DescribeOffsetsAsync(name, cancellationToken));
 
+        public Task ChangeOffsetsAsync(
+            string name,
+            IReadOnlyList<ConnectorOffset>? offsets,
+            CancellationToken cancellationToken
+        ) => outage.WriteAsync(key, () => inner.ChangeOffsetsAsync(name, offsets, cancellationToken));
+
         public Task CreateConnectorAsync(
             string name,
             ConnectorState state,

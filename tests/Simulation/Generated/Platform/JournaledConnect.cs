@@ -32,6 +32,18 @@ internal sealed class JournaledConnect(
         CancellationToken cancellationToken
     ) => ReadAsync(server => server.DescribeOffsetsAsync(name, cancellationToken));
 
+    public Task ChangeOffsetsAsync(
+        string name,
+        IReadOnlyList<ConnectorOffset>? offsets,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            "change-offsets",
+            name,
+            server => server.ChangeOffsetsAsync(name, offsets, cancellationToken),
+            cancellationToken
+        );
+
     public Task CreateConnectorAsync(
         string name,
         ConnectorState state,

@@ -32,6 +32,7 @@ internal static class RuleCases
         .. SchemaRegistryCases.All,
         .. ConnectCases.All,
         .. ConnectorCases.All,
+        .. OffsetRequestCases.All,
         .. MirrorCases.All,
         .. RestProxyCases.All,
         .. HttpOptionCases.All,

@@ -12,6 +12,12 @@ internal sealed class InterceptedConnect(IConnectApiProvider inner, CallIntercep
     private sealed class Api(IConnectApi inner, ResourceKey connect, CallInterceptor calls)
         : DelegatingConnectApi(inner)
     {
+        public override Task ChangeOffsetsAsync(
+            string name,
+            IReadOnlyList<ConnectorOffset>? offsets,
+            CancellationToken cancellationToken
+        ) => WriteAsync("change-offsets", name, () => base.ChangeOffsetsAsync(name, offsets, cancellationToken));
+
         public override Task CreateConnectorAsync(
             string name,
             ConnectorState state,

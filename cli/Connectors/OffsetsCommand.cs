@@ -1,0 +1,73 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Cli.Operations;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Connectors;
+
+/// <summary><c>gitopskafka offsets</c> prints the offsets that a connector has stored.</summary>
+internal static class OffsetsCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Print the offsets in the format of spec.offsets.offsets
+        gitopskafka offsets kafkaconnector/orders-in -n streaming
+
+        # Print them as JSON
+        gitopskafka offsets kafkaconnector/orders-in -o json
+        """,
+        """
+        0  Success
+        2  The connector does not exist, or the request to Kafka Connect failed
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var resource = new ResourceArguments();
+        var servers = new ServerAddressOption();
+        var portForward = new PortForwardOption();
+        var output = CommonOptions.Output("yaml", "json");
+        var command = new DocumentedCommand("offsets", "Print the offsets of a connector.", Help) { output };
+        resource.AddTo(command);
+        servers.AddTo(command);
+        portForward.AddTo(command);
+        command.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                using var kubernetes = resource.Connect(parsed, services);
+                var connector = await GetAsync(kubernetes.Api, resource.Read(parsed, kubernetes)!, cancellationToken);
+                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
+                var routes = new ServerRoutes(servers.Read(parsed, connector.ConnectKey), forwarder);
+                var connects = services.Connects(kubernetes.Api, routes);
+                using var owner = connects as IDisposable;
+                var offsets = await connects
+                    .For(connector.ConnectKey)
+                    .DescribeOffsetsAsync(connector.ConnectorName, cancellationToken);
+                services.Console.WriteData(
+                    DocumentSerializer.Serialize(parsed.GetRequiredValue(output), new { offsets })
+                );
+                return ExitCode.Success;
+            }
+        );
+        return command;
+    }
+
+    private static async Task<KafkaConnector> GetAsync(
+        IKubernetesApi kubernetes,
+        ResourceKey key,
+        CancellationToken cancellationToken
+    )
+    {
+        if (key.Kind != KafkaConnector.KindName)
+            throw new CommandException($"{key} is not a connector; expected kafkaconnector/NAME");
+        var live = await kubernetes.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken)
+            ?? throw new CommandException(ResourceArguments.NotFound(key));
+        return ResourceJson.TryRead<KafkaConnector>(live.Json)
+            ?? throw new CommandException($"{key} does not match its schema; run gitopskafka get for the reason");
+    }
+}

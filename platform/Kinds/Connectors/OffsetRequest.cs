@@ -1,0 +1,48 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Connectors;
+
+/// <summary>A one-time change of the offsets of a connector (KIP-875). Immutable.</summary>
+public sealed record OffsetRequest
+{
+    [Required, MinLength(1), MaxLength(63)]
+    [Description("Any text that identifies the request, such as a ticket number. Each ID is applied once.")]
+    public string Id { get; init; } = "";
+
+    [Required, Description("Either reset, which deletes all offsets, or alter, which writes those in offsets.")]
+    public OffsetAction Action { get; init; }
+
+    [MaxLength(1000), Description("The offsets to alter, as gitopskafka offsets prints them. Others stay unchanged.")]
+    public IReadOnlyList<RequestedOffset>? Offsets { get; init; }
+}
+
+public enum OffsetAction
+{
+    [JsonStringEnumMemberName("reset")]
+    Reset,
+
+    [JsonStringEnumMemberName("alter")]
+    Alter,
+}
+
+public sealed record RequestedOffset
+{
+    [Required, Description("The source partition, or kafka_topic and kafka_partition for a sink connector.")]
+    public FreeFormObject Partition { get; init; } = FreeFormObject.Parse("{}");
+
+    [Description("The new offset, such as kafka_offset for a sink connector. If omitted, the offset is deleted.")]
+    public FreeFormObject? Offset { get; init; }
+}
+
+/// <summary>A request that will not be applied again. Immutable.</summary>
+public sealed record HandledOffsetRequest
+{
+    [Description("The value of spec.offsets.id.")]
+    public string Id { get; init; } = "";
+
+    [Description("False if the request was skipped, because the resource already had it when it was created.")]
+    public bool Applied { get; init; }
+}

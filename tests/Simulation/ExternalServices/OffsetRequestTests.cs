@@ -1,0 +1,86 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Connect;
+
+namespace GitOpsKafka.Tests.Simulation.ExternalServices;
+
+public sealed class OffsetRequestTests : ServiceScenario
+{
+    private const string Reset = "offsets: {id: first, action: reset}";
+
+    private static readonly ResourceKey Legacy = ResourceKey.Parse("ExternalKafkaConnect/streaming/legacy");
+    private static readonly ResourceKey Import = ResourceKey.Parse("KafkaConnector/streaming/import");
+
+    private SimulatedConnect Connect => Platform.Environment.Connects.Group(Legacy);
+
+    private string Offsets =>
+        string.Join(' ', Connect.Offsets[Import.Name].Select(entry => entry.Offset.GetProperty("row")));
+
+    [Fact]
+    public void Reset_happens_once_although_its_request_returns_and_the_resource_is_recreated() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync("");
+            Advance(7);
+
+            await CommitConnectorAsync(Reset);
+
+            Assert.Equal("", Offsets);
+            Assert.Equal("RUNNING", Connect.Connectors[Import.Name].State);
+            Assert.Contains(
+                "reset all offsets of connector import",
+                string.Join("; ", EventsOf<PlatformEvent.ChangeApplied>(Import).Last().Effects)
+            );
+            Advance(9);
+            await CommitConnectorAsync("");
+            await CommitConnectorAsync(Reset);
+            await CommitAsync(Service(Legacy));
+            Assert.Null(await Platform.FindAsync(Import));
+            await CommitConnectorAsync(Reset);
+            await Platform.WaitAsync(minutes: 5);
+
+            Assert.Equal("9", Offsets);
+            Assert.False(
+                (await Platform.FindAsync(Import))!
+                    .At("status", "offsetRequests")!
+                    .Value[0]
+                    .GetProperty("applied")
+                    .GetBoolean()
+            );
+            await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+            Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Import));
+        });
+
+    [Fact]
+    public void Stopped_connector_gets_its_offset_and_stays_stopped() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync("state: stopped");
+            Advance(7);
+
+            await CommitConnectorAsync(
+                "state: stopped, offsets: {id: back, action: alter, offsets: [{partition: {table: orders}, offset: "
+                    + "{row: 3}}]}"
+            );
+
+            Assert.Equal("3", Offsets);
+            Assert.Equal("STOPPED", Connect.Connectors[Import.Name].State);
+            await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+        });
+
+    private void Advance(int row) =>
+        Connect.Offsets[Import.Name] = [
+            new ConnectorOffset(
+                JsonElement.Parse("""{"table": "orders"}"""),
+                JsonElement.Parse($$"""{"row": {{row}}}""")
+            ),
+        ];
+
+    private Task CommitConnectorAsync(string spec) =>
+        CommitAsync(
+            Service(Legacy),
+            Manifest(Import, $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.Source, {spec}")
+        );
+}
