@@ -76,6 +76,7 @@ internal static class ClusterModule
             .AddLoop<ClusterStatusLoop>()
             .AddLoop<ClusterIdLoop>()
             .AddLoop<QuorumLoop>()
+            .AddLoop<QuotaLoop>()
             .AddLoop<TeardownLoop>()
             .AddLoop<ThrottleLoop>()
             .AddLoop<PodSupervisionLoop>()

@@ -37,7 +37,8 @@ internal sealed class RecordedKafka(IKafkaAdminProvider inner, WriteRecorder rec
             CancellationToken cancellationToken
         ) =>
             Describe(() =>
-                    $"set {Print.Count(levels.Count, "logger")} of node {node.Id} to {string.Join(", ", levels.Values.Distinct())}"
+                    $"set {Print.Count(levels.Count, "logger")} of node {node.Id} to "
+                    + $"{string.Join(", ", levels.Values.Distinct())}"
                 )
                 .SetLoggersAsync(node, levels, cancellationToken);
 
@@ -81,10 +82,14 @@ internal sealed class RecordedKafka(IKafkaAdminProvider inner, WriteRecorder rec
             CancellationToken cancellationToken
         ) =>
             Describe(() =>
-                    limits == QuotaLimits.None
-                        ? $"remove the quotas of user {entity.User?.Value}"
-                        : $"set the quotas of user {entity.User?.Value} to {limits}"
-                )
+                {
+                    var clients = entity is { User.Value: { } user, ClientId: null }
+                        ? $"user {user}"
+                        : entity.Describe();
+                    return limits == QuotaLimits.None
+                        ? $"remove the quotas of {clients}"
+                        : $"set the quotas of {clients} to {limits}";
+                })
                 .SetQuotaAsync(entity, limits, cancellationToken);
 
         /// <summary>Describes a write by its operation and its target, such as <c>add voter 1001</c>.</summary>

@@ -1,5 +1,7 @@
 using System.Collections.Frozen;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
@@ -48,18 +50,42 @@ internal sealed class UserImporter(ImportScope scope, KafkaProvider provider, Im
             );
     }
 
-    /// <summary>Lists the quotas that a KafkaUser cannot specify, because they do not belong to one user.</summary>
-    public void AddOtherQuotas(IReadOnlyDictionary<QuotaEntity, QuotaLimits> quotas) =>
-        result.Omissions.AddRange(
-            quotas
-                .Where(quota => quota.Key is not { User.Value: not null, ClientId: null } && Includes(quota.Key))
-                .Select(quota => new Omission(
-                    $"quota of {Describe(quota.Key)}",
-                    null,
-                    $"a manifest can specify only the quotas of a named user; {quota.Value} stays in effect"
-                ))
-                .OrderBy(omission => omission.Subject, StringComparer.Ordinal)
-        );
+    /// <summary>Adds the quotas that do not belong to one user to the manifest of the cluster.</summary>
+    public void AddOtherQuotas(IReadOnlyDictionary<QuotaEntity, QuotaLimits> quotas)
+    {
+        var declared = new List<ClientQuota>();
+        foreach (var (entity, limits) in quotas.OrderBy(quota => quota.Key.Describe(), StringComparer.Ordinal))
+        {
+            if (entity is { User.Value: not null, ClientId: null } || !Includes(entity))
+                continue;
+            var quota = ClientQuota.Of(entity, limits);
+            if (ExplainOmission(entity, quota, declared.Count) is { } reason)
+                result.Omissions.Add(
+                    new Omission($"quota of {entity.Describe()}", null, $"{reason}; {limits} stays in effect")
+                );
+            else
+                declared.Add(quota);
+        }
+
+        if (declared.Count > 0)
+        {
+            var cluster = result.Manifests.Single(manifest => manifest.Kind == ExternalKafkaCluster.KindName);
+            cluster.Spec["quotas"] = JsonSerializer.SerializeToNode(declared, ResourceJson.Options);
+        }
+    }
+
+    private string? ExplainOmission(QuotaEntity entity, ClientQuota quota, int count)
+    {
+        if (provider == KafkaProvider.ConfluentCloud)
+            return $"{provider} manages quotas with its own API";
+        if (provider == KafkaProvider.Redpanda)
+            return $"{provider} rejects the requests with which GitOpsKafka sets quotas";
+        if (quota.ToEntity() != entity || quota.User is "" || quota.ClientId is "")
+            return "a manifest cannot specify this name";
+        return count == ClientQuota.MaxCount
+            ? $"a cluster can declare {count} quotas"
+            : ClientQuotaChecks.FindProblem(quota);
+    }
 
     /// <summary>A manifest without ACLs and quotas matches a cluster that has none for its principal.</summary>
     private ServerListing ListingOf(UserListing listing) =>
@@ -199,22 +225,6 @@ internal sealed class UserImporter(ImportScope scope, KafkaProvider provider, Im
     }
 
     private static string? ToQuantity(long? bytes) => bytes is >= 0 and { } rate ? Print.Bytes(rate) : null;
-
-    private static string Describe(QuotaEntity entity)
-    {
-        (string Type, QuotaName? Name)[] parts =
-        [
-            ("user", entity.User),
-            ("client ID", entity.ClientId),
-            ("IP", entity.Ip),
-        ];
-        return string.Join(
-            " with ",
-            parts
-                .Where(part => part.Name is not null)
-                .Select(part => part.Name!.Value is { } name ? $"{part.Type} \"{name}\"" : $"the default {part.Type}")
-        );
-    }
 
     private void Omit(string user, string? field, string reason) =>
         result.Omissions.Add(new Omission($"principal \"{KafkaPrincipal.Of(user)}\"", field, reason));

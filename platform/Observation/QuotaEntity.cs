@@ -12,6 +12,18 @@ public sealed record QuotaEntity
 
     /// <summary>An IP address or a host name. It cannot be combined with the other parts.</summary>
     public QuotaName? Ip { get; init; }
+
+    /// <summary>Returns text such as <c>the default user with client ID "etl"</c>.</summary>
+    public string Describe()
+    {
+        (string Type, QuotaName? Name)[] parts = [("user", User), ("client ID", ClientId), ("IP", Ip)];
+        return string.Join(
+            " with ",
+            parts
+                .Where(part => part.Name is not null)
+                .Select(part => part.Name!.Value is { } name ? $"{part.Type} \"{name}\"" : $"the default {part.Type}")
+        );
+    }
 }
 
 /// <summary>The name in one part of a quota entity. Immutable.</summary>

@@ -47,6 +47,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the annotation of a pod that records its log levels.</summary>
     public const string LoggingManager = "gitopskafka-logging";
 
+    /// <summary>The field manager of the annotation of a cluster that lists its managed quotas.</summary>
+    public const string QuotaManager = "gitopskafka-quotas";
+
     /// <summary>The field manager of the <see cref="Scaling"/> annotation.</summary>
     public const string ScalingManager = "gitopskafka-scaling";
 
@@ -104,6 +107,7 @@ public static class MetadataKeys
         GrowthManager,
         CertificateManager,
         LoggingManager,
+        QuotaManager,
         ScalingManager,
         EvictionManager,
         ValidationManager,

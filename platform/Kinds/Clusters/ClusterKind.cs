@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
@@ -69,6 +70,7 @@ public sealed class ClusterKind
     public override ImmutableArray<string> AllowedAnnotations { get; } =
     [
         MetadataKeys.Scaling,
+        ManagedQuotas.Annotation,
         .. ClusterRequest.All.SelectMany(request => new[] { request.Annotation, request.ReasonAnnotation }),
         NodeReplacement.Annotation,
         RotationRequests.Annotation,
@@ -108,6 +110,7 @@ public sealed class ClusterKind
             .. MemoryRules.All,
             .. LoggingRules.All,
             .. PluginRules.All,
+            ClientQuotaChecks.For<KafkaCluster>("KC-176"),
             .. ListenerRules.All,
             .. NetworkPolicyPeerRules.All,
             .. ExternalAccessRules.All,

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -20,7 +21,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
     "A Kafka cluster, consisting of brokers and the KRaft controllers or ZooKeeper ensemble that store "
         + "the cluster metadata."
 )]
-public sealed record KafkaCluster : Resource, IMonitoredCluster, IServerResource
+public sealed record KafkaCluster : Resource, IClusterWithQuotas, IServerResource
 {
     public const string KindName = "KafkaCluster";
 
@@ -33,6 +34,8 @@ public sealed record KafkaCluster : Resource, IMonitoredCluster, IServerResource
     internal ClusterLayout Layout { get; init; } = ClusterLayout.AsDeclared;
 
     ServerIdentity IServerResource.Identity => new(Status?.ClusterId is { Length: > 0 } id ? id : null, Address: null);
+
+    IReadOnlyList<ClientQuota>? IClusterWithQuotas.Quotas => Spec.Quotas;
 
     MonitoringSpec? IMonitoredCluster.Monitoring => Spec.Monitoring;
 
@@ -102,6 +105,9 @@ public sealed record KafkaClusterSpec
     [Description("Enables authorization with ACLs. If omitted, all clients are allowed all operations.")]
     public Authorization? Authorization { get; init; }
 
+    [MaxLength(ClientQuota.MaxCount), Description(ClientQuota.ListDescription)]
+    public IReadOnlyList<ClientQuota>? Quotas { get; init; }
+
     [MaxLength(Tenant.MaxCount), Description(Tenant.ListDescription)]
     public IReadOnlyList<Tenant>? Tenants { get; init; }
 
@@ -125,7 +131,8 @@ public sealed record KafkaClusterSpec
 
     [MaxLength(16)]
     [Description(
-        "Plugins for brokers and controllers, such as an authorizer. They are on the class path, except the one that tieredStorage names."
+        "Plugins for brokers and controllers, such as an authorizer. They are on the class path, except the one that "
+            + "tieredStorage names."
     )]
     public IReadOnlyList<PluginImage>? PluginImages { get; init; }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -31,7 +32,10 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
         [
             .. KafkaConnectionRules.For<ExternalKafkaCluster>(cluster => cluster.Spec.Connection),
             .. ExternalClusterRules.All,
+            ClientQuotaChecks.For<ExternalKafkaCluster>("EK-11"),
         ];
+
+    public override ImmutableArray<string> AllowedAnnotations { get; } = [ManagedQuotas.Annotation];
 
     internal override ImmutableArray<string> ReadOnlyReasons { get; } =
     [ExternalReasons.Observed, ExternalReasons.TopicNotFound];

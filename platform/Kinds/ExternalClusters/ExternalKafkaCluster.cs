@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
@@ -21,7 +22,7 @@ namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
     "A Kafka cluster that GitOpsKafka does not run, such as a managed service. "
         + "Deleting the resource never changes the cluster."
 )]
-public sealed record ExternalKafkaCluster : Resource, IMonitoredCluster, IServerResource, IExternalServer
+public sealed record ExternalKafkaCluster : Resource, IClusterWithQuotas, IServerResource, IExternalServer
 {
     public const string KindName = "ExternalKafkaCluster";
 
@@ -38,6 +39,8 @@ public sealed record ExternalKafkaCluster : Resource, IMonitoredCluster, IServer
             IsUnreached = Status is not null && !WasReached,
             IsReadOnly = Spec.Mode == ManagementMode.Observe,
         };
+
+    IReadOnlyList<ClientQuota>? IClusterWithQuotas.Quotas => Spec.Quotas;
 
     MonitoringSpec? IMonitoredCluster.Monitoring => Spec.Monitoring;
 
@@ -154,6 +157,9 @@ public sealed record ExternalKafkaClusterSpec
 
     [Description("Configures the canary, service level objectives and consumer lag. The canary needs the mode Manage.")]
     public MonitoringSpec? Monitoring { get; init; }
+
+    [MaxLength(ClientQuota.MaxCount), Description(ClientQuota.ListDescription)]
+    public IReadOnlyList<ClientQuota>? Quotas { get; init; }
 
     [MaxLength(Tenant.MaxCount), Description(Tenant.ListDescription)]
     public IReadOnlyList<Tenant>? Tenants { get; init; }

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rules;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -16,6 +17,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Undeclared;
@@ -122,6 +124,9 @@ public sealed class DeclaredObjects
             case KafkaConnector connector when IsOnServer(connector):
                 Declare(InventoryPart.Connectors, connector.ConnectorName, InventoryFields.All);
                 break;
+            case IClusterWithQuotas cluster when _aliases.ContainsKey(resource.Key):
+                AddQuotas(cluster, isManaged: !ServerPolicy.Of(resource).IsReadOnly);
+                break;
             case KafkaRestore { NeedsPod: true } restore when IsOnServer(restore):
                 _restores.Add(restore.Spec);
                 break;
@@ -191,6 +196,17 @@ public sealed class DeclaredObjects
                 Declare(InventoryPart.Quotas, name, field);
             _resources.TryAdd((InventoryPart.Passwords, name), user.Key);
             _resources.TryAdd((InventoryPart.Quotas, name), user.Key);
+        }
+    }
+
+    /// <summary>Nothing else reports the changes of these quotas in the mode Observe.</summary>
+    private void AddQuotas(IClusterWithQuotas cluster, bool isManaged)
+    {
+        foreach (var quota in isManaged ? cluster.Quotas ?? [] : [])
+        {
+            var entity = quota.ToEntity();
+            foreach (var (field, _) in InventoryFields.Quotas(entity, quota.ToLimits()))
+                Declare(InventoryPart.Quotas, entity.User?.Value ?? "", field);
         }
     }
 

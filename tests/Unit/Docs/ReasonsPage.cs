@@ -17,6 +17,7 @@ internal static class ReasonsPage
             "NodesNotReady",
             "The generated objects are up to date, but some pods are not ready. If this persists, check the" + " pods.",
         ],
+        ["Migrating", "The cluster is migrating to KRaft, or returning to ZooKeeper."],
         ["NodesOutdated", "Some nodes have not restarted with the current spec yet."],
         ["NotMadeYet", "The dependencies exist, but the generated objects have not been requested yet."],
         ["ObjectsOutdated", "The generated objects do not match the spec yet."],
@@ -341,8 +342,13 @@ internal static class ReasonsPage
         ],
         [
             "ModeChange",
-            "The commit switches a cluster between ZooKeeper and KRaft.",
-            "Revert the change to `spec.zookeeper`, or create a new cluster.",
+            "The commit switches a cluster between ZooKeeper and KRaft in a way that no migration supports.",
+            "Follow the message, or revert the change to `spec.zookeeper`.",
+        ],
+        [
+            "MigrationInProgress",
+            "The change is not possible during a migration to KRaft.",
+            "Follow the message. See [ZooKeeper clusters](../guides/zookeeper.md).",
         ],
         [
             "NameChange",
@@ -769,6 +775,11 @@ internal static class ReasonsPage
             "NodeHasNoRack",
             "A broker cannot start, because its Kubernetes node has no rack label.",
             "Label the node, or remove `spec.rack`. See [Rack awareness](../guides/pods.md#rack-awareness).",
+        ],
+        [
+            "QuotasNotSet",
+            "Kafka did not accept an entry of `spec.quotas`. The worker keeps trying.",
+            "Correct the quota, or grant `AlterConfigs` on an external cluster.",
         ],
         [
             "NoteLostKey",

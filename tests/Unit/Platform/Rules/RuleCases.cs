@@ -20,6 +20,7 @@ internal static class RuleCases
         .. TemplateCases.All,
         .. JavaProcessCases.All,
         .. PluginCases.All,
+        .. ClientQuotaCases.All,
         .. ZooKeeperCases.All,
         .. TopicCases.All,
         .. InheritedRetentionCases.All,
