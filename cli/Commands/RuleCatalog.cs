@@ -246,7 +246,11 @@ internal static class RuleCatalog
                 "A user-provided CA has its own Secret",
                 "No node trusts a CA that was written into a generated Secret. Name your Secret in the annotation."
             ),
-            Error("CERT-010", "The Secret of a user-provided CA exists", "Create it with the keys ca.crt and ca.key."),
+            Error(
+                "CERT-010",
+                "The Secret of a user-provided CA exists",
+                "Create it with the keys ca.crt and ca.key, or tls.crt and tls.key."
+            ),
             Error(
                 "CERT-011",
                 "Rotation is requested only for a generated CA",

@@ -93,7 +93,7 @@ public sealed record LiveCa
             CrossSigned = Certificate
                 .ReadAllOrEmpty(SecretText.Read(keySecret, CertificateSecrets.CrossSignedFile))
                 .FirstOrDefault(),
-            UserProvided = Read(provided, CertificateSecrets.CertificateFile, CertificateSecrets.KeyFile, now),
+            UserProvided = ReadUserProvided(provided, now),
             Trust = trustSecret is null
                 ? null
                 : Certificate.ReadAllOrEmpty(SecretText.Read(trustSecret, CertificateSecrets.CertificateFile)),
@@ -110,6 +110,44 @@ public sealed record LiveCa
             KeyVersion = keySecret?.ResourceVersion ?? "",
             TrustVersion = trustSecret?.ResourceVersion ?? "",
         };
+    }
+
+    /// <summary>
+    /// Also reads a Secret of the type <c>kubernetes.io/tls</c>, as cert-manager writes it. Its <c>ca.crt</c> is the
+    /// root of the chain, which <c>tls.crt</c> omits and which clients need.
+    /// </summary>
+    private static CaReadResult? ReadUserProvided(KubeObject? secret, DateTimeOffset now)
+    {
+        const string TlsCertificate = "tls.crt";
+        const string TlsKey = "tls.key";
+        if (secret?.At("data", CertificateSecrets.KeyFile) is not null || secret?.At("data", TlsKey) is null)
+            return Read(secret, CertificateSecrets.CertificateFile, CertificateSecrets.KeyFile, now);
+        var text = SecretText.Read(secret, TlsCertificate);
+        var chain = Certificate.ReadAllOrEmpty(text);
+        var roots = Certificate
+            .ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile))
+            .Where(root =>
+                !chain.Contains(root) && chain.Any(issued => !issued.IsSelfIssued && issued.Issuer == root.Subject)
+            );
+        var result = CertificateAuthority.Read(
+            $"{text}\n{string.Concat(roots.Select(root => root.Pem))}",
+            SecretText.ReadPrivateKey(secret, TlsKey),
+            now
+        );
+        return result is CaReadResult.Unusable unusable
+            ? unusable with
+            {
+                Problems = [.. unusable.Problems.Select(WithTlsNames)],
+            }
+            : result;
+
+        static CertificateProblem WithTlsNames(CertificateProblem problem) =>
+            problem with
+            {
+                Message = problem
+                    .Message.Replace(CertificateSecrets.CertificateFile, TlsCertificate, StringComparison.Ordinal)
+                    .Replace(CertificateSecrets.KeyFile, TlsKey, StringComparison.Ordinal),
+            };
     }
 
     private static CaReadResult? Read(KubeObject? secret, string certificates, string key, DateTimeOffset now) =>

@@ -119,13 +119,18 @@ internal sealed class CertificateHarness
         );
 
     public void ProvideSecret(string name, string certificates, string key) =>
+        ProvideSecret(name, ("ca.crt", certificates), ("ca.key", key));
+
+    public void ProvideSecret(string name, params (string Key, string Text)[] entries) =>
         Store(
             KubeObject.Of(
                 ResourceType.Secrets,
                 new JsonObject
                 {
                     ["metadata"] = new JsonObject { ["name"] = name, ["namespace"] = "streaming" },
-                    ["data"] = new JsonObject { ["ca.crt"] = Base64(certificates), ["ca.key"] = Base64(key) },
+                    ["data"] = new JsonObject(
+                        entries.Select(entry => KeyValuePair.Create<string, JsonNode?>(entry.Key, Base64(entry.Text)))
+                    ),
                 }
             )
         );

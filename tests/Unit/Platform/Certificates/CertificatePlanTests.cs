@@ -234,6 +234,31 @@ public sealed class CertificatePlanTests
     }
 
     [Fact]
+    public void CA_is_read_from_the_TLS_keys_of_a_cert_manager_Secret()
+    {
+        var root = GitOpsKafka.Platform.Certificates.CertificateAuthority.Create(
+            "root",
+            TimeSpan.FromDays(900),
+            _harness.Now
+        );
+        var (certificate, key) = CertificateAuthorityTests.CreateUserProvidedCa("ec", "pkcs8", root);
+        _harness.Desired = _harness.Desired with
+        {
+            UserProvidedCaSecrets = ImmutableDictionary<CaKind, string>.Empty.Add(CaKind.Cluster, "example-ca"),
+        };
+        _harness.ProvideSecret(
+            "example-ca",
+            ("tls.crt", certificate),
+            ("tls.key", key),
+            ("ca.crt", root.CertificatesPem)
+        );
+
+        _harness.ApplyAllSteps();
+
+        Assert.Equal($"{certificate.Trim()}\n{root.CertificatesPem}", _harness.State.Cluster.UsableCa!.CertificatesPem);
+    }
+
+    [Fact]
     public void Expiry_dates_are_listed_soonest_first_with_an_advance_warning()
     {
         _harness.ApplyAllSteps();
