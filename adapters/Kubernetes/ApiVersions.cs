@@ -22,9 +22,14 @@ internal static class ApiVersions
     >
     {
         [ResourceType.PodDisruptionBudgets] = ["v1beta1"],
+        [ResourceType.TlsRoutes] = ["v1alpha3", "v1alpha2"],
     }.ToFrozenDictionary();
 
     public static bool HasOlderVersions(ResourceType type) => OlderVersions.ContainsKey(type);
+
+    /// <summary>Returns the type in each of its versions, newest first.</summary>
+    public static IEnumerable<ResourceType> VersionsOf(ResourceType type) =>
+        OlderVersions[type].Select(version => type with { Version = version }).Prepend(type);
 
     /// <summary>Selects the newest version of the type that the server serves.</summary>
     /// <param name="versions">The versions that the server serves for the type's group.</param>

@@ -47,7 +47,9 @@ internal sealed class DeletionTracker
         );
 
     private static bool IsTracked(ResourceType type) =>
-        type.Group == ResourceKinds.Group || ResourceKinds.GeneratedTypes.Contains(type);
+        type.Group == ResourceKinds.Group
+        || ResourceKinds.GeneratedTypes.Contains(type)
+        || OptionalTypes.All.Contains(type);
 
     private void Record(IEnumerable<KubeObject> deleted, IEnumerable<KubeObject> recreated)
     {

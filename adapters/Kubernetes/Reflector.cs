@@ -1,5 +1,6 @@
 using System.Net;
 using GitOpsKafka.Network;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 
@@ -171,7 +172,10 @@ internal sealed class Reflector(
 
     private TimeSpan OnFailed(Exception error)
     {
-        _health.RecordFailure();
+        if (OptionalTypes.All.Contains(scope.Type) && error is KubernetesApiException { IsTypeUnavailable: true })
+            OnOptionalTypeUnavailable();
+        else
+            _health.RecordFailure();
         var isServed = error is not KubernetesApiException { Status: HttpStatusCode.NotFound };
         // An API server that just started returns 404 for every custom resource until it has loaded the CRDs, so the
         // snapshot is kept.
@@ -179,6 +183,16 @@ internal sealed class Reflector(
             _resourceVersion = null;
         LogFailure(error, isServed);
         return Backoff.Reconnect.Delay(_failures++, random);
+    }
+
+    /// <summary>One cluster that lacks its routes must not make the whole process unready.</summary>
+    private void OnOptionalTypeUnavailable()
+    {
+        _health.RecordContact();
+        if (_isSynced)
+            return;
+        _isSynced = true;
+        cache.Changes.Raise();
     }
 
     /// <summary>

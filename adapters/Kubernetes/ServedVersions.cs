@@ -43,6 +43,8 @@ internal sealed class ServedVersions(ApiClient client)
 
     private async Task<ResourceType> DiscoverAsync(ResourceType type, CancellationToken cancellationToken)
     {
+        if (OptionalTypes.All.Contains(type))
+            return await DiscoverOptionalAsync(type, cancellationToken);
         var request = new ApiRequest("get", HttpMethod.Get, type, $"apis/{type.Group}");
         var served = await client.SendAsync(
             request,
@@ -54,6 +56,31 @@ internal sealed class ServedVersions(ApiClient client)
         );
         _discovered[type] = served;
         return served;
+    }
+
+    /// <summary>
+    /// The Gateway API has some types only in an alpha version, so the versions of its group do not help.
+    /// </summary>
+    private async Task<ResourceType> DiscoverOptionalAsync(ResourceType type, CancellationToken cancellationToken)
+    {
+        foreach (var candidate in ApiVersions.VersionsOf(type))
+        {
+            var isServed = await client.SendAsync(
+                new ApiRequest("get", HttpMethod.Get, type, $"apis/{candidate.ApiVersion}"),
+                response =>
+                    response.Status != HttpStatusCode.NotFound
+                    && JsonElement
+                        .Parse(response.OrThrow().Body)
+                        .At("resources")
+                        .Items()
+                        .Any(resource => resource.Text("name") == type.Plural),
+                cancellationToken
+            );
+            if (isServed)
+                return _discovered[type] = candidate;
+        }
+
+        return type;
     }
 
     /// <summary>Reads the versions from an <c>APIGroup</c>.</summary>

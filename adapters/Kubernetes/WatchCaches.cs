@@ -17,7 +17,8 @@ public sealed class WatchCaches
     private readonly ChangeSignal _changes = new();
     private readonly ChangeSignal _workloadChanges;
     private readonly DeletionTracker _deletions = new();
-    private readonly ImmutableArray<WatchCache> _caches;
+    private readonly ImmutableArray<WatchCache> _required;
+    private readonly ImmutableArray<OptionalWatch> _optional;
     private volatile LastObservation? _last;
 
     /// <param name="namespace">The namespaces to watch, separated by commas; null for all namespaces.</param>
@@ -35,16 +36,23 @@ public sealed class WatchCaches
     {
         var logger = loggers.CreateLogger<WatchCache>();
         _workloadChanges = new ChangeSignal(_changes);
-        // Random is not thread-safe, so each cache gets its own instance.
-        _caches =
+        _required = [.. scopes.Select(CreateCache)];
+        _optional =
         [
-            .. scopes.Select(scope => new WatchCache(api, scope, time, new Random(random.Next()), logger)
+            .. from services in _required
+            where services.Scope.Type == ResourceType.Services
+            from type in OptionalTypes.All
+            select new OptionalWatch(CreateCache(services.Scope with { Type = type }), services),
+        ];
+
+        // Random is not thread-safe, so each cache gets its own instance.
+        WatchCache CreateCache(WatchScope scope) =>
+            new(api, scope, time, new Random(random.Next()), logger)
             {
                 Changes = new ChangeSignal(IsWorkloadType(scope.Type) ? _workloadChanges : _changes),
                 Deletions = _deletions,
                 OnObjectChanged = key => ObjectChanged?.Invoke(key),
-            }),
-        ];
+            };
     }
 
     /// <summary>
@@ -54,9 +62,9 @@ public sealed class WatchCaches
     public event Action<ObjectKey>? ObjectChanged;
 
     /// <summary>Whether every cache has completed its first list.</summary>
-    public bool IsSynced => _caches.All(cache => cache.IsSynced);
+    public bool IsSynced => Active.All(cache => cache.IsSynced);
 
-    public bool IsStale => _caches.Any(cache => cache.IsStale);
+    public bool IsStale => Active.Any(cache => cache.IsStale);
 
     /// <summary>The readiness check of the caches. Decisions that are based on a stale snapshot may be wrong.</summary>
     /// <returns>The reason why the caches are not ready, or null if all are synced and current.</returns>
@@ -67,7 +75,7 @@ public sealed class WatchCaches
 
     /// <summary>The oldest time of last contact among the caches; null until every cache has synced.</summary>
     public DateTimeOffset? LastSyncedAt =>
-        _caches.Any(cache => cache.LastSyncedAt is null) ? null : _caches.Min(cache => cache.LastSyncedAt);
+        Active.Any(cache => cache.LastSyncedAt is null) ? null : Active.Min(cache => cache.LastSyncedAt);
 
     /// <summary>A number that increases with every change of any type. Read it before <see cref="Observe"/>.</summary>
     public long Version => _changes.Version;
@@ -91,7 +99,7 @@ public sealed class WatchCaches
         Find(type) ?? throw new ArgumentException($"{type} is not watched", nameof(type));
 
     /// <summary>Returns the cache of a type, or null if the type is not watched.</summary>
-    public WatchCache? Find(ResourceType type) => _caches.FirstOrDefault(cache => cache.Scope.Type == type);
+    public WatchCache? Find(ResourceType type) => Active.FirstOrDefault(cache => cache.Scope.Type == type);
 
     /// <summary>Completes when any cache has changed after the given version.</summary>
     public Task<long> WaitForChangeAsync(long afterVersion, CancellationToken cancellationToken) =>
@@ -99,7 +107,8 @@ public sealed class WatchCaches
 
     public async Task WaitForSyncAsync(CancellationToken cancellationToken)
     {
-        foreach (var cache in _caches)
+        // The Services decide which further caches are needed.
+        while (Active.FirstOrDefault(cache => !cache.IsSynced) is { } cache)
             await cache.WaitForSyncAsync(cancellationToken);
     }
 
@@ -109,10 +118,11 @@ public sealed class WatchCaches
     public ImmutableDictionary<ResourceType, ImmutableDictionary<ObjectKey, KubeObject>> Observe()
     {
         // Every loop calls this method in each pass, and most passes find no change.
-        var snapshots = _caches.Select(cache => cache.IsSynced ? cache.Snapshot : null).ToArray();
+        var caches = Active;
+        var snapshots = caches.Select(cache => cache.IsSynced ? cache.Snapshot : null).ToArray();
         if (_last is { } last && last.Snapshots.SequenceEqual(snapshots))
             return last.Objects;
-        var objects = _caches
+        var objects = caches
             .Zip(snapshots)
             .Where(entry => entry.Second is not null)
             .ToImmutableDictionary(entry => entry.First.Scope.Type, entry => entry.Second!);
@@ -130,8 +140,16 @@ public sealed class WatchCaches
     public Task RunAsync(CancellationToken cancellationToken) =>
         Loops.RunAsync(
             cancellationToken,
-            [.. _caches.Select<WatchCache, Func<CancellationToken, Task>>(cache => cache.RunAsync)]
+            [
+                .. _required.Select<WatchCache, Func<CancellationToken, Task>>(cache => cache.RunAsync),
+                .. _optional.Select<OptionalWatch, Func<CancellationToken, Task>>(watch => watch.RunAsync),
+            ]
         );
+
+    private ImmutableArray<WatchCache> Active =>
+        _optional.Any(watch => watch.IsNeeded)
+            ? _required.AddRange(_optional.Where(watch => watch.IsNeeded).Select(watch => watch.Cache))
+            : _required;
 
     private sealed record LastObservation(
         ImmutableDictionary<ObjectKey, KubeObject>?[] Snapshots,

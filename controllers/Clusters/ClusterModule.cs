@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Clusters.Canary;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Health;
+using GitOpsKafka.Controllers.Clusters.Listeners;
 using GitOpsKafka.Controllers.Clusters.Migration;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
@@ -38,6 +39,8 @@ internal static class ClusterModule
             .AddSingleton<DowngradeGuard>()
             .AddSingleton<RecentRequestStep>()
             .AddSingleton<SettingValidationStep>()
+            .AddSingleton<RouteApiStep>()
+            .AddSingleton<AddressStep>()
             .AddSingleton<AdmissionCheckStep>()
             .AddSingleton<ScalingAnnotationStep>()
             .AddSingleton<ApplyObjectsStep>()

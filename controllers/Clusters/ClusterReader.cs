@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
@@ -20,19 +21,19 @@ internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvid
     public async Task<ObservedState> ObserveClusterAsync(ObjectKey key, CancellationToken cancellationToken)
     {
         var types = ClusterRenderer.ObservedTypes;
+        var selector = $"{MetadataKeys.Cluster}={key.Name}";
         var resourceTask = kubernetes.GetAsync(key, cancellationToken);
         var generated = await Task.WhenAll(
-            types.Select(type =>
-                kubernetes.ListAsync(type, key.Namespace, $"{MetadataKeys.Cluster}={key.Name}", cancellationToken)
-            )
+            types.Select(type => kubernetes.ListAsync(type, key.Namespace, selector, cancellationToken))
         );
-        return UncachedObserver.ToObservedState(
+        var observed = UncachedObserver.ToObservedState(
             [
                 .. await resourceTask is { } live ? [live] : Enumerable.Empty<KubeObject>(),
                 .. generated.SelectMany(list => list.Items),
             ],
             [key.Type, .. types]
         );
+        return await OptionalObjects.AddAsync(kubernetes, observed, key.Namespace, selector, cancellationToken);
     }
 
     /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>
@@ -70,7 +71,9 @@ internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvid
             };
     }
 
-    /// <summary>Queries the controllers directly, because a broker in ZooKeeper mode does not forward that request.</summary>
+    /// <summary>
+    /// Queries the controllers directly, because a broker in ZooKeeper mode does not forward that request.
+    /// </summary>
     public async Task<Observed<QuorumView>> ObserveControllersAsync(
         KafkaCluster cluster,
         ObservedState observed,

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Healing;
+using GitOpsKafka.Controllers.Clusters.Listeners;
 using GitOpsKafka.Controllers.Clusters.Migration;
 using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Rolling;
@@ -18,6 +19,7 @@ internal sealed class ClusterSteps(
     DowngradeGuard downgradeGuard,
     RecentRequestStep requireRecentRequest,
     SettingValidationStep validateSettings,
+    RouteApiStep checkRouteApi,
     AdmissionCheckStep checkAdmission,
     ScalingAnnotationStep recordScaling,
     ApplyObjectsStep applyObjects,
@@ -28,6 +30,7 @@ internal sealed class ClusterSteps(
     BrokerDrainStep drainBrokers,
     UrgentMoveStep moveUrgently,
     VolumeRetirementStep retireVolumes,
+    AddressStep awaitAddresses,
     RollingRestartStep restartNodes,
     LeaderElectionStep electLeaders,
     RebalanceStep rebalance,
@@ -45,6 +48,7 @@ internal sealed class ClusterSteps(
         downgradeGuard,
         requireRecentRequest,
         validateSettings,
+        checkRouteApi,
         checkAdmission,
         // The previous broker count cannot be derived after the StatefulSet has been updated.
         recordScaling,
@@ -64,6 +68,7 @@ internal sealed class ClusterSteps(
         moveUrgently,
         // A volume that was never used is released before any node restarts to mount it.
         retireVolumes,
+        awaitAddresses,
         restartNodes,
         // Restarts move the partition leaders.
         electLeaders,

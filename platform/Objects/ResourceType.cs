@@ -16,6 +16,12 @@ public sealed record ResourceType(string Group, string Version, string Plural, s
 
     public static ResourceType Ingresses { get; } = new("networking.k8s.io", "v1", "ingresses", "Ingress");
 
+    /// <summary>OpenShift's routes. See <see cref="OptionalTypes"/>.</summary>
+    public static ResourceType Routes { get; } = new("route.openshift.io", "v1", "routes", "Route");
+
+    /// <summary>The TLS routes of the Gateway API. See <see cref="OptionalTypes"/>.</summary>
+    public static ResourceType TlsRoutes { get; } = new("gateway.networking.k8s.io", "v1", "tlsroutes", "TLSRoute");
+
     public static ResourceType NetworkPolicies { get; } =
         new("networking.k8s.io", "v1", "networkpolicies", "NetworkPolicy");
 

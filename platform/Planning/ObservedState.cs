@@ -50,12 +50,13 @@ public sealed record ObservedState(
     /// <summary>Also returns null if the type was not observed, as in a view that only displays pods.</summary>
     internal KubeObject? FindIfObserved(ObjectKey key) => Objects.GetValueOrDefault(key.Type)?.GetValueOrDefault(key);
 
-    /// <summary>Returns all live objects of the type.</summary>
+    /// <summary>
+    /// Returns all live objects of the type. An unobserved one of <see cref="OptionalTypes"/> has none.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The type was not observed.</exception>
     public ImmutableDictionary<ObjectKey, KubeObject> OfType(ResourceType type) =>
-        Objects.TryGetValue(type, out var objects)
-            ? objects
-            : throw new InvalidOperationException($"{type} was not observed");
+        Objects.GetValueOrDefault(type)
+        ?? (OptionalTypes.All.Contains(type) ? [] : throw new InvalidOperationException($"{type} was not observed"));
 
     /// <summary>Returns the live objects of the type in one namespace.</summary>
     /// <inheritdoc cref="OfType"/>

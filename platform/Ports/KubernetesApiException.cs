@@ -51,4 +51,10 @@ public sealed class KubernetesApiException(
         status == HttpStatusCode.UnprocessableEntity && invalidFields.Contains("metadata.uid")
             ? new KubernetesApiException(HttpStatusCode.Conflict, "Conflict", message)
             : new KubernetesApiException(status, reason, message);
+
+    /// <summary>
+    /// Whether a list failed because the server does not serve the type, or does not serve it to the caller.
+    /// </summary>
+    public bool IsTypeUnavailable =>
+        Status is HttpStatusCode.NotFound or HttpStatusCode.Forbidden or HttpStatusCode.ServiceUnavailable;
 }

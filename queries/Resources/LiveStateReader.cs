@@ -21,10 +21,11 @@ public static class LiveStateReader
     public static async Task<ObservedState> ObserveAsync(IKubernetesApi api, CancellationToken cancellationToken)
     {
         var lists = WatchScope.All(@namespace: null).Select(scope => ListAsync(api, scope, cancellationToken));
-        return ObservedState.Unknown with
+        var observed = ObservedState.Unknown with
         {
             Objects = (await Task.WhenAll(lists)).ToImmutableDictionary(list => list.Type, list => list.Objects),
         };
+        return await OptionalObjects.AddAsync(api, observed, @namespace: null, MetadataKeys.Cluster, cancellationToken);
     }
 
     private static async Task<(ResourceType Type, ImmutableDictionary<ObjectKey, KubeObject> Objects)> ListAsync(

@@ -24,16 +24,15 @@ internal static class AdvertisedAddresses
         return addresses.Contains(null) ? null : string.Join(',', addresses);
     }
 
-    private static string? AddressOf(ListenerView listener, PodView pod, ObservedState observed)
+    /// <returns>The entry of one listener; null while its address is not known.</returns>
+    public static string? AddressOf(ListenerView listener, PodView pod, ObservedState observed)
     {
-        var service = observed.Find(listener.Identity.Key(ResourceType.Services, listener.BrokerName(pod.NodeId)));
-        var host = listener.BrokerHost(pod.NodeId);
         // The internal address is not used as a temporary value, because the broker would have to restart for the final
         // one.
         var nodeAddress = pod.AnnotatedHostAddresses is null
             ? null
             : HostAddresses.Choose(listener, pod.AnnotatedHostAddresses, pod.HostAddress);
-        return ExternalAddress.Of(listener, service, host, nodeAddress) is { } address
+        return ExternalAddress.Of(listener.Broker(pod.NodeId), nodeAddress, observed) is { } address
             ? $"{listener.Name}://{address}"
             : null;
     }

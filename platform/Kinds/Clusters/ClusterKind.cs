@@ -116,6 +116,7 @@ public sealed class ClusterKind
             .. ExternalAccessRules.All,
             .. ExternalServiceRules.All,
             .. AddressRules.All,
+            .. BrokerAccessRules.All,
             .. RackRules.All,
             .. AuthorizationRules.All,
             .. OAuthListenerRules.All,

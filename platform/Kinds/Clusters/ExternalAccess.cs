@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Globalization;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -13,21 +14,21 @@ public sealed record ExternalAccess
     [MaxLength(253)]
     [Description(
         "Bootstrap host name, reported in the status and added to the brokers' certificates. "
-            + "Required for ingress. Defaults to the address that Kubernetes assigns."
+            + "Required for ingress and tlsroute. Defaults to the address that Kubernetes assigns."
     )]
     public string? BootstrapHost { get; init; }
 
     [MaxLength(253)]
     [Description(
         "Host name of each broker, where {id} is the broker ID, such as broker-{id}.kafka.example.com. "
-            + "Required for ingress. Defaults to the address that Kubernetes assigns."
+            + "Required for ingress and tlsroute. Defaults to the address that Kubernetes assigns."
     )]
     public string? BrokerHost { get; init; }
 
     [Range(1, 65535)]
     [Description(
         "Port that is advertised to clients. "
-            + "Defaults to 443 for ingress, and otherwise to the port that Kubernetes assigns."
+            + "Defaults to 443 for ingress, route and tlsroute, and otherwise to the port that Kubernetes assigns."
     )]
     public int? AdvertisedPort { get; init; }
 
@@ -57,14 +58,15 @@ public sealed record ExternalAccess
 
     [MaxLength(64)]
     [Description(
-        "Annotations of the Services or Ingresses. In a value, {id} is replaced with the broker ID; "
-            + "the bootstrap Service or Ingress does not get such an annotation."
+        "Annotations of the Services, Ingresses or routes. In a value, {id} is replaced with the broker ID; "
+            + "the bootstrap object does not get such an annotation."
     )]
     public IReadOnlyDictionary<string, string> Annotations { get; init; } = new Dictionary<string, string>();
 
     [MaxLength(64)]
     [Description(
-        "Annotations of the bootstrap Service or Ingress only. " + "They override entries in the annotations field."
+        "Annotations of the bootstrap Service, Ingress or route only. "
+            + "They override entries in the annotations field."
     )]
     public IReadOnlyDictionary<string, string> BootstrapAnnotations { get; init; } = new Dictionary<string, string>();
 
@@ -73,4 +75,20 @@ public sealed record ExternalAccess
             + "public CA. Requires tls."
     )]
     public CertificateAndKey? CertificateAndKey { get; init; }
+
+    [MaxLength(64), Description("Address that the bootstrap Service of a loadbalancer listener requests.")]
+    public string? LoadBalancerIP { get; init; }
+
+    [MaxLength(32), Description("The gateways that serve the routes of a tlsroute listener.")]
+    public IReadOnlyList<GatewayRef>? ParentRefs { get; init; }
+
+    [MaxLength(1000), Description("Values for single brokers, which take precedence over the other fields.")]
+    public IReadOnlyList<BrokerAccess>? Brokers { get; init; }
+
+    internal BrokerAccess? FindBroker(int id) => Brokers?.FirstOrDefault(broker => broker?.Id == id);
+
+    /// <summary>Returns the host of a broker, or null if Kubernetes assigns it.</summary>
+    internal string? HostOf(int id) =>
+        FindBroker(id)?.Host
+        ?? BrokerHost?.Replace(IdPlaceholder, id.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
 }

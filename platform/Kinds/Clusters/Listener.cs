@@ -26,7 +26,9 @@ public sealed record Listener
     public int Port { get; init; }
 
     [DefaultValue(ListenerType.Internal)]
-    [Description("How the listener is exposed: internal, nodeport, loadbalancer or ingress.")]
+    [Description(
+        "How the listener is exposed: internal, cluster-ip, nodeport, loadbalancer, ingress, route or tlsroute."
+    )]
     public ListenerType Type { get; init; }
 
     [DefaultValue(false)]
@@ -36,7 +38,7 @@ public sealed record Listener
     [Description("Client authentication. If omitted, clients are anonymous.")]
     public ListenerAuthentication? Authentication { get; init; }
 
-    [Description("Options for a listener that is exposed outside the Kubernetes cluster.")]
+    [Description("Options for a listener of any type except internal.")]
     public ExternalAccess? External { get; init; }
 
     [MaxLength(64)]
@@ -45,4 +47,7 @@ public sealed record Listener
             + "If omitted, all sources are allowed."
     )]
     public IReadOnlyList<NetworkPolicyPeer> NetworkPolicyPeers { get; init; } = [];
+
+    /// <summary>Whether a proxy selects the broker by the TLS host name (SNI).</summary>
+    internal bool IsRoutedByHost => Type is ListenerType.Ingress or ListenerType.Route or ListenerType.TlsRoute;
 }

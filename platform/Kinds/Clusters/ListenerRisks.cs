@@ -17,6 +17,8 @@ internal static class ListenerRisks
             return "another issuer, key set, audience or user name claim";
 
         var (before, after) = (old.External ?? new ExternalAccess(), listener.External ?? new ExternalAccess());
+        if ((before.ParentRefs ?? []).Except(after.ParentRefs ?? []).Any())
+            return "the removal of a gateway";
         if (BootstrapOf(before) != BootstrapOf(after))
             return "another bootstrap address or certificate";
         return
@@ -31,8 +33,14 @@ internal static class ListenerRisks
         (listener.Port, listener.Type, listener.Tls, listener.Authentication?.Type);
 
     /// <summary>Clients learn the addresses of the brokers from Kafka, so only the first one matters.</summary>
-    private static (string?, int?, int?, bool) BootstrapOf(ExternalAccess access) =>
-        (access.BootstrapHost, access.AdvertisedPort, access.NodePort, access.CertificateAndKey is null);
+    private static (string?, string?, int?, int?, bool) BootstrapOf(ExternalAccess access) =>
+        (
+            access.BootstrapHost,
+            access.LoadBalancerIP,
+            access.AdvertisedPort,
+            access.NodePort,
+            access.CertificateAndKey is null
+        );
 
     private static bool RejectsTokens(ListenerOAuth? old, ListenerOAuth? oauth) =>
         old is not null

@@ -12,4 +12,7 @@ public sealed record ListenerStatus
 
     [Description("Value for the bootstrap.servers client property. Not set until Kubernetes assigns an address.")]
     public string? BootstrapServers { get; init; }
+
+    [Description("Why clients cannot use the listener yet, such as a route that was rejected. Absent if they can.")]
+    public string? Message { get; init; }
 }

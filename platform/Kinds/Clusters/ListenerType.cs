@@ -22,4 +22,16 @@ public enum ListenerType
     /// </summary>
     [JsonStringEnumMemberName("ingress")]
     Ingress,
+
+    /// <summary>The listener has one Service per broker inside the Kubernetes cluster.</summary>
+    [JsonStringEnumMemberName("cluster-ip")]
+    ClusterIp,
+
+    /// <summary>The listener is exposed through OpenShift's router, which routes by host name.</summary>
+    [JsonStringEnumMemberName("route")]
+    Route,
+
+    /// <summary>The listener is exposed through a gateway of the Gateway API, which routes by host name.</summary>
+    [JsonStringEnumMemberName("tlsroute")]
+    TlsRoute,
 }

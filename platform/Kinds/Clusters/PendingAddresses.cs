@@ -28,9 +28,5 @@ public sealed record PendingAddresses(KubeObject Pod, string Services)
     /// </summary>
     private static bool IsPending(ListenerView listener, int id, ObservedState observed) =>
         listener.Spec.Type is ListenerType.LoadBalancer
-        && listener.Spec.External?.BrokerHost is null
-        && observed
-            .Find(listener.Identity.Key(ResourceType.Services, listener.BrokerName(id)))
-            ?.Status.LoadBalancerAddresses.Any()
-            is not true;
+        && ExternalAddress.HostOf(listener.Broker(id), nodeAddress: null, observed) is null;
 }

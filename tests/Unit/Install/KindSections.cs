@@ -26,13 +26,15 @@ internal static class KindSections
             [
                 .. RoleRule(ResourceKinds.Group, Plurals(_ => true), Watch),
                 .. RoleRule(ResourceKinds.Group, Plurals(IsSource, "/status"), "patch"),
-                .. RoleRules(ResourceKinds.WatchedTypes, Watch),
+                .. RoleRules(ResourceKinds.WatchedTypes.Concat(OptionalTypes.All), Watch),
             ],
             ["worker-rules"] =
             [
                 .. RoleRule(ResourceKinds.Group, Plurals(_ => true), Manage),
                 .. RoleRule(ResourceKinds.Group, Plurals(kind => !IsSource(kind), "/status"), "patch"),
-                .. RoleRules(ResourceKinds.GeneratedTypes, Manage),
+                .. RoleRules(ResourceKinds.GeneratedTypes.Concat(OptionalTypes.All), Manage),
+                // OpenShift requires this permission for a route that names its host.
+                .. RoleRule(ResourceType.Routes.Group, ["routes/custom-host"], "create, update"),
                 .. RoleRules(ResourceKinds.WatchedTypes.Except(ResourceKinds.GeneratedTypes), Watch),
             ],
             ["webhook-rules"] = RoleRule(ResourceKinds.Group, Plurals(_ => true), Watch),

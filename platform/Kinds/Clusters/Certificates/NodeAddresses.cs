@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -32,10 +33,22 @@ internal static class NodeAddresses
     private static IEnumerable<string> ExternalNames(ListenerView listener, int id, ObservedState observed)
     {
         var identity = listener.Identity;
-        string?[] configuredHosts = [listener.Spec.External?.BootstrapHost, listener.BrokerHost(id)];
+        var advertised = observed
+            .FindIfObserved(identity.Key(ResourceType.Pods, identity.PodOf(id)))
+            ?.Annotation(NodeRuntimeAnnotations.Advertised);
+        var own = advertised
+            ?.Split(',')
+            .Select(entry => entry.Split("://"))
+            .FirstOrDefault(entry => entry[0] == listener.Name)
+            ?[^1];
+        string?[] hosts =
+        [
+            HostOf(listener.Bootstrap, ListenerAddresses.Published(listener, observed), observed),
+            HostOf(listener.Broker(id), own, observed),
+        ];
         return
         [
-            .. configuredHosts.OfType<string>(),
+            .. hosts.OfType<string>(),
             .. WithClusterDomain($"{listener.BootstrapName}.{identity.Namespace}.svc"),
             .. WithClusterDomain($"{listener.BrokerName(id)}.{identity.Namespace}.svc"),
             .. LoadBalancerAddresses(identity, listener.BootstrapName, observed),
@@ -43,6 +56,12 @@ internal static class NodeAddresses
             .. listener.Spec.Type is ListenerType.NodePort ? NodePortAddresses(listener, observed) : [],
         ];
     }
+
+    /// <param name="inUse">The address that clients have, which counts while a Route is unreadable or deleted.</param>
+    private static string? HostOf(ListenerEndpoint endpoint, string? inUse, ObservedState observed) =>
+        endpoint is { Host: null, Listener.Spec.Type: ListenerType.Route }
+            ? RouteStatus.HostOf(endpoint.FindRoute(observed)) ?? (inUse?.Split(':') is [var host, _] ? host : null)
+            : endpoint.Host;
 
     /// <summary>
     /// Returns a Service name with and without the default cluster domain. A Kubernetes cluster may use another domain,

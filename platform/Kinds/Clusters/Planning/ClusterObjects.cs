@@ -96,7 +96,7 @@ internal sealed record ClusterObjects(
         HashSet<ObjectKey> desired,
         ObservedState observed
     ) =>
-        from type in ClusterRenderer.Types
+        from type in ClusterRenderer.Types.Concat(OptionalTypes.All)
         from live in observed.InNamespace(type, cluster.Metadata.Namespace)
         where live.Label(MetadataKeys.Cluster) == cluster.Metadata.Name && !live.IsTerminating
         where !desired.Contains(live.Key) && live.IsOwnedBy(uid)

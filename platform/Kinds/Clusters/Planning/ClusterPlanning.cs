@@ -61,17 +61,23 @@ internal static class ClusterPlanning
         var volumes = VolumeRetirement.Plan(scale.EffectiveCluster, uid, restarts, observed).ToList();
         // A pending configuration differs because its change is not complete, which is not drift.
         var settingDrift = SettingPlanning.Deltas(isPending ? null : settings);
+        var deletions = objects.Obsolete.ToLookup(
+            live => OptionalTypes.All.Contains(live.Key.Type),
+            live => new Effect.DeleteObject(live.Key, live.Uid)
+        );
         var change = difference.ToChange(
             [
                 .. repairs,
                 .. ScalingEffects(cluster, observed),
                 .. UpgradeEffects(cluster, difference),
+                // Routes are found through their Services, so they are deleted before those change.
+                .. deletions[true],
                 .. children.Where(child => !child.RequiresReplacement).Select(child => child.ToEffect()),
                 .. objects.NeedVolumeExpansion
                     ? [new ClusterEffect.ExpandVolumes(objects.Pvcs)]
                     : Array.Empty<Effect>(),
                 .. children.Where(child => child.RequiresReplacement).Select(child => child.ToEffect()),
-                .. objects.Obsolete.Select(live => new Effect.DeleteObject(live.Key, live.Uid)),
+                .. deletions[false],
                 .. settings is null ? Array.Empty<Effect>() : [settings],
                 .. MoveEffects(difference, cluster, scale, observed),
                 .. new Effect?[] { restarts, voters }.OfType<Effect>(),

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// <summary>Renders the Kubernetes objects of a KafkaCluster. Pure: equal input produces equal JSON.</summary>
 public static class ClusterRenderer
 {
-    /// <summary>Every type that <see cref="Render"/> can return.</summary>
+    /// <summary>Every type that <see cref="Render"/> can return, except the <see cref="OptionalTypes"/>.</summary>
     public static ImmutableArray<ResourceType> Types { get; } =
     [
         ResourceType.ServiceAccounts,
@@ -57,6 +57,7 @@ public static class ClusterRenderer
             .. ServiceRenderer.ZooKeeperClient(identity),
             .. ServiceRenderer.External(identity),
             .. IngressRenderer.Render(identity),
+            .. RouteRenderer.Render(identity),
             .. identity.RolesWithoutPools.Select(role => ServiceRenderer.Headless(identity, role)),
             .. identity.RolesWithoutPools.Select(role => NetworkPolicyRenderer.Render(identity, role)),
             .. identity.RolesWithoutPools.Select(role => DisruptionBudgetRenderer.Render(identity, role)),

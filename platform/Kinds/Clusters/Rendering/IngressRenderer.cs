@@ -18,18 +18,9 @@ internal static class IngressRenderer
     public static IEnumerable<KubeObject> Render(ClusterIdentity identity) =>
         from listener in identity.Listeners
         where listener.Spec.Type is ListenerType.Ingress
-        from entry in Entries(listener)
-        where entry.Host is not null // The rules require every host.
-        select Ingress(listener, entry.Name, entry.Host, entry.Annotations);
-
-    private static IEnumerable<(string Name, string? Host, Dictionary<string, string> Annotations)> Entries(
-        ListenerView listener
-    )
-    {
-        yield return (listener.BootstrapName, listener.Spec.External?.BootstrapHost, listener.BootstrapAnnotations());
-        foreach (var id in listener.Identity.BrokerRoles.SelectMany(role => role.NodeIds))
-            yield return (listener.BrokerName(id), listener.BrokerHost(id), listener.BrokerAnnotations(id));
-    }
+        from endpoint in listener.Endpoints
+        where endpoint.Host is not null // The rules require every host.
+        select Ingress(listener, endpoint.Name, endpoint.Host!, endpoint.Annotations);
 
     private static KubeObject Ingress(
         ListenerView listener,

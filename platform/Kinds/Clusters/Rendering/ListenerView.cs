@@ -1,4 +1,5 @@
 using System.Globalization;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -46,10 +47,42 @@ internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)
     /// <summary>Returns the name of the Service that routes to one broker.</summary>
     public string BrokerName(int broker) => $"{Identity.Name}-{Spec.Name}-{broker}";
 
+    /// <summary>The type of the listener's routes; null if it has none.</summary>
+    public ResourceType? RouteType =>
+        Spec.Type switch
+        {
+            ListenerType.Route => ResourceType.Routes,
+            ListenerType.TlsRoute => ResourceType.TlsRoutes,
+            _ => null,
+        };
+
+    public ListenerEndpoint Bootstrap =>
+        new(this, BootstrapName, Spec.External?.BootstrapHost, BootstrapAnnotations())
+        {
+            AdvertisedPort = Spec.External?.AdvertisedPort,
+            NodePort = Spec.External?.NodePort,
+            LoadBalancerIP = Spec.External?.LoadBalancerIP,
+        };
+
+    /// <summary>The bootstrap endpoint, and then that of each broker.</summary>
+    public IEnumerable<ListenerEndpoint> Endpoints =>
+        Identity.BrokerRoles.SelectMany(role => role.NodeIds).Select(Broker).Prepend(Bootstrap);
+
+    public ListenerEndpoint Broker(int id)
+    {
+        var own = Spec.External?.FindBroker(id);
+        return new ListenerEndpoint(this, BrokerName(id), Spec.External?.HostOf(id), BrokerAnnotations(id))
+        {
+            AdvertisedPort = own?.AdvertisedPort ?? Spec.External?.AdvertisedPort,
+            NodePort = own?.NodePort ?? (Spec.External?.BrokerNodePort + id),
+            LoadBalancerIP = own?.LoadBalancerIP,
+        };
+    }
+
     /// <summary>
     /// Returns the annotations of the bootstrap Service or Ingress. Annotations with a broker ID do not apply to it.
     /// </summary>
-    public Dictionary<string, string> BootstrapAnnotations()
+    private Dictionary<string, string> BootstrapAnnotations()
     {
         var annotations = new Dictionary<string, string>(StringComparer.Ordinal);
         if (Spec.External is not { } external)
@@ -66,22 +99,14 @@ internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)
     }
 
     /// <summary>Returns the annotations of one broker's Service or Ingress, with the broker ID filled in.</summary>
-    public Dictionary<string, string> BrokerAnnotations(int broker)
+    private Dictionary<string, string> BrokerAnnotations(int broker)
     {
         var id = broker.ToString(CultureInfo.InvariantCulture);
         var annotations = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (key, value) in Spec.External?.Annotations ?? new Dictionary<string, string>())
             annotations[key] = value.Replace(ExternalAccess.IdPlaceholder, id, StringComparison.Ordinal);
+        foreach (var (key, value) in Spec.External?.FindBroker(broker)?.Annotations ?? new Dictionary<string, string>())
+            annotations[key] = value;
         return annotations;
     }
-
-    /// <summary>
-    /// Returns the configured host that one broker advertises, or null if Kubernetes assigns the address.
-    /// </summary>
-    public string? BrokerHost(int id) =>
-        Spec.External?.BrokerHost?.Replace(
-            ExternalAccess.IdPlaceholder,
-            id.ToString(CultureInfo.InvariantCulture),
-            StringComparison.Ordinal
-        );
 }

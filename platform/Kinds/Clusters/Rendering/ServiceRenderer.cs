@@ -90,21 +90,13 @@ internal static class ServiceRenderer
         select service;
 
     private static KubeObject Bootstrap(ListenerView listener) =>
-        External(
-            listener,
-            listener.BootstrapName,
-            listener.BootstrapAnnotations(),
-            listener.Identity.Selector(listener.Identity.Brokers.Label),
-            listener.Spec.External?.NodePort
-        );
+        External(listener.Bootstrap, listener.Identity.Selector(listener.Identity.Brokers.Label));
 
     // A client connects to a specific broker because Kafka's metadata names it, so Kafka, not the readiness probe,
     // decides whether the broker is available.
     private static KubeObject Broker(ListenerView listener, int id) =>
         External(
-            listener,
-            listener.BrokerName(id),
-            listener.BrokerAnnotations(id),
+            listener.Broker(id),
             new Dictionary<string, string>(
                 listener.Identity.Selector(listener.Identity.Brokers.Label),
                 StringComparer.Ordinal
@@ -112,19 +104,16 @@ internal static class ServiceRenderer
             {
                 ["statefulset.kubernetes.io/pod-name"] = listener.Identity.PodOf(id),
             },
-            listener.Spec.External?.BrokerNodePort + id,
             publishNotReadyAddresses: true
         );
 
     private static KubeObject External(
-        ListenerView listener,
-        string name,
-        Dictionary<string, string> annotations,
+        ListenerEndpoint endpoint,
         Dictionary<string, string> selector,
-        int? nodePort,
         bool? publishNotReadyAddresses = null
     )
     {
+        var listener = endpoint.Listener;
         var isLoadBalancer = listener.Spec.Type is ListenerType.LoadBalancer;
         var spec = new V1ServiceSpec
         {
@@ -139,24 +128,22 @@ internal static class ServiceRenderer
             LoadBalancerClass = isLoadBalancer ? listener.Spec.External?.Class : null,
             LoadBalancerSourceRanges =
                 isLoadBalancer && listener.Spec.External?.SourceRanges is { Count: > 0 } ranges ? [.. ranges] : null,
-            Ports = [Port(listener.Spec.Name, listener.Spec.Port, nodePort)],
+            LoadBalancerIP = isLoadBalancer ? endpoint.LoadBalancerIP : null,
+            Ports = [Port(listener.Spec.Name, listener.Spec.Port, endpoint.NodePort)],
         };
-        var isIngress = listener.Spec.Type is ListenerType.Ingress;
-        return Service(listener.Identity, name, listener.Identity.Brokers.Label, spec, isIngress ? null : annotations);
+        var metadata = listener.Identity.Metadata(endpoint.Name, listener.Identity.Brokers.Label);
+        if (!listener.Spec.IsRoutedByHost && endpoint.Annotations.Count > 0)
+            metadata.Annotations = endpoint.Annotations;
+        if (listener.RouteType is { } type)
+            metadata.Labels[OptionalTypes.Label] = type.Kind;
+        return Service(metadata, spec);
     }
 
-    private static KubeObject Service(
-        ClusterIdentity identity,
-        string name,
-        string? role,
-        V1ServiceSpec spec,
-        IReadOnlyDictionary<string, string>? annotations = null
-    )
-    {
-        var metadata = identity.Metadata(name, role);
-        if (annotations is { Count: > 0 })
-            metadata.Annotations = new Dictionary<string, string>(annotations, StringComparer.Ordinal);
-        return Rendered.Object(
+    private static KubeObject Service(ClusterIdentity identity, string name, string? role, V1ServiceSpec spec) =>
+        Service(identity.Metadata(name, role), spec);
+
+    private static KubeObject Service(V1ObjectMeta metadata, V1ServiceSpec spec) =>
+        Rendered.Object(
             ResourceType.Services,
             new V1Service
             {
@@ -166,7 +153,6 @@ internal static class ServiceRenderer
                 Spec = spec,
             }
         );
-    }
 
     private static IEnumerable<V1ServicePort> Ports(NodeRoleView role)
     {

@@ -37,7 +37,7 @@ internal static class AddressRules
                 continue;
             if (before.Type != after.Listener.Type)
                 yield return Finding.Forbidden(after.Path.Field("type"), Remedy);
-            else if (before.Port != after.Listener.Port && after.Listener.Type != ListenerType.Ingress)
+            else if (before.Port != after.Listener.Port && !after.Listener.IsRoutedByHost)
                 yield return Finding.Forbidden(after.Path.Field("port"), Remedy);
         }
     }
@@ -56,7 +56,7 @@ internal static class AddressRules
         foreach (var (path, host, isIngress) in Hosts(cluster))
         {
             var hasId = host.Contains(ExternalAccess.IdPlaceholder, StringComparison.Ordinal);
-            if (hasId && path.Steps[^1] is FieldStep.Field { Name: "bootstrapHost" })
+            if (hasId && path.Steps[^1] is FieldStep.Field { Name: "bootstrapHost" or "host" })
                 yield return Finding.Invalid(path, Print.Value(host), "must not contain {id}; use it in brokerHost");
             else if (!IsValidHost(host, isIngress))
                 yield return Finding.Invalid(
@@ -85,14 +85,23 @@ internal static class AddressRules
                 yield return (
                     entry.Path.Field("external").Field("bootstrapHost"),
                     bootstrap,
-                    entry.Listener.Type == ListenerType.Ingress
+                    entry.Listener.IsRoutedByHost
                 );
             if (entry.Listener.External?.BrokerHost is { Length: > 0 } broker)
-                yield return (
-                    entry.Path.Field("external").Field("brokerHost"),
-                    broker,
-                    entry.Listener.Type == ListenerType.Ingress
-                );
+                yield return (entry.Path.Field("external").Field("brokerHost"), broker, entry.Listener.IsRoutedByHost);
+            foreach (var (index, own) in (entry.Listener.External?.Brokers ?? []).Index())
+            {
+                // A template that produces the same host for this broker has been listed already.
+                if (
+                    own?.Host is { Length: > 0 } host
+                    && host != (entry.Listener.External! with { Brokers = null }).HostOf(own.Id)
+                )
+                    yield return (
+                        entry.Path.Field("external").Field("brokers").Index(index).Field("host"),
+                        host,
+                        entry.Listener.IsRoutedByHost
+                    );
+            }
         }
     }
 

@@ -11,6 +11,9 @@ internal static class ExternalAccessRules
         ListenerType.NodePort,
         ListenerType.LoadBalancer,
         ListenerType.Ingress,
+        ListenerType.ClusterIp,
+        ListenerType.Route,
+        ListenerType.TlsRoute,
     ];
 
     /// <summary>
@@ -26,6 +29,9 @@ internal static class ExternalAccessRules
         ("addressType", external => external.AddressType is not null, [ListenerType.NodePort]),
         ("class", external => external.Class is not null, [ListenerType.LoadBalancer, ListenerType.Ingress]),
         ("sourceRanges", external => external.SourceRanges is { Count: > 0 }, [ListenerType.LoadBalancer]),
+        ("loadBalancerIP", external => external.LoadBalancerIP is not null, [ListenerType.LoadBalancer]),
+        ("parentRefs", external => external.ParentRefs is { Count: > 0 }, [ListenerType.TlsRoute]),
+        ("brokers", external => external.Brokers is { Count: > 0 }, ExternalTypes),
         ("annotations", external => external.Annotations is { Count: > 0 }, ExternalTypes),
         ("bootstrapAnnotations", external => external.BootstrapAnnotations is { Count: > 0 }, ExternalTypes),
         ("certificateAndKey", external => external.CertificateAndKey is not null, ExternalTypes),
@@ -51,7 +57,7 @@ internal static class ExternalAccessRules
         Rule.State<KafkaCluster>(
             "KC-044",
             Severity.Deny,
-            "Ingress listeners have TLS and hosts, and each broker has its own address",
+            "Ingress and route listeners have TLS and hosts, and each broker has its own address",
             "An ingress routes connections by the TLS host name (SNI). "
                 + "If two brokers share an address, clients reach the wrong broker.",
             (cluster, _) => CheckIngressListeners(cluster).Concat(CheckBrokerHosts(cluster))
@@ -107,10 +113,10 @@ internal static class ExternalAccessRules
 
     private static IEnumerable<Finding> CheckIngressListeners(KafkaCluster cluster) =>
         ListenerRules
-            .ListenersOf(cluster, listener => listener.Type is ListenerType.Ingress)
-            .SelectMany(entry => CheckIngress(entry.Path, entry.Listener));
+            .ListenersOf(cluster, listener => listener.IsRoutedByHost)
+            .SelectMany(entry => CheckIngress(entry.Path, entry.Listener, cluster));
 
-    private static IEnumerable<Finding> CheckIngress(FieldPath path, Listener listener)
+    private static IEnumerable<Finding> CheckIngress(FieldPath path, Listener listener, KafkaCluster cluster)
     {
         var external = path.Field("external");
         if (!listener.Tls)
@@ -119,9 +125,15 @@ internal static class ExternalAccessRules
                 "false",
                 "must be true: an ingress selects the broker by the TLS host name (SNI)"
             );
+        if (listener is { Type: ListenerType.TlsRoute, External: null or { ParentRefs: null or [] } })
+            yield return Finding.Required(external.Field("parentRefs"), "the Gateway that serves the routes");
+
+        // OpenShift assigns a host to a Route that has none.
+        if (listener.Type == ListenerType.Route)
+            yield break;
         if (string.IsNullOrEmpty(listener.External?.BootstrapHost))
             yield return Finding.Required(external.Field("bootstrapHost"), "the host name that clients bootstrap from");
-        if (string.IsNullOrEmpty(listener.External?.BrokerHost))
+        if (cluster.BrokerIds().DefaultIfEmpty().Any(id => string.IsNullOrEmpty(listener.External?.HostOf(id))))
             yield return Finding.Required(
                 external.Field("brokerHost"),
                 $"the host name of each broker, with {ExternalAccess.IdPlaceholder} for the broker id"
@@ -133,6 +145,7 @@ internal static class ExternalAccessRules
         let host = entry.Listener.External?.BrokerHost ?? ""
         where
             cluster.BrokerCount() > 1
+            && entry.Listener.External?.Brokers is null or []
             && host.Length > 0
             && AdvertisesSamePort(entry.Listener)
             && !host.Contains(ExternalAccess.IdPlaceholder, StringComparison.Ordinal)
@@ -147,8 +160,8 @@ internal static class ExternalAccessRules
     /// Returns whether every broker advertises the same port. Node ports differ from broker to broker.
     /// </summary>
     private static bool AdvertisesSamePort(Listener listener) =>
-        listener.Type is ListenerType.Ingress or ListenerType.LoadBalancer
-        || (listener.Type is ListenerType.NodePort && listener.External?.AdvertisedPort is not null);
+        listener.Type is not ListenerType.Internal
+        && (listener.Type is not ListenerType.NodePort || listener.External?.AdvertisedPort is not null);
 
     private static IEnumerable<Finding> CheckOptionsMatchType(KafkaCluster cluster, RuleInput input) =>
         from entry in ListenerRules.WithExternalOptions(cluster)
@@ -156,6 +169,6 @@ internal static class ExternalAccessRules
         where option.IsSet(entry.Listener.External!) && !option.Types.Contains(entry.Listener.Type)
         select Finding.Forbidden(
             entry.Path.Field("external").Field(option.Field),
-            $"only for type {string.Join(", ", option.Types.Select(type => type.ToString().ToLowerInvariant()))}"
+            $"only for type {string.Join(", ", option.Types.Select(Print.EnumValue))}"
         );
 }

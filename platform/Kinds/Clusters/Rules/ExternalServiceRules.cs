@@ -83,6 +83,15 @@ internal static class ExternalServiceRules
             var (external, path) = (entry.Listener.External!, entry.Path.Field("external"));
             if (external.NodePort is { } port && !seen.Add(port))
                 yield return Finding.Duplicate(path.Field("nodePort"), Print.Value(port));
+            foreach (var (index, broker) in (external.Brokers ?? []).Index())
+            {
+                if (broker?.NodePort is { } own && !seen.Add(own))
+                    yield return Finding.Duplicate(
+                        path.Field("brokers").Index(index).Field("nodePort"),
+                        Print.Value(own)
+                    );
+            }
+
             if (external.BrokerNodePort is not { } first)
                 continue;
             if (first < 1 || first > IPEndPoint.MaxPort + 1 - brokers)
@@ -93,7 +102,12 @@ internal static class ExternalServiceRules
                         + $"{Print.Count(brokers, "broker")}"
                 );
             else if (
-                cluster.BrokerIds().Select(id => first + id).Where(candidate => !seen.Add(candidate)).ToList()
+                cluster
+                    .BrokerIds()
+                    .Where(id => external.FindBroker(id)?.NodePort is null)
+                    .Select(id => first + id)
+                    .Where(candidate => !seen.Add(candidate))
+                    .ToList()
                 is [var duplicate, ..]
             )
                 yield return Finding.Duplicate(path.Field("brokerNodePort"), Print.Value(duplicate));

@@ -238,6 +238,7 @@ public static class ClusterStatus
                 ? new Health.Ready(
                     "AllNodesReady",
                     $"{CountReady(nodes)} nodes are ready{DescribeVersionMismatch(cluster, nodes)}"
+                        + DescribeRouteProblem(cluster, observed)
                 )
             : FindTrueCondition(cluster, live, "Stalled") is { } stalled
                 ? new Health.Stalled(stalled.Reason, stalled.Message)
@@ -311,6 +312,14 @@ public static class ClusterStatus
             .FirstOrDefault(version => version is not null && version != cluster.Spec.Version);
         return other is null ? "" : $", but the image has Kafka {other} and spec.version is {cluster.Spec.Version}";
     }
+
+    /// <summary>Returns a clause for the Ready message if the clients of a listener cannot connect.</summary>
+    private static string DescribeRouteProblem(KafkaCluster cluster, ObservedState observed) =>
+        new ClusterIdentity(cluster, "")
+            .Listeners.Select(listener => ListenerAddresses.FindProblem(listener, observed))
+            .Where(problem => problem is not null)
+            .Select(problem => $", but {problem}")
+            .FirstOrDefault("");
 
     private static ClusterEffect.Migrate? FindMigration(KafkaCluster cluster, ObservedState observed) =>
         MigrationPlanning.Plan(ClusterLayout.AddPoolsTo(cluster, observed));

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
 
@@ -20,15 +21,39 @@ internal static class ListenerAddresses
                 BootstrapServers = listener.IsExternal
                     ? ExternalBootstrapServers(listener, nodes, observed)
                     : $"{identity.BootstrapHost}:{listener.Spec.Port}",
+                Message = FindProblem(listener, observed),
             }),
         ];
 
+    /// <summary>Returns the bootstrap address in the live status, or null if it has none.</summary>
+    public static string? Published(ListenerView listener, ObservedState observed)
+    {
+        var cluster = listener.Identity.Cluster.Metadata;
+        return observed
+            .FindIfObserved(new ObjectKey(ResourceKinds.Clusters, cluster.Namespace, cluster.Name))
+            ?.At("status", "listeners")
+            .Items()
+            .Where(entry => entry.Text("name") == listener.Spec.Name)
+            .Select(entry => entry.Text("bootstrapServers"))
+            .FirstOrDefault();
+    }
+
+    /// <summary>Returns the problem of the first route that has one, or null.</summary>
+    public static string? FindProblem(ListenerView listener, ObservedState observed) =>
+        listener.RouteType is null
+            ? null
+            : listener
+                .Endpoints.Select(endpoint => RouteStatus.FindProblem(endpoint, observed))
+                .FirstOrDefault(problem => problem is not null);
+
     private static string? ExternalBootstrapServers(ListenerView listener, ClusterNodes nodes, ObservedState observed)
     {
-        var service = observed.Find(listener.Identity.Key(ResourceType.Services, listener.BootstrapName));
+        // The Secrets of users would lose the listener with its address, although the route may still work.
+        if (RouteStatus.FindProblem(listener.Bootstrap, observed) is not null)
+            return Published(listener, observed);
         var hosts = listener.Spec.Type is ListenerType.NodePort ? BrokerNodeAddresses(listener, nodes) : [null];
         var addresses = hosts
-            .Select(host => ExternalAddress.Of(listener, service, listener.Spec.External?.BootstrapHost, host))
+            .Select(host => ExternalAddress.Of(listener.Bootstrap, host, observed))
             .OfType<string>()
             .Distinct(StringComparer.Ordinal)
             .ToList();

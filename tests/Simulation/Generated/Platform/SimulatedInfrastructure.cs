@@ -99,7 +99,7 @@ internal sealed partial class SimulatedInfrastructure
         Reconcile();
     }
 
-    /// <summary>Does the work of the namespace controller and of the load balancer controller.</summary>
+    /// <summary>Does the work of the namespace controller, the load balancer controller and the routers.</summary>
     public void Reconcile()
     {
         foreach (
@@ -112,6 +112,8 @@ internal sealed partial class SimulatedInfrastructure
             if (isBalanced != service.At("status", "loadBalancer", "ingress").HasValue)
                 SetAddress(service, isBalanced ? $"192.0.2.{++_loadBalancers % 256}" : null);
         }
+
+        SimulatedRouters.Reconcile(_api);
     }
 
     private static JsonElement ToJson(ManifestNode node)

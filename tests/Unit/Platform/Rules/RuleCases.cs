@@ -13,6 +13,7 @@ internal static class RuleCases
         .. ClusterCases.All,
         .. VersionCases.All,
         .. ListenerCases.All,
+        .. BrokerAccessCases.All,
         .. OAuthListenerCases.All,
         .. RackCases.All,
         .. PoolCases.All,
