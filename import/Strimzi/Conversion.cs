@@ -21,6 +21,9 @@ internal sealed class Conversion(IEnumerable<StrimziResource> resources, Convers
 
     public ImportResult Result { get; } = new();
 
+    /// <summary>The ConfigMaps of the input, to which the resources can refer.</summary>
+    public IReadOnlyList<StrimziResource> ConfigMaps { get; init; } = [];
+
     public IEnumerable<StrimziResource> All(string kind) => _byKind[kind];
 
     public StrimziResource? Find(string kind, string @namespace, string? name) =>
@@ -29,6 +32,16 @@ internal sealed class Conversion(IEnumerable<StrimziResource> resources, Convers
     /// <summary>Returns the resources whose <c>strimzi.io/cluster</c> label names the parent.</summary>
     public IEnumerable<StrimziResource> ChildrenOf(StrimziResource parent, string kind) =>
         _byKind[kind].Where(child => child.Namespace == parent.Namespace && child.ClusterLabel.Text == parent.Name);
+
+    /// <summary>Returns the text that a <c>valueFrom</c> field refers to, or null if the input lacks it.</summary>
+    public string? ReadConfigMap(string @namespace, InputField valueFrom)
+    {
+        var reference = valueFrom["configMapKeyRef"];
+        var configMap = ConfigMaps.FirstOrDefault(map =>
+            map.Namespace == @namespace && map.Name == reference["name"].Text
+        );
+        return configMap?.Root["data"][reference["key"].Text ?? ""].Text;
+    }
 
     /// <summary>Returns the name of the resource that replaces or references a Kafka or Connect cluster.</summary>
     public string NameOf(string strimziName) => IsExternal ? strimziName : strimziName + options.NameSuffix;

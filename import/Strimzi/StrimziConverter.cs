@@ -5,8 +5,8 @@ using GitOpsKafka.Import.Strimzi.Input;
 namespace GitOpsKafka.Import.Strimzi;
 
 /// <summary>
-/// Converts Strimzi's resources to manifests, and reports each object and field that the manifests do not represent. It
-/// does no I/O, and each resource can be converted only once.
+/// Converts Strimzi's resources to manifests, and reports each of its objects and fields that the manifests do not
+/// represent. It does no I/O, and each resource can be converted only once.
 /// </summary>
 internal static class StrimziConverter
 {
@@ -21,9 +21,12 @@ internal static class StrimziConverter
 
         var supported = resources.Where(resource => resource.SkipReason is null).ToList();
         CheckIdentities(supported);
-        var conversion = new Conversion(supported, options);
+        var conversion = new Conversion(supported, options)
+        {
+            ConfigMaps = [.. resources.Where(resource => resource.Kind == "ConfigMap")],
+        };
         ConvertAll(conversion);
-        Report(resources, conversion.Result);
+        Report(resources.Where(resource => resource.IsReported), conversion.Result);
         return conversion.Result;
     }
 
@@ -31,11 +34,12 @@ internal static class StrimziConverter
         resource.Kind switch
         {
             _ when !resource.IsStrimzi => "it is not a resource of Strimzi",
-            StrimziKinds.Bridge => "use a RestProxy, which has a different HTTP API",
-            StrimziKinds.Rebalance => "use \"gitopskafka rebalance\"; scaling moves partitions automatically",
+
             StrimziKinds.MirrorMaker => "MirrorMaker 1 is not supported; use a KafkaMirror",
             StrimziKinds.Access => "the Secret of a KafkaUser contains the address and the client properties",
-            StrimziKinds.MirrorMaker2 when options.Target == ConversionTarget.External => "Strimzi continues to run it",
+            StrimziKinds.MirrorMaker2
+            or StrimziKinds.Bridge
+            or StrimziKinds.Rebalance when options.Target == ConversionTarget.External => "Strimzi continues to run it",
             _ when !StrimziKinds.Types.Any(type => type.Kind == resource.Kind) =>
                 "the kind is misspelled or has no equivalent",
             _ when !StrimziKinds.HasSupportedVersion(resource) => "only the API versions v1beta2 and v1 are supported",
@@ -92,6 +96,10 @@ internal static class StrimziConverter
         ConnectConverter.ConvertAll(conversion);
         foreach (var mirrorMaker in conversion.All(StrimziKinds.MirrorMaker2))
             new MirrorMakerConverter(conversion, mirrorMaker).Convert();
+        foreach (var bridge in conversion.All(StrimziKinds.Bridge))
+            BridgeConverter.Convert(conversion, bridge);
+        foreach (var rebalance in conversion.All(StrimziKinds.Rebalance))
+            RebalanceConverter.ConvertRequest(conversion, rebalance);
     }
 
     private static void Report(IEnumerable<StrimziResource> resources, ImportResult result)

@@ -10,9 +10,6 @@ internal static class UnsupportedFields
     public static string? ReasonFor(string name) =>
         name switch
         {
-            "cruiseControl" => "GitOpsKafka rebalances without Cruise Control; see \"gitopskafka rebalance --help\"",
-            "kafkaExporter" =>
-                "the worker exports consumer lag by default; configure it in spec.monitoring.consumerLag",
             "clusterCa" or "clientsCa" => "the new cluster gets new CAs; to provide your own, set the annotation "
                 + "gitopskafka.io/cluster-ca-secret or gitopskafka.io/clients-ca-secret",
             "maintenanceTimeWindows" =>
@@ -20,12 +17,10 @@ internal static class UnsupportedFields
             "metadataVersion" => "a new cluster starts with the metadata version of its Kafka release",
             "image" => "the pods run the apache/kafka image; if your image adds plugins or libraries, build it on that "
                 + "image and set spec.image",
-            "livenessProbe" or "readinessProbe" => "GitOpsKafka sets the probes",
-            "logging" => "the logging configuration cannot be changed",
             "podDisruptionBudget" => "GitOpsKafka creates the PodDisruptionBudget",
             "jmxOptions" or "jmxTrans" => "remote JMX is not supported; set spec.metrics.jmxExporter",
-            "jvmOptions" => "only the heap size is configurable, and it is taken from -Xmx",
-            "listOffsets" or "alterOffsets" => "use the offsets endpoints of the Kafka Connect REST API",
+            "jvmOptions" => "the heap has a fixed size, which is taken from -Xmx; set other options in jvm.options",
+            "listOffsets" or "alterOffsets" => "use \"gitopskafka offsets\" and spec.offsets",
             _ => null,
         };
 }

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Import.Strimzi.Input;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -29,7 +30,7 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         }
 
         var version = ChooseVersion();
-        var listeners = ConvertListeners(nodes.PooledBrokerIds);
+        var listeners = ConvertListeners(nodes);
         if (HasOAuth)
         {
             conversion.Note(
@@ -52,7 +53,11 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
             ("listeners", listeners),
             ("authorization", ConvertAuthorization(Spec["authorization"])),
             ("config", ConvertConfig(version)),
-            ("metrics", PodConverter.ConvertMetrics(Spec["metricsConfig"]))
+            ("tieredStorage", ConvertTieredStorage(Spec["tieredStorage"])),
+            ("quotas", ConvertQuotas(Spec["quotas"])),
+            ("rebalance", RebalanceConverter.ConvertPolicy(conversion, kafka)),
+            ("monitoring", Json.Object(("consumerLag", ConvertExporter(kafka.Spec["kafkaExporter"])))),
+            ("metrics", MetricsConverter.Convert(conversion, kafka.Namespace, Spec["metricsConfig"]))
         );
         kafka.Spec["entityOperator"].Drop("the worker manages topics and users, so no other operator is needed");
         conversion.Add(KafkaCluster.KindName, kafka.Namespace, conversion.NameOf(kafka.Name), spec, kafka);
@@ -71,11 +76,11 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         return version;
     }
 
-    private JsonArray ConvertListeners(IReadOnlySet<int>? pooledIds) =>
+    private JsonArray ConvertListeners(NodeConverter nodes) =>
         Json.List(
             Spec["listeners"]
                 .Items()
-                .Select(listener => new ListenerConverter(conversion, kafka, listener, pooledIds).Convert())
+                .Select(listener => new ListenerConverter(conversion, kafka, listener, nodes).Convert())
         )
         ?? throw new CommandException(
             $"{kafka.LocationOf(kafka.Root)}{kafka} has no list in spec.kafka.listeners; add its listeners"
@@ -88,13 +93,27 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
     }
 
     /// <summary>
-    /// Any authorizer becomes Kafka's own, so that the new cluster is never more open than the old one.
+    /// An authorizer of Strimzi becomes Kafka's own, so that the new cluster is never more open than the old one.
     /// </summary>
     private JsonObject? ConvertAuthorization(InputField authorization)
     {
         if (!authorization.Exists)
             return null;
         var type = authorization["type"];
+        var className = authorization["authorizerClass"];
+        if (type.Text == "custom" && className.Exists && !ConfigConverter.NeedsStrimziLibrary(className))
+        {
+            conversion.AddStep($"Add the authorizer of {kafka} to spec.pluginImages of the new cluster.");
+            var custom = Json.Object(
+                ("type", type.Copy()),
+                ("className", className.Copy()),
+                ("superUsers", Json.List(authorization["superUsers"].Items().Select(ConvertSuperUser)))
+            );
+            return authorization["supportsAdminApi"].IsTrue
+                ? authorization["supportsAdminApi"].CarryTo(custom)
+                : custom;
+        }
+
         authorization.Drop("the new cluster uses Kafka's ACLs, and denies every operation that no KafkaUser allows");
         return Json.Object(
             ("type", type.Text == "simple" ? type.Copy() : "simple"),
@@ -126,11 +145,8 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         return entry.As(name);
     }
 
-    private JsonObject? ConvertConfig(KafkaVersion version)
-    {
-        var settings = Spec["config"].Entries().Select(entry => (entry.Name, ConvertSetting(version, entry)));
-        return Json.Object([.. settings, .. ConvertTieredStorage(Spec["tieredStorage"])]);
-    }
+    private JsonObject? ConvertConfig(KafkaVersion version) =>
+        Json.Map(Spec["config"].Entries(), entry => ConvertSetting(version, entry));
 
     private static JsonNode? ConvertSetting(KafkaVersion version, InputField entry)
     {
@@ -153,24 +169,79 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         };
     }
 
-    private List<(string, JsonNode?)> ConvertTieredStorage(InputField tieredStorage)
+    private JsonObject? ConvertTieredStorage(InputField tieredStorage)
     {
         if (!tieredStorage.Exists)
-            return [];
+            return null;
         conversion.Note(
-            $"{kafka} uses tiered storage. Set spec.image of the new cluster to an image that contains the plugin, and "
-                + "change the rsm.config keys so that the two clusters do not share a location."
+            $"{kafka} uses tiered storage. Add the plugin to spec.pluginImages or spec.image of the new cluster, and "
+                + "change spec.tieredStorage.config so that the two clusters do not share a location."
         );
         var manager = tieredStorage["remoteStorageManager"];
-        return
-        [
-            ("remote.log.storage.system.enable", tieredStorage["type"].CarryTo<JsonNode>(true)),
-            ("remote.log.storage.manager.class.name", manager["className"].Copy()),
-            ("remote.log.storage.manager.class.path", manager["classPath"].Copy()),
-            .. manager["config"]
-                .Entries()
-                .Select(entry => ($"rsm.config.{entry.Name}", ConfigConverter.ConvertValue(entry))),
-        ];
+        var json = Json.Object(
+            ("className", manager["className"].Copy()),
+            ("classPath", manager["classPath"].Copy()),
+            ("config", Json.Map(manager["config"].Entries(), ConfigConverter.ConvertValue))
+        );
+        return tieredStorage["type"].CarryTo(json);
+    }
+
+    /// <summary>Strimzi applies the quotas of the type <c>kafka</c> to the default user.</summary>
+    private static JsonArray? ConvertQuotas(InputField quotas)
+    {
+        if (quotas["type"].Text != "kafka")
+        {
+            quotas.Drop("Strimzi's quota plugin is not supported; set default quotas in spec.quotas");
+            return null;
+        }
+
+        var limits = quotas
+            .Entries()
+            .Where(field =>
+                field.Name
+                    is "producerByteRate"
+                        or "consumerByteRate"
+                        or "requestPercentage"
+                        or "controllerMutationRate"
+            );
+        return Json.List(
+            Json.Map(limits, limit => limit.Copy())?.With(("user", quotas["type"].As(ClientQuota.Default)))
+        );
+    }
+
+    private JsonObject? ConvertExporter(InputField exporter)
+    {
+        if (!exporter.Exists)
+            return null;
+        conversion.Note("The worker exports consumer lag under its own metric names; see docs/guides/consumer-lag.md.");
+        exporter.Drop("the worker polls the consumer groups, so no exporter runs");
+        return exporter.CarryTo(
+            new JsonObject().With(("enabled", true), ("groups", Select("group")), ("topics", Select("topic")))
+        );
+
+        JsonObject? Select(string type) =>
+            Json.Object(
+                ("include", ConvertPatterns(exporter[$"{type}Regex"])),
+                ("exclude", ConvertPatterns(exporter[$"{type}ExcludeRegex"]))
+            );
+    }
+
+    /// <summary>
+    /// The exporter searches for its expression anywhere in a name, unless the expression is anchored.
+    /// </summary>
+    private static JsonNode? ConvertPatterns(InputField regex)
+    {
+        if (regex.Text is not { } text)
+            return null;
+        var alternatives = text.Split('|')
+            .Select(part =>
+                (part.StartsWith('^') || part.StartsWith(".*", StringComparison.Ordinal) ? "" : ".*")
+                + part
+                + (part.EndsWith('$') || part.EndsWith(".*", StringComparison.Ordinal) ? "" : ".*")
+            );
+        return MirrorPatterns.Convert(string.Join('|', alternatives)) is { } patterns
+            ? regex.CarryTo(Json.List(patterns.Select(JsonNode? (pattern) => pattern)))
+            : regex.Drop("a pattern has only the wildcard *; set it in spec.monitoring.consumerLag");
     }
 
     [GeneratedRegex(@"^CN=(?<name>[^,=+\\]+)\z", RegexOptions.ExplicitCapture)]

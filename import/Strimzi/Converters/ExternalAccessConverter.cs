@@ -10,12 +10,7 @@ namespace GitOpsKafka.Import.Strimzi.Converters;
 /// new cluster must not claim Strimzi's host names and node ports, because it would take over the traffic of the
 /// clients.
 /// </summary>
-/// <param name="pooledIds">The IDs of the new brokers if the cluster has <c>spec.brokerPools</c>.</param>
-internal sealed class ExternalAccessConverter(
-    ConversionOptions options,
-    InputField configuration,
-    IReadOnlySet<int>? pooledIds
-)
+internal sealed class ExternalAccessConverter(ConversionOptions options, InputField configuration, NodeConverter nodes)
 {
     private const string BrokerId = "{id}";
     private const string InUseReason = "Strimzi's listener still uses this address";
@@ -24,8 +19,13 @@ internal sealed class ExternalAccessConverter(
 
     private ImmutableArray<InputField> Brokers => configuration["brokers"].Items();
 
-    /// <summary>Whether the host names can be expressed as a bootstrap host and a pattern for the brokers.</summary>
-    public bool HasIngressHosts => Bootstrap["host"].Exists && FindBrokerHost("host") is not null;
+    /// <summary>Whether the bootstrap address and every new broker get a host name.</summary>
+    public bool HasIngressHosts =>
+        Bootstrap["host"].Exists
+        && (
+            FindBrokerHost("host") is not null
+            || nodes.BrokerIds.All(id => Brokers.Any(broker => NewIdOf(broker) == id && broker["host"].Exists))
+        );
 
     public JsonObject? Convert(bool isIngress)
     {
@@ -37,20 +37,71 @@ internal sealed class ExternalAccessConverter(
             ("bootstrapHost", ConvertHost(bootstrapHost.Text, [bootstrapHost])),
             ("brokerHost", ConvertBrokerHost(host)),
             ("advertisedPort", ConvertShared("advertisedPort")),
-            ("nodePort", options.IsSideBySide ? Bootstrap["nodePort"].Drop(InUseReason) : Bootstrap["nodePort"].Copy()),
+            ("nodePort", ConvertAddress(Bootstrap["nodePort"])),
             ("brokerNodePort", ConvertBrokerNodePort()),
             ("addressType", configuration["preferredNodePortAddressType"].Copy()),
             ("class", configuration["class"].Copy()),
             ("sourceRanges", configuration["loadBalancerSourceRanges"].Copy()),
             ("annotations", ConvertBrokerAnnotations()),
             ("bootstrapAnnotations", ConvertAnnotations(Bootstrap["annotations"])),
-            ("certificateAndKey", configuration["brokerCertChainAndKey"].Copy())
+            ("certificateAndKey", configuration["brokerCertChainAndKey"].Copy()),
+            ("loadBalancerIP", ConvertAddress(Bootstrap["loadBalancerIP"])),
+            ("parentRefs", Json.List(configuration["parentRefs"].Items().Select(ConvertParent)))
         );
-        configuration["brokers"].Drop("the brokers of a listener share their settings, with {id} for the broker ID");
+        if (Json.List(Brokers.Select(broker => ConvertRemainder(broker, host))) is { } overrides)
+            json = (json ?? []).With(("brokers", overrides));
+        configuration["brokers"].Drop("the new listener has no value for this broker");
         foreach (var broker in Brokers)
             broker["broker"].CarryTo(broker[host].Exists ? json?["brokerHost"] : json?["brokerNodePort"]);
 
         return json;
+    }
+
+    /// <summary>Converts the values of one broker that the fields for all brokers do not express.</summary>
+    private JsonObject? ConvertRemainder(InputField broker, string host)
+    {
+        if (NewIdOf(broker) is not { } id)
+            return null;
+        var json = Json.Object(
+            ("host", ConvertHost(Remaining(broker[host]).Text, [broker[host]])),
+            ("advertisedPort", Remaining(broker["advertisedPort"]).Copy()),
+            ("nodePort", ConvertAddress(Remaining(broker["nodePort"]))),
+            ("loadBalancerIP", ConvertAddress(broker["loadBalancerIP"])),
+            (
+                "annotations",
+                Json.Map(broker["annotations"].Entries().Where(entry => Remaining(entry).Exists), ConvertAnnotation)
+            )
+        );
+        return json?.With(("id", broker["broker"].CarryTo<JsonNode>(id)));
+
+        static InputField Remaining(InputField field) =>
+            field is { Outputs.Count: 0, DropReason: null } ? field : InputField.Absent;
+    }
+
+    /// <summary>The brokers keep their IDs if the new cluster has all of them, and otherwise their order.</summary>
+    private int? NewIdOf(InputField broker)
+    {
+        var ids = Brokers.Select(other => other["broker"].Integer).OfType<int>().Distinct().Order().ToList();
+        if (broker["broker"].Integer is not { } id || Brokers.First(other => other["broker"].Integer == id) != broker)
+            return null;
+        if (!ids.Except(nodes.BrokerIds).Any())
+            return id;
+        return ids.IndexOf(id) < nodes.BrokerIds.Count ? nodes.BrokerIds[ids.IndexOf(id)] : null;
+    }
+
+    private JsonNode? ConvertAddress(InputField address) =>
+        options.IsSideBySide ? address.Drop(InUseReason) : address.Copy();
+
+    private static JsonNode? ConvertParent(InputField parent)
+    {
+        if (parent["kind"].Text is not (null or "Gateway"))
+            return parent.Drop("the parent of a route must be a Gateway");
+        var json = Json.Object(
+            ("name", parent["name"].Copy()),
+            ("namespace", parent["namespace"].Copy()),
+            ("sectionName", parent["sectionName"].Copy())
+        );
+        return parent["group"].CarryTo(parent["kind"].CarryTo(json));
     }
 
     /// <summary>Adds the name suffix to the first label of a host name.</summary>
@@ -75,15 +126,18 @@ internal sealed class ExternalAccessConverter(
     private JsonNode? ConvertBrokerHost(string name) =>
         ConvertHost(
             FindBrokerHost(name),
-            Brokers.Any(broker => broker[name].Exists)
-                ? Brokers.Select(broker => broker[name])
-                : [configuration[$"{name}Template"]]
+            UsesOnlyOwnHosts(name) ? Brokers.Select(broker => broker[name]) : [configuration[$"{name}Template"]]
         );
+
+    /// <summary>Strimzi applies a template to the brokers that have no host of their own.</summary>
+    private bool UsesOnlyOwnHosts(string name) =>
+        Brokers.Count(broker => broker[name].Exists) is > 0 and var count
+        && (!configuration[$"{name}Template"].Exists || count >= nodes.BrokerIds.Count);
 
     /// <summary>Returns the pattern that the hosts of all brokers match, or null if there is none.</summary>
     private string? FindBrokerHost(string name)
     {
-        if (Brokers.Any(broker => broker[name].Exists))
+        if (UsesOnlyOwnHosts(name))
         {
             return PatternsOf(Brokers[0], name)
                 .FirstOrDefault(pattern => Brokers.All(broker => PatternsOf(broker, name).Contains(pattern)));
@@ -116,7 +170,7 @@ internal sealed class ExternalAccessConverter(
             return null;
         }
 
-        if (pooledIds is not null)
+        if (nodes.PooledBrokerIds is { } pooledIds)
             return ConvertPooledNodePorts(pooledIds, ports);
         if (ports is not [{ Integer: { } first }, ..] || ports.Where((port, i) => port.Integer != first + i).Any())
             return null;
@@ -136,8 +190,6 @@ internal sealed class ExternalAccessConverter(
             return json;
         }
 
-        foreach (var port in ports)
-            port.Drop("a fixed port is brokerNodePort plus the new broker ID, so Kubernetes assigns the ports instead");
         return null;
     }
 

@@ -6,12 +6,11 @@ namespace GitOpsKafka.Import.Strimzi.Converters;
 /// <summary>
 /// Converts a listener. If a part of it is not supported, the new listener accepts fewer clients and never more.
 /// </summary>
-/// <param name="pooledIds">The IDs of the new brokers if the cluster has <c>spec.brokerPools</c>.</param>
 internal sealed class ListenerConverter(
     Conversion conversion,
     StrimziResource kafka,
     InputField listener,
-    IReadOnlySet<int>? pooledIds
+    NodeConverter nodes
 )
 {
     public JsonObject? Convert()
@@ -31,20 +30,21 @@ internal sealed class ListenerConverter(
     private (JsonNode? Type, JsonObject? External) ConvertType()
     {
         var type = listener["type"];
-        var access = new ExternalAccessConverter(conversion.Options, listener["configuration"], pooledIds);
+        var access = new ExternalAccessConverter(conversion.Options, listener["configuration"], nodes);
         switch (type.Text)
         {
             case "internal":
                 return (type.Copy(), null);
-            case "nodeport" or "loadbalancer":
+            case "nodeport" or "loadbalancer" or "cluster-ip":
                 return (type.Copy(), access.Convert(isIngress: false));
-            case "ingress" when access.HasIngressHosts:
+            case "route":
+            case "ingress" or "tlsroute" when access.HasIngressHosts:
                 return (type.Copy(), access.Convert(isIngress: true));
-            case "ingress":
-                type.Drop("the broker hosts must differ only in the broker ID, so the new listener is internal");
+            case "ingress" or "tlsroute":
+                type.Drop("the bootstrap host or the host of a broker is missing, so the new listener is internal");
                 return (null, null);
             default:
-                type.Drop("the new listener is internal; to expose it, use nodeport, loadbalancer or ingress");
+                type.Drop("the type is unknown, so the new listener is internal");
                 return (null, null);
         }
     }

@@ -42,6 +42,18 @@ internal sealed class NodeConverter
             ? Enumerable.Range(0, DefaultReplicas).Concat(_namedPools.SelectMany(pool => pool.Ids)).ToHashSet()
             : null;
 
+    /// <summary>The IDs of all brokers of the new cluster, in ascending order.</summary>
+    public IReadOnlyList<int> BrokerIds =>
+        [
+            .. PooledBrokerIds?.Order().AsEnumerable()
+                ?? Enumerable.Range(
+                    0,
+                    _pools.Count > 0
+                        ? DefaultReplicas
+                        : Math.Clamp(_kafka.Spec["kafka"]["replicas"].Integer ?? 0, 0, 1000)
+                ),
+        ];
+
     private bool HasNamedPools => _namedPools.Count > 0;
 
     private bool KeepsCombinedNodes => !HasNamedPools && _pools.TrueForAll(IsCombined);
@@ -227,12 +239,16 @@ internal sealed class NodeConverter
             && _pools.Exists(pool => IsBroker(pool) && StorageConverter.RetainsClaims(pool.Spec["storage"]));
         var largest = pools.MaxBy(pool => pool.Replicas.Integer ?? 0)!;
         JsonNode replicas = pools.Sum(pool => (long)(pool.Replicas.Integer ?? 0));
+
+        // Strimzi has these settings only for all Kafka nodes together.
+        var shared = _kafka.Spec["kafka"];
         var nodes = new JsonObject().With(
             ("replicas", replicas),
             ("storage", StorageConverter.Convert(largest.Storage, mustRetain)),
             ("resources", PodConverter.ConvertResources(largest.Resources)),
             ("jvm", PodConverter.ConvertJvm(largest.JvmOptions)),
-            ("template", PodConverter.ConvertTemplate(largest.Pod, largest.Container))
+            ("logging", LoggingConverter.Convert(_conversion, _kafka.Namespace, shared["logging"])),
+            ("template", PodConverter.WithProbes(PodConverter.ConvertTemplate(largest.Pod, largest.Container), shared))
         );
         StorageConverter.CarryEphemeral(largest.Storage, nodes);
         foreach (var pool in pools.Where(pool => pool.Replicas.Integer is not null))

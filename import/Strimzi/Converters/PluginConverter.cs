@@ -1,18 +1,29 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Import.Strimzi.Converters;
 
-/// <summary>Converts the plugins that Strimzi builds into an image to plugins that each pod downloads.</summary>
+/// <summary>Converts plugins. Those that Strimzi builds into an image become plugins that each pod downloads.</summary>
 internal static class PluginConverter
 {
     /// <param name="spec">The <c>spec</c> of a KafkaConnect.</param>
     public static JsonArray? Convert(InputField spec)
     {
-        spec["plugins"]
-            .Drop("image volumes are not supported; add the plugins to spec.plugins by URL, or to spec.image");
         spec["build"].Drop("no image is built, because each pod downloads the plugins when it starts");
         return Json.List(spec["build"]["plugins"].Items().Select(ConvertPlugin));
+    }
+
+    /// <param name="plugin">An item of <c>spec.plugins</c>, which Strimzi mounts as image volumes.</param>
+    public static JsonNode? ConvertImage(InputField plugin)
+    {
+        if (plugin["artifacts"].Items() is not [var artifact] || artifact["type"].Text != "image")
+            return plugin.Drop("a plugin has exactly one image; put its files into one");
+        return Json.Object(
+            ("name", plugin["name"].As(plugin["name"].Text?.Replace('_', '-'))),
+            ("image", artifact["reference"].Copy()),
+            ("delivery", artifact["type"].As(nameof(PluginDelivery.ImageVolume)))
+        );
     }
 
     private static JsonNode? ConvertPlugin(InputField plugin)

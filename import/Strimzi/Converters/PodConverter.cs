@@ -17,8 +17,21 @@ internal static partial class PodConverter
             ("limits", ConvertAmounts(resources["limits"]))
         );
 
+    public static JsonObject? ConvertJvm(InputField options) =>
+        Json.Object(
+            ("heap", ConvertHeap(options)),
+            (
+                "options",
+                Json.List([
+                    .. options["-XX"].Entries().Select(ConvertFlag),
+                    .. options["javaSystemProperties"].Items().Select(ConvertProperty),
+                    ConvertGcLogging(options["gcLoggingEnabled"]),
+                ])
+            )
+        );
+
     /// <summary>Converts <c>-Xmx</c>, whose suffixes are powers of 1024 as in the JDK, to a quantity.</summary>
-    public static JsonObject? ConvertJvm(InputField options)
+    private static JsonNode? ConvertHeap(InputField options)
     {
         var maximum = options["-Xmx"];
         if (JavaSize().Match(maximum.Text ?? "") is not { Success: true } size)
@@ -30,16 +43,18 @@ internal static partial class PodConverter
         var unit = size.Groups["unit"].Value.ToUpperInvariant();
         var heap = maximum.As(size.Groups["number"].Value + (unit.Length > 0 ? $"{unit}i" : ""));
         options["-Xms"].CarryWhereEqualTo(maximum);
-        return Json.Object(("heap", heap));
+        return heap;
     }
 
-    public static JsonObject? ConvertMetrics(InputField metrics)
+    /// <summary>Adds the probe settings of a resource to a pod template.</summary>
+    /// <param name="owner">The object with the fields <c>readinessProbe</c> and <c>livenessProbe</c>.</param>
+    public static JsonObject? WithProbes(JsonObject? template, InputField owner)
     {
-        if (!metrics.Exists)
-            return null;
-        metrics.Drop("the pods run the JMX exporter with built-in rules; set yours in spec.metrics.jmxExporterConfig");
-        var json = Json.Object(("jmxExporter", true));
-        return metrics["type"].Text == "jmxPrometheusExporter" ? metrics["type"].CarryTo(json) : json;
+        var probes = Json.Object(
+            ("readiness", ConvertProbe(owner["readinessProbe"])),
+            ("liveness", ConvertProbe(owner["livenessProbe"]))
+        );
+        return probes is null ? template : (template ?? []).With(("probes", probes));
     }
 
     /// <param name="pod">The field <c>template.pod</c>.</param>
@@ -71,6 +86,44 @@ internal static partial class PodConverter
         if (variable["value"].Text is { } value && LiteralSecrets.IsLikely(name, value))
             return variable.Drop($"{InputField.SecretReason}; set it with valueFrom.secretKeyRef in template.extraEnv");
         return variable.Copy();
+    }
+
+    private static JsonNode? ConvertFlag(InputField flag) =>
+        flag.Text switch
+        {
+            "true" => flag.As($"-XX:+{flag.Name}"),
+            "false" => flag.As($"-XX:-{flag.Name}"),
+            { } value when !value.Any(char.IsWhiteSpace) && !LiteralSecrets.IsLikely(flag.Name, value) => flag.As(
+                $"-XX:{flag.Name}={value}"
+            ),
+            _ => flag.Drop("a JVM option cannot contain a space or a secret"),
+        };
+
+    private static JsonNode? ConvertProperty(InputField property)
+    {
+        var (name, value) = (property["name"].Text ?? "", property["value"].Text ?? "");
+        if (name.Length == 0 || $"{name}{value}".Any(char.IsWhiteSpace) || LiteralSecrets.IsLikely(name, value))
+            return property.Drop("a JVM option cannot contain a space or a secret; mount a file for -XX:VMOptionsFile");
+        return property["name"].CarryTo(property["value"].As($"-D{name}={value}"));
+    }
+
+    private static JsonNode? ConvertGcLogging(InputField isEnabled)
+    {
+        if (isEnabled.Text == "false")
+            isEnabled.Ignore();
+        return isEnabled.IsTrue ? isEnabled.As("-Xlog:gc*:stdout:time") : null;
+    }
+
+    private static JsonObject? ConvertProbe(InputField probe)
+    {
+        var fields = probe
+            .Entries()
+            .Where(field =>
+                field.Name is "initialDelaySeconds" or "periodSeconds" or "timeoutSeconds" or "failureThreshold"
+            );
+        return Json.Map(fields, field =>
+            field.Integer > 0 ? field.Copy() : field.Drop("the default applies unless the value is above 0")
+        );
     }
 
     private static JsonObject? ConvertAmounts(InputField amounts) =>

@@ -35,11 +35,13 @@ internal sealed class WorkerConverter(Conversion conversion, StrimziResource sou
             ("offsetStorageTopic", ConvertName("offsetStorageTopic", "offset.storage.topic") ?? $"{group}-offsets"),
             ("statusStorageTopic", ConvertName("statusStorageTopic", "status.storage.topic") ?? $"{group}-status"),
             ("plugins", PluginConverter.Convert(Spec)),
+            ("pluginImages", Json.List(Spec["plugins"].Items().Select(PluginConverter.ConvertImage))),
             ("config", Json.Map(cluster["config"].Entries(), ConvertSetting)),
             ("resources", PodConverter.ConvertResources(Spec["resources"])),
             ("jvm", PodConverter.ConvertJvm(Spec["jvmOptions"])),
-            ("metrics", PodConverter.ConvertMetrics(Spec["metricsConfig"])),
-            ("template", ConvertTemplate()),
+            ("metrics", MetricsConverter.Convert(conversion, source.Namespace, Spec["metricsConfig"])),
+            ("logging", LoggingConverter.Convert(conversion, source.Namespace, Spec["logging"])),
+            ("template", PodConverter.WithProbes(ConvertTemplate(), Spec)),
             ("secrets", Secrets.ToJson())
         );
         source.Metadata["annotations"]["strimzi.io/use-connector-resources"].CarryTo(spec);

@@ -54,4 +54,14 @@ internal sealed class StrimziResource
 
     public override string ToString() =>
         Kind.Length == 0 ? "document" : $"{Kind} {(Namespace.Length > 0 && IsStrimzi ? $"{Namespace}/" : "")}{Name}";
+
+    /// <summary>
+    /// Whether the object belongs in the report. A kind of Strimzi does, even if its group is misspelled.
+    /// </summary>
+    public bool IsReported =>
+        IsStrimzi
+        || (
+            StrimziKinds.Types.Any(type => type.Kind == Kind)
+            && (ApiVersion.Length == 0 || ApiVersion.Contains("strimzi", StringComparison.OrdinalIgnoreCase))
+        );
 }

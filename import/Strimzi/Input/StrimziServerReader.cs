@@ -27,12 +27,45 @@ internal sealed class StrimziServerReader(IKubernetesApi kubernetes)
             resources.AddRange(list.Items.Select(ToResource));
         }
 
+        resources.AddRange(await ReadConfigMapsAsync(resources, cancellationToken));
         return servedKinds.Count > 0
             ? resources
             : throw new CommandException(
                 $"the Kubernetes cluster does not serve {StrimziResource.Group} in version v1beta2 or v1; "
                     + "select another cluster with --context, or pass the manifests with --file"
             );
+    }
+
+    /// <summary>
+    /// Reads the ConfigMaps with metric rules and log levels. The report lists each one that is missing.
+    /// </summary>
+    private async Task<List<StrimziResource>> ReadConfigMapsAsync(
+        List<StrimziResource> resources,
+        CancellationToken cancellationToken
+    )
+    {
+        var keys =
+            from resource in resources
+            let spec = resource.Kind == StrimziKinds.Kafka ? resource.Spec["kafka"] : resource.Spec
+            from field in new[] { spec["metricsConfig"], spec["logging"] }
+            let name = field["valueFrom"]["configMapKeyRef"]["name"].Text
+            where name is not null && ResourceNames.IsValid(name)
+            select new ObjectKey(ResourceType.ConfigMaps, resource.Namespace, name);
+        var configMaps = new List<StrimziResource>();
+        foreach (var key in keys.Distinct())
+        {
+            try
+            {
+                if (await kubernetes.GetAsync(key, cancellationToken) is { } live)
+                    configMaps.Add(ToResource(live));
+            }
+            catch (KubernetesApiException error) when (error.Status == HttpStatusCode.Forbidden)
+            {
+                // The import needs no permission for ConfigMaps, and reports the field that refers to this one.
+            }
+        }
+
+        return configMaps;
     }
 
     private static StrimziResource ToResource(KubeObject live)

@@ -1,0 +1,76 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Import.Strimzi.Converters;
+
+/// <summary>
+/// Converts Cruise Control to <c>spec.rebalance</c>, and each KafkaRebalance to the command that replaces it.
+/// </summary>
+internal static class RebalanceConverter
+{
+    private const string GoalsReason =
+        "GitOpsKafka has fixed goals, and no Cruise Control; see docs/guides/rebalancing.md";
+
+    public static JsonObject? ConvertPolicy(Conversion conversion, StrimziResource kafka)
+    {
+        var cruiseControl = kafka.Spec["cruiseControl"];
+        if (!cruiseControl.Exists)
+            return null;
+        cruiseControl.Drop(GoalsReason);
+        var policy = new JsonObject { ["onScaleOut"] = nameof(ScaleOutRebalance.Auto) };
+        var throttle = cruiseControl["config"]["default.replication.throttle"];
+        foreach (var entry in cruiseControl["autoRebalance"].Items())
+        {
+            // A broker is always drained before it is removed.
+            if (entry["mode"].Text is "add-brokers" or "remove-brokers")
+                entry["mode"].CarryTo(entry["template"]["name"].CarryTo(policy));
+            var template = conversion.Find(StrimziKinds.Rebalance, kafka.Namespace, entry["template"]["name"].Text);
+            throttle = throttle.Or(template?.Spec["replicationThrottle"] ?? InputField.Absent);
+        }
+
+        return cruiseControl.CarryTo(policy.With(("throttleBytesPerSecond", throttle.Copy())));
+    }
+
+    /// <summary>A rebalance is an operation and no desired state, so it gets no manifest.</summary>
+    public static void ConvertRequest(Conversion conversion, StrimziResource rebalance)
+    {
+        var spec = rebalance.Spec;
+        var brokers = spec["brokers"].Items().Select(id => id.Integer).OfType<int>().ToList();
+        var options = spec["mode"].Text switch
+        {
+            null or "full" => "",
+            "add-brokers" => $" --fill {string.Join(',', brokers)}",
+            "remove-brokers" => $" --drain {string.Join(',', brokers)}",
+            _ => null,
+        };
+        if (options is null)
+        {
+            rebalance.Skip("to empty a volume, remove it from spec.*.storage.volumes; see docs/guides/storage.md");
+            return;
+        }
+
+        InputField[] replaced =
+        [
+            rebalance.Root["apiVersion"],
+            rebalance.Root["kind"],
+            rebalance.Metadata,
+            spec["mode"],
+            spec["brokers"],
+        ];
+        foreach (var field in replaced)
+            field.Ignore();
+        foreach (var field in spec.Entries().Where(field => !field.IsIgnored))
+            field.Drop(GoalsReason);
+        if (
+            rebalance.ClusterLabel.Text is { } cluster
+            && rebalance.Metadata["annotations"]["strimzi.io/rebalance-template"] is { IsTrue: false }
+        )
+        {
+            conversion.Note(
+                $"{rebalance} needs no manifest. To repeat it, run: gitopskafka rebalance apply "
+                    + $"{conversion.NameOf(cluster)} -n {rebalance.Namespace}{options}"
+            );
+        }
+    }
+}
