@@ -18,6 +18,9 @@ internal sealed class ClusterNetwork : IAsyncDisposable
     private ClusterNetwork(Kubernetes client, ClusterDns dns, params IAsyncDisposable[] components) =>
         (_client, _dns, _components) = (client, dns, components);
 
+    /// <summary>Null unless the nodes run on this machine.</summary>
+    public IngressController? Ingresses { get; private init; }
+
     /// <summary>Starts DNS and an ingress controller for a cluster whose nodes run on this machine.</summary>
     /// <param name="dnsAddress">The address of this machine at which pods expect their DNS server.</param>
     public static ClusterNetwork CreateLocal(IPAddress dnsAddress, string kubeconfigPath)
@@ -30,7 +33,10 @@ internal sealed class ClusterNetwork : IAsyncDisposable
             new ClusterDns(dnsAddress, name => [.. resolver.Resolve(name), .. ingresses.Resolve(name)]),
             ingresses,
             resolver
-        );
+        )
+        {
+            Ingresses = ingresses,
+        };
     }
 
     /// <summary>

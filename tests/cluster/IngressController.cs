@@ -31,6 +31,17 @@ internal sealed class IngressController : IAsyncDisposable
     /// <summary>Returns this controller's address if an Ingress has the host, and no address otherwise.</summary>
     public IEnumerable<IPAddress> Resolve(string host) => _backends.ContainsKey(host) ? [_address] : [];
 
+    /// <summary>Serves a host that no Ingress has.</summary>
+    public void Add(string host, string @namespace, string service, int port) =>
+        _backends[host] = (
+            @namespace,
+            new V1IngressServiceBackend
+            {
+                Name = service,
+                Port = new() { Number = port },
+            }
+        );
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {

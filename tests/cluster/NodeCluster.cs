@@ -112,6 +112,16 @@ public sealed class NodeCluster : IAsyncDisposable
         RequiredLocalNodes.RunScriptAsync(cancellationToken, "product", version, publishedFolder);
 
     /// <summary>
+    /// Builds an image with the files of a folder in <c>/plugins</c>. A Kafka image must have been loaded.
+    /// </summary>
+    public Task LoadPluginImageAsync(string image, string folder, CancellationToken cancellationToken) =>
+        RequiredLocalNodes.RunScriptAsync(cancellationToken, "plugin", image, folder);
+
+    /// <summary>Makes the cluster's DNS and its proxy on port 443 route a TLS host name to a Service.</summary>
+    public void RouteHost(string host, string @namespace, string service, int port) =>
+        network.Ingresses!.Add(host, @namespace, service, port);
+
+    /// <summary>
     /// Builds the whole Dockerfile without network access and runs the image, which takes about 3 minutes on two cores.
     /// </summary>
     /// <returns>The version that the CLI in the image prints.</returns>

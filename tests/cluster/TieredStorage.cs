@@ -30,22 +30,12 @@ public sealed class TieredStorage : IDisposable
     /// <summary>The configuration that gives a <see cref="KafkaBroker"/> this storage.</summary>
     public Dictionary<string, string> BrokerSettings => SettingsFor(JarFile, Folder, "PLAINTEXT");
 
-    /// <summary>Compiles the plugin with the compiler module that Debian's Java runtime includes.</summary>
+    /// <summary>Compiles the plugin.</summary>
     public static async Task<TieredStorage> CreateAsync(KafkaDistribution kafka, CancellationToken cancellationToken)
     {
         var storage = new TieredStorage();
-        var libraries = string.Join(':', Directory.GetFiles(Path.Combine(kafka.Home, "libs"), "kafka-*.jar"));
-        var source = Path.Combine(Checkout.Root, "tests", "cluster", "FolderStorage.java");
-        var classes = storage._folder.CreateFolder("classes");
-        await RunAsync("jdk.compiler/com.sun.tools.javac.Main", "-cp", libraries, "-d", classes, source);
-        await RunAsync("jdk.jartool/sun.tools.jar.Main", "cf", storage.JarFile, "-C", classes, ".");
+        await JavaPlugin.CompileAsync(kafka, "FolderStorage.java", storage.JarFile, cancellationToken);
         return storage;
-
-        async Task RunAsync(string tool, params string[] arguments)
-        {
-            string[] options = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-m", tool];
-            (await ToolRun.RunAsync(kafka.Java, [.. options, .. arguments], cancellationToken)).EnsureSuccess();
-        }
     }
 
     /// <summary>Returns the configuration for a broker that has the plugin and its folder at other paths.</summary>

@@ -168,7 +168,7 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
         );
     }
 
-    private string Manifest(string version, int controllers, int brokers) =>
+    public string Manifest(string version, int controllers, int brokers) =>
         Edit(
             ExpressManifests.All(version, controllers, brokers).Replace(ConfigStart, config, StringComparison.Ordinal)
         );

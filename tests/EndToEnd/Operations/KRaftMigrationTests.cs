@@ -136,7 +136,9 @@ public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper
         await admin.AlterConsumerGroupOffsetsAsync([new("archive", [new TopicPartitionOffset("parcels", 0, 1)])]);
     }
 
-    /// <summary>Anna's list of topics shows that her password works, and that her ACL is the only one that she has.</summary>
+    /// <summary>
+    /// Anna's list of topics shows that her password works, and that her ACL is the only one that she has.
+    /// </summary>
     private static async Task<string[]> DescribeStateAsync(ExpressCluster express, IAdminClient admin)
     {
         const string Client = """

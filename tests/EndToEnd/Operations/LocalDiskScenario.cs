@@ -22,7 +22,10 @@ internal sealed class LocalDiskScenario(
 )
 {
     public const string Volume = "{id: 0, size: 1Gi}";
-    private const string Version = "4.3.1";
+    private const string Newest = "4.3.1";
+
+    /// <summary>The Kafka version in the next commit.</summary>
+    public string Version { get; set; } = Newest;
 
     public ExpressCluster Express => express;
 
@@ -35,7 +38,8 @@ internal sealed class LocalDiskScenario(
         ITestOutputHelper output,
         string spec,
         Func<LocalDiskScenario, Task> scenario,
-        string volume = "{id: 0, size: 1Gi, class: local}"
+        string volume = "{id: 0, size: 1Gi, class: local}",
+        string version = Newest
     )
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
@@ -45,11 +49,11 @@ internal sealed class LocalDiskScenario(
         express.Edit = manifests => manifests.Replace(Volume, volume, StringComparison.Ordinal);
         try
         {
-            await express.StartAsync(Version);
+            await express.StartAsync(version, Newest);
             using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap })
                 .SetLogHandler((_, _) => { })
                 .Build();
-            await scenario(new LocalDiskScenario(platform, express, admin, output));
+            await scenario(new LocalDiskScenario(platform, express, admin, output) { Version = version });
             var report = await express.Load.StopAsync();
             output.WriteLine($"{report}");
             report.AssertRecordsIntact();

@@ -1,0 +1,139 @@
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using Xunit.Abstractions;
+
+namespace GitOpsKafka.Tests.EndToEnd.Operations;
+
+[Collection(RealPlatformCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class ConnectorOffsetTests(RealPlatform platform, ITestOutputHelper output)
+{
+    private const string Image = "gitopskafka.local/connect-file:1";
+    private const string Connector = "kafkaconnector/lines";
+    private const string Reset = "offsets: {id: again, action: reset}";
+    private const int Lines = 10;
+
+    private Kcat Topic =>
+        new(new ClientConfig { BootstrapServers = "orders-bootstrap.streaming.svc:9092" }, "lines", platform.Cluster);
+
+    [SkippableFact]
+    public async Task Source_from_a_plugin_image_is_reset_once_although_its_resource_is_recreated()
+    {
+        Skip.If(platform.SkipReason is not null, platform.SkipReason);
+        Skip.IfNot(platform.Cluster.IsLocal, "This test loads an image on the harness's own nodes.");
+        await platform.EnsureOrdersClusterAsync();
+        await LoadPluginAsync();
+        try
+        {
+            await PushAsync("");
+            await WaitForRecordsAsync(Lines);
+            await Eventually.TrueAsync(
+                async () => (await ListOffsetsAsync()).Contains("position: 70"),
+                "the stored offset"
+            );
+
+            await PushAsync(Reset, "logging: {loggers: {org.apache.kafka.connect.file: TRACE} }");
+            await WaitForRecordsAsync(2 * Lines);
+            await Eventually.TrueAsync(
+                async () => (await KubectlAsync("logs", "--since=3s", "lines-connect-0")).Contains("] TRACE "),
+                "the new log level"
+            );
+
+            await KubectlAsync("delete", Connector);
+            await platform.WaitForConditionAsync(Connector, "True");
+            await Task.Delay(TimeSpan.FromSeconds(10));
+            Assert.Equal(2 * Lines, (await Topic.ReadAsync(2 * Lines)).Count);
+
+            await PushAsync(
+                "offsets: {id: last, action: alter, offsets: [{partition: {filename: /opt/kafka/plugins/file/lines}, "
+                    + "offset: {position: 56} }] }"
+            );
+            await WaitForRecordsAsync((2 * Lines) + 2);
+            Assert.Contains("reset all offsets of connector lines", await platform.AuditAsync("list", "-o", "json"));
+        }
+        catch
+        {
+            output.WriteLine(await KubectlAsync("get", "kafkaconnectors,kafkaconnects", "-o", "yaml"));
+            output.WriteLine(platform.Worker.LogTail());
+            throw;
+        }
+        finally
+        {
+            await platform.RemoveAsync("lines.yaml");
+        }
+
+        await Eventually.TrueAsync(
+            async () => !(await platform.Pods.GetUidsAsync()).ContainsKey("lines-connect-0"),
+            "the Connect worker to be deleted",
+            TimeSpan.FromMinutes(3)
+        );
+    }
+
+    private async Task LoadPluginAsync()
+    {
+        using var folder = new TempFolder("plugin");
+        File.Copy(
+            Path.Combine(TestDependencies.WithNodes.Kafka("4.3.1").Home, "libs", "connect-file-4.3.1.jar"),
+            folder.File("connect-file.jar")
+        );
+        await File.WriteAllLinesAsync(
+            folder.File("lines"),
+            Enumerable.Range(0, Lines).Select(number => $"line {number}")
+        );
+        await platform.Cluster.LoadPluginImageAsync(Image, folder.Path, default);
+    }
+
+    private async Task WaitForRecordsAsync(int count)
+    {
+        await platform.WaitForConditionAsync(Connector, "True");
+        Assert.Equal(count, (await Topic.ReadAsync(count)).Count);
+    }
+
+    private Task<string> KubectlAsync(params string[] arguments) =>
+        platform.Cluster.Kubectl.GetAsync(default, ["-n", "streaming", .. arguments]);
+
+    private async Task<string> ListOffsetsAsync()
+    {
+        var command = platform.Cluster.WithClusterDns(
+            "dotnet",
+            Checkout.GetProgramPath("cli"),
+            "offsets",
+            Connector,
+            "-n",
+            "streaming",
+            "--kubeconfig",
+            platform.Cluster.KubeconfigPath
+        );
+        return (await ToolRun.RunAsync(command[0], command.Skip(1), default)).EnsureSuccess().Output;
+    }
+
+    private Task PushAsync(string offsets, string logging = "") =>
+        platform.PushAsync(
+            "lines.yaml",
+            $$"""
+            {{OrdersManifests.Topic("lines")}}
+            ---
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaConnect
+            metadata: {name: lines, namespace: streaming}
+            spec:
+              clusterRef: {name: orders}
+              pluginImages: [{name: file, image: "{{Image}}", path: /plugins}]
+              config: {offset.storage.partitions: 1, status.storage.partitions: 1, offset.flush.interval.ms: 500}
+              resources: {requests: {cpu: 50m, memory: 384Mi} }
+              jvm: {heap: 256Mi}
+              {{logging}}
+            ---
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaConnector
+            metadata: {name: lines, namespace: streaming}
+            spec:
+              connectRef: {name: lines}
+              class: org.apache.kafka.connect.file.FileStreamSourceConnector
+              config: {topic: lines, file: /opt/kafka/plugins/file/lines}
+              {{offsets}}
+            """
+        );
+}

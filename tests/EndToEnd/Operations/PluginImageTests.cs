@@ -1,0 +1,194 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Confluent.Kafka;
+using Confluent.Kafka.Admin;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using Xunit.Abstractions;
+
+namespace GitOpsKafka.Tests.EndToEnd.Operations;
+
+[Collection(RealPlatformCollection.Name)]
+[Trait("Category", "Soak")]
+public sealed class PluginImageTests(RealPlatform platform, ITestOutputHelper output)
+{
+    private const string Image = "gitopskafka.local/plugins:1";
+    private const int Partitions = 6;
+    private const int Records = 1000 * Partitions;
+
+    private const string Plugins = $$"""
+          pluginImages:
+            - {name: tiered, image: "{{Image}}", path: /plugins/tiered}
+            - {name: authorizer, image: "{{Image}}", path: /plugins/authorizer}
+          tieredStorage: {className: gitopskafka.tests.FolderStorage, plugin: tiered, config: {folder: /remote} }
+          authorization: {type: custom, className: gitopskafka.tests.AnnouncingAuthorizer, superUsers: [ANONYMOUS]}
+          listeners:
+            - {name: scram, port: 9093, authentication: {type: scram-sha-512} }
+
+        """;
+
+    private const string Config =
+        "config: {remote.log.manager.task.interval.ms: 500, log.initial.task.delay.ms: 500, "
+        + "log.retention.check.interval.ms: 500, rlmm.config.remote.log.metadata.topic.num.partitions: 1, default.";
+
+    private const string Brokers = """
+          brokers:
+            replicas: 3
+            logging: {format: json}
+            template:
+              probes: {liveness: {timeoutSeconds: 9} }
+              extraVolumes: [{name: remote, persistentVolumeClaim: {claimName: remote} }]
+              extraVolumeMounts: [{name: remote, mountPath: /remote}]
+        """;
+
+    [SkippableFact]
+    public Task Tiered_records_survive_a_scale_out_and_an_upgrade_and_are_backed_up() =>
+        LocalDiskScenario.RunAsync(
+            platform,
+            output,
+            "internalTls: true",
+            async scenario =>
+            {
+                using var folder = new TempFolder("plugins");
+                await LoadPluginsAsync(folder.CreateFolder("image"));
+                await CreateSharedVolumeAsync(folder.CreateFolder("remote"));
+                await scenario.PushAsync(manifests =>
+                    manifests
+                        .Replace("  listeners:\n", Plugins)
+                        .Replace("  brokers:\n    replicas: 3", Brokers)
+                        .Replace("config: {default.", Config)
+                        .Replace("heap: 256Mi", "heap: 256Mi, options: ['-Dannouncement=$(id)']")
+                );
+                await scenario.WaitUntilReadyAsync("the plugins");
+                await AssertLogsAsync(scenario);
+
+                var settings = new Dictionary<string, string>(TieredStorage.TopicSettings);
+                await scenario.Admin.CreateTopicsAsync([
+                    new TopicSpecification
+                    {
+                        Name = "letters",
+                        NumPartitions = Partitions,
+                        ReplicationFactor = 3,
+                        Configs = settings,
+                    },
+                ]);
+                await BulkRecords.WriteAsync(scenario.Express.Bootstrap, "letters", Partitions, Records);
+                await scenario.MeasureAsync("the segments to leave the brokers", () => IsOffloadedAsync(scenario));
+
+                await AssertPlanCountsLocalBytesAsync(scenario);
+                await scenario.PushAsync(ScaleOut);
+                await scenario.WaitUntilReadyAsync("the scale-out");
+                scenario.Version = "4.3.1";
+                await scenario.PushAsync(manifests => manifests);
+                await scenario.Express.WaitForMetadataVersionAsync("4.3-IV0");
+                await scenario.WaitUntilReadyAsync("the upgrade");
+
+                var client = new ClientConfig { BootstrapServers = scenario.Express.Bootstrap };
+                var read = await new Kcat(client, "letters").ReadAsync(Records);
+                Assert.Equal(
+                    Enumerable.Range(0, Records),
+                    read.Select(record => int.Parse(record.Split(' ')[1])).Order()
+                );
+                Assert.Equal(Records, await BackUpAsync(scenario.Express.Bootstrap, folder.CreateFolder("backup")));
+            },
+            version: "4.2.1"
+        );
+
+    private static string ScaleOut(string manifests) =>
+        manifests.Replace("  brokers:\n    replicas: 3", "  brokers:\n    replicas: 4");
+
+    private static async Task AssertLogsAsync(LocalDiskScenario scenario)
+    {
+        const string Announcement = "authorizer loaded with $(id)";
+        var lines = (await scenario.KubectlAsync("logs", "express-brokers-0")).Split('\n');
+        var entries = lines.Where(line => line.StartsWith('{')).Select(line => JsonElement.Parse(line)).ToList();
+
+        Assert.Contains(Announcement, lines);
+        Assert.Contains(Announcement, await scenario.KubectlAsync("logs", "express-controllers-0"));
+        Assert.Contains(entries, entry => entry.Text("message")!.Contains("values: \n"));
+        Assert.InRange(lines.Length - entries.Count, 0, 10);
+    }
+
+    private static async Task<bool> IsOffloadedAsync(LocalDiskScenario scenario)
+    {
+        const string Count = "ls /var/lib/kafka/data-0/logs/letters-*/*.log | wc -l";
+        var counts = await Task.WhenAll(
+            Enumerable
+                .Range(0, 3)
+                .Select(id => scenario.Express.Pods.ExecAsync($"express-brokers-{id}", null, "sh", "-c", Count))
+        );
+        return counts.All(count => int.Parse(count) <= 2 * Partitions);
+    }
+
+    private static async Task<int> BackUpAsync(string bootstrap, string folder)
+    {
+        string[] arguments =
+        [
+            "backup",
+            "create",
+            "--bootstrap-servers",
+            bootstrap,
+            "--to",
+            folder,
+            "--include-topic",
+            "letters",
+            "--verify",
+            "-o",
+            "json",
+        ];
+        var run = await ToolRun.RunAsync("dotnet", [Checkout.GetProgramPath("cli"), .. arguments], default);
+        return JsonElement.Parse(run.EnsureSuccess().Output).GetProperty("records").GetInt32();
+    }
+
+    /// <summary>At least four of the 18 replicas move, and each has 10 MB with its remote segments.</summary>
+    private async Task AssertPlanCountsLocalBytesAsync(LocalDiskScenario scenario)
+    {
+        var plan = await platform.PlanAsync(
+            "express.yaml",
+            ScaleOut(scenario.Express.Manifest(scenario.Version, 3, 3))
+        );
+        var size = Regex.Match($"{plan}", @"move \d+ replicas[^""]*?\(([\d.]+) (B|KiB|MiB)\)");
+        output.WriteLine(size.Value);
+        Assert.True(
+            size.Success && (size.Groups[2].Value != "MiB" || double.Parse(size.Groups[1].Value) < 15),
+            $"{plan}"
+        );
+    }
+
+    private async Task LoadPluginsAsync(string folder)
+    {
+        var kafka = TestDependencies.WithNodes.Kafka("4.2.1");
+        foreach (
+            var (name, source) in new[]
+            {
+                ("tiered", "FolderStorage.java"),
+                ("authorizer", "AnnouncingAuthorizer.java"),
+            }
+        )
+        {
+            var jar = Path.Combine(Directory.CreateDirectory(Path.Combine(folder, name)).FullName, "plugin.jar");
+            await JavaPlugin.CompileAsync(kafka, source, jar, default);
+        }
+
+        await platform.Cluster.LoadPluginImageAsync(Image, folder, default);
+    }
+
+    /// <summary>All nodes run on this machine, so they share a host path.</summary>
+    private async Task CreateSharedVolumeAsync(string folder)
+    {
+        (await ToolRun.RunAsync("chmod", ["777", folder], default)).EnsureSuccess();
+        var volume = $$"""
+            apiVersion: v1
+            kind: PersistentVolume
+            metadata: {name: remote}
+            spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteMany], storageClassName: remote, hostPath: {path: {{folder}} } }
+            ---
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: remote, namespace: express}
+            spec: {accessModes: [ReadWriteMany], storageClassName: remote, volumeName: remote, resources: {requests: {storage: 1Gi} } }
+            """;
+        (await platform.Cluster.Kubectl.ApplyAsync(volume, default)).EnsureSuccess();
+    }
+}
