@@ -545,6 +545,94 @@ spec:
                     description: Priority class of the pods.
                     type: string
                     maxLength: 253
+                  probes:
+                    description: Overrides the timing of the probes of the main container.
+                    type: object
+                    properties:
+                      liveness:
+                        description: The liveness probe, which begins after the startup probe has succeeded.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                      readiness:
+                        description: The readiness probe.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                      startup:
+                        description: The startup probe. The container restarts if it has not started after periodSeconds times failureThreshold.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
                   securityContext:
                     description: Security context of the pod, merged into the defaults field by field.
                     type: object

@@ -230,6 +230,46 @@ spec:
                     - rule: "type(self) == int ? self >= 33554432 : quantity(self).compareTo(quantity('32Mi')) >= 0"
                       message: must be at least 32Mi; the suffix m means thousandths, and M means millions [CN-13]
                       reason: FieldValueInvalid
+                  options:
+                    description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                    type: array
+                    items:
+                      type: string
+                    maxItems: 64
+                    x-kubernetes-list-type: atomic
+              logging:
+                description: Log levels and format. A level changes without a restart.
+                type: object
+                properties:
+                  format:
+                    description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                    type: string
+                    enum:
+                    - text
+                    - json
+                  level:
+                    description: Level of all loggers that have no level of their own. Defaults to INFO.
+                    type: string
+                    enum:
+                    - FATAL
+                    - ERROR
+                    - WARN
+                    - INFO
+                    - DEBUG
+                    - TRACE
+                  loggers:
+                    description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                    type: object
+                    additionalProperties:
+                      type: string
+                      enum:
+                      - FATAL
+                      - ERROR
+                      - WARN
+                      - INFO
+                      - DEBUG
+                      - TRACE
+                    maxProperties: 64
               metrics:
                 description: Configures the Prometheus JMX exporter, which is disabled by default. Supported only for a KafkaConnect. Karapace serves /metrics on its own port.
                 type: object
@@ -270,6 +310,41 @@ spec:
                 type: string
                 minLength: 1
                 maxLength: 249
+              pluginImages:
+                description: Plugins whose files are in OCI images.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    delivery:
+                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35 or the feature gate ImageVolume.
+                      default: InitContainer
+                      type: string
+                      enum:
+                      - InitContainer
+                      - ImageVolume
+                    image:
+                      description: Image with a fixed tag or digest.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                    name:
+                      description: Name of the plugin. Its files appear in /opt/kafka/plugins/<name>. Must be unique in the list.
+                      type: string
+                      maxLength: 48
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    path:
+                      description: Absolute path of the directory with the JAR files in the image. An image volume can omit it to use the root.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                  required:
+                  - image
+                  - name
+                maxItems: 64
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - name
               plugins:
                 description: Plugins that each pod downloads at startup, in addition to those in /opt/kafka/plugins in the image.
                 type: array
@@ -503,6 +578,94 @@ spec:
                     description: Priority class of the pods.
                     type: string
                     maxLength: 253
+                  probes:
+                    description: Overrides the timing of the probes of the main container.
+                    type: object
+                    properties:
+                      liveness:
+                        description: The liveness probe, which begins after the startup probe has succeeded.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                      readiness:
+                        description: The readiness probe.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                      startup:
+                        description: The startup probe. The container restarts if it has not started after periodSeconds times failureThreshold.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
                   securityContext:
                     description: Security context of the pod, merged into the defaults field by field.
                     type: object

@@ -277,6 +277,13 @@ spec:
                     maxLength: 32
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
+                  options:
+                    description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                    type: array
+                    items:
+                      type: string
+                    maxItems: 64
+                    x-kubernetes-list-type: atomic
               maxRequestBytes:
                 description: Maximum HTTP request size in bytes, as a Kubernetes quantity such as 1Mi. Defaults to Karapace's own limit.
                 anyOf:
@@ -501,6 +508,94 @@ spec:
                     description: Priority class of the pods.
                     type: string
                     maxLength: 253
+                  probes:
+                    description: Overrides the timing of the probes of the main container.
+                    type: object
+                    properties:
+                      liveness:
+                        description: The liveness probe, which begins after the startup probe has succeeded.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                      readiness:
+                        description: The readiness probe.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                      startup:
+                        description: The startup probe. The container restarts if it has not started after periodSeconds times failureThreshold.
+                        type: object
+                        properties:
+                          failureThreshold:
+                            description: Number of consecutive failed attempts after which the probe fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 100000
+                          initialDelaySeconds:
+                            description: Time in seconds before the first attempt. By default, there is no delay.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 86400
+                          periodSeconds:
+                            description: Time in seconds between two attempts.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
+                          timeoutSeconds:
+                            description: Time in seconds after which an attempt fails.
+                            type: integer
+                            format: int32
+                            minimum: 1
+                            maximum: 3600
                   securityContext:
                     description: Security context of the pod, merged into the defaults field by field.
                     type: object

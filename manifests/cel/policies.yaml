@@ -173,7 +173,7 @@ spec:
   validations:
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || !has(oldObject.status) || !has(oldObject.status.quorumVersion) || oldObject.status.quorumVersion != 0"
     message: "spec.controllers.replicas: Forbidden: a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh [KC-007]"
-  - expression: has(object.spec.controllers) == has(oldObject.spec.controllers)
+  - expression: has(object.spec.controllers) == has(oldObject.spec.controllers) || has(object.spec.zookeeper) != has(oldObject.spec.zookeeper)
     message: "spec.controllers: Forbidden: would replace all voters at the same time; create a new cluster and move the data [KC-008]"
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || object.spec.controllers.replicas >= 3 && oldObject.spec.controllers.replicas >= 3"
     messageExpression: "'spec.controllers.replicas: Invalid value: cannot change from %d: a quorum can be scaled only if it has at least three voters before and after the change [KC-008]'.format([oldObject.spec.controllers.replicas])"
@@ -187,10 +187,12 @@ spec:
     messageExpression: "'spec.zookeeper.storage: Forbidden: cannot change from \"%s\" [KC-030]'.format([has(oldObject.spec.zookeeper.storage) ? 'persistent' : 'ephemeral'])"
   - expression: object.spec.internalTls == oldObject.spec.internalTls
     message: "spec.internalTls: Forbidden: cannot change after creation; create a new cluster and move the data [KC-102]"
-  - expression: has(object.spec.zookeeper) == has(oldObject.spec.zookeeper)
-    messageExpression: "'spec.zookeeper: Forbidden: cannot be %s after creation; create a new cluster and move the data [KC-112]'.format([has(object.spec.zookeeper) ? 'added' : 'removed'])"
   - expression: "!has(object.spec.zookeeper) || !has(oldObject.spec.zookeeper) || object.spec.zookeeper.replicas == oldObject.spec.zookeeper.replicas"
     messageExpression: "'spec.zookeeper.replicas: Invalid value: cannot change from %d: servers of a running ensemble cannot be added or removed yet [KC-113]'.format([oldObject.spec.zookeeper.replicas])"
+  - expression: "has(object.spec.zookeeper) || !has(oldObject.spec.zookeeper) || has(object.spec.controllers) && has(object.spec.controllers.storage) && object.spec.version.startsWith('3.')"
+    message: "spec.zookeeper: Forbidden: can be removed only for a migration, which needs spec.controllers with storage and a Kafka version before 4.0 [KC-112]"
+  - expression: "!has(object.spec.zookeeper) || has(oldObject.spec.zookeeper) || has(oldObject.spec.controllers) && has(oldObject.status) && has(oldObject.status.readyZookeeper)"
+    message: "spec.zookeeper: Forbidden: can be added only to roll back a migration that is not finalized; create a new cluster and move the data [KC-112]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -363,6 +363,61 @@ spec:
                 - ConfluentCloud
                 - Aiven
                 - Redpanda
+              quotas:
+                description: Default quotas, and quotas of client IDs and addresses. The quotas of a named user belong in its KafkaUser.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    clientId:
+                      description: A client ID, or <default> for each client ID without a quota.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                    connectionCreationRate:
+                      description: Maximum new connections per second to each broker. Only an ip has this quota.
+                      type: integer
+                      format: int32
+                      minimum: 1
+                      maximum: 1000000
+                    consumerByteRate:
+                      description: Maximum bytes per second fetched from each broker, as a Kubernetes quantity such as 20Mi.
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      maxLength: 32
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-int-or-string: true
+                    controllerMutationRate:
+                      description: Maximum number of partitions created or deleted per second.
+                      type: number
+                      minimum: 0
+                      maximum: 1000000
+                    ip:
+                      description: An IP address, or <default>. Cannot be combined with user or clientId.
+                      type: string
+                      minLength: 1
+                      maxLength: 64
+                    producerByteRate:
+                      description: Maximum bytes per second produced to each broker, as a Kubernetes quantity such as 10Mi.
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      maxLength: 32
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-int-or-string: true
+                    requestPercentage:
+                      description: Maximum request handling time on each broker, as a percentage of one thread.
+                      type: number
+                      minimum: 0
+                      maximum: 1000000
+                    user:
+                      description: A user name, which needs a clientId, or <default> for each user without a quota.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                maxItems: 1000
+                x-kubernetes-list-type: atomic
               tenants:
                 description: Other namespaces whose topics and users can reference this cluster, and their limits. If omitted, only resources in the namespace of the cluster can reference it.
                 type: array

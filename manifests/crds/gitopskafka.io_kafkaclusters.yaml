@@ -62,6 +62,11 @@ spec:
                 description: Enables authorization with ACLs. If omitted, all clients are allowed all operations.
                 type: object
                 properties:
+                  className:
+                    description: Java class of a custom authorizer. It must allow everything to the principals in super.users.
+                    type: string
+                    minLength: 1
+                    maxLength: 512
                   superUsers:
                     description: Principals that are allowed all operations, without the "User:" prefix.
                     type: array
@@ -70,11 +75,12 @@ spec:
                     maxItems: 64
                     x-kubernetes-list-type: atomic
                   type:
-                    description: Authorizer type. The only value is simple, which uses Kafka's built-in ACLs.
+                    description: Either simple, which uses Kafka's built-in ACLs, or custom, which uses the plugin in className.
                     default: simple
                     type: string
                     enum:
                     - simple
+                    - custom
               brokerPools:
                 description: Further groups of brokers, each with its own size, resources, storage and scheduling. A pool inherits nothing from spec.brokers. The brokers of a removed pool are drained first.
                 type: array
@@ -99,6 +105,46 @@ spec:
                           maxLength: 32
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-int-or-string: true
+                        options:
+                          description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                          type: array
+                          items:
+                            type: string
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
+                    logging:
+                      description: Log levels and format. A level changes without a restart, except on ZooKeeper servers.
+                      type: object
+                      properties:
+                        format:
+                          description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                          type: string
+                          enum:
+                          - text
+                          - json
+                        level:
+                          description: Level of all loggers that have no level of their own. Defaults to INFO.
+                          type: string
+                          enum:
+                          - FATAL
+                          - ERROR
+                          - WARN
+                          - INFO
+                          - DEBUG
+                          - TRACE
+                        loggers:
+                          description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                          type: object
+                          additionalProperties:
+                            type: string
+                            enum:
+                            - FATAL
+                            - ERROR
+                            - WARN
+                            - INFO
+                            - DEBUG
+                            - TRACE
+                          maxProperties: 64
                     name:
                       description: Name of the pool. Its pods are named <cluster>-brokers-<name>-<number>.
                       type: string
@@ -371,6 +417,94 @@ spec:
                           description: Priority class of the pods.
                           type: string
                           maxLength: 253
+                        probes:
+                          description: Overrides the timing of the probes of the main container.
+                          type: object
+                          properties:
+                            liveness:
+                              description: The liveness probe, which begins after the startup probe has succeeded.
+                              type: object
+                              properties:
+                                failureThreshold:
+                                  description: Number of consecutive failed attempts after which the probe fails.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 100000
+                                initialDelaySeconds:
+                                  description: Time in seconds before the first attempt. By default, there is no delay.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 86400
+                                periodSeconds:
+                                  description: Time in seconds between two attempts.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 3600
+                                timeoutSeconds:
+                                  description: Time in seconds after which an attempt fails.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 3600
+                            readiness:
+                              description: The readiness probe.
+                              type: object
+                              properties:
+                                failureThreshold:
+                                  description: Number of consecutive failed attempts after which the probe fails.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 100000
+                                initialDelaySeconds:
+                                  description: Time in seconds before the first attempt. By default, there is no delay.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 86400
+                                periodSeconds:
+                                  description: Time in seconds between two attempts.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 3600
+                                timeoutSeconds:
+                                  description: Time in seconds after which an attempt fails.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 3600
+                            startup:
+                              description: The startup probe. The container restarts if it has not started after periodSeconds times failureThreshold.
+                              type: object
+                              properties:
+                                failureThreshold:
+                                  description: Number of consecutive failed attempts after which the probe fails.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 100000
+                                initialDelaySeconds:
+                                  description: Time in seconds before the first attempt. By default, there is no delay.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 86400
+                                periodSeconds:
+                                  description: Time in seconds between two attempts.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 3600
+                                timeoutSeconds:
+                                  description: Time in seconds after which an attempt fails.
+                                  type: integer
+                                  format: int32
+                                  minimum: 1
+                                  maximum: 3600
                         securityContext:
                           description: Security context of the pod, merged into the defaults field by field.
                           type: object
@@ -459,6 +593,46 @@ spec:
                         maxLength: 32
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
+                      options:
+                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                        type: array
+                        items:
+                          type: string
+                        maxItems: 64
+                        x-kubernetes-list-type: atomic
+                  logging:
+                    description: Log levels and format. A level changes without a restart, except on ZooKeeper servers.
+                    type: object
+                    properties:
+                      format:
+                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                        type: string
+                        enum:
+                        - text
+                        - json
+                      level:
+                        description: Level of all loggers that have no level of their own. Defaults to INFO.
+                        type: string
+                        enum:
+                        - FATAL
+                        - ERROR
+                        - WARN
+                        - INFO
+                        - DEBUG
+                        - TRACE
+                      loggers:
+                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                        type: object
+                        additionalProperties:
+                          type: string
+                          enum:
+                          - FATAL
+                          - ERROR
+                          - WARN
+                          - INFO
+                          - DEBUG
+                          - TRACE
+                        maxProperties: 64
                   replicas:
                     description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
                     default: 3
@@ -725,6 +899,94 @@ spec:
                         description: Priority class of the pods.
                         type: string
                         maxLength: 253
+                      probes:
+                        description: Overrides the timing of the probes of the main container.
+                        type: object
+                        properties:
+                          liveness:
+                            description: The liveness probe, which begins after the startup probe has succeeded.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                          readiness:
+                            description: The readiness probe.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                          startup:
+                            description: The startup probe. The container restarts if it has not started after periodSeconds times failureThreshold.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
                       securityContext:
                         description: Security context of the pod, merged into the defaults field by field.
                         type: object
@@ -798,7 +1060,7 @@ spec:
                   maxProperties: 0
                   x-kubernetes-preserve-unknown-fields: true
               controllers:
-                description: Dedicated KRaft controllers. If omitted in a KRaft cluster, every broker is also a controller, which is intended for development. Cannot be added or removed after creation.
+                description: Dedicated KRaft controllers. If omitted in a KRaft cluster, every broker is also a controller, which is intended for development. Can be added after creation only in place of spec.zookeeper.
                 type: object
                 properties:
                   jvm:
@@ -813,6 +1075,46 @@ spec:
                         maxLength: 32
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
+                      options:
+                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                        type: array
+                        items:
+                          type: string
+                        maxItems: 64
+                        x-kubernetes-list-type: atomic
+                  logging:
+                    description: Log levels and format. A level changes without a restart, except on ZooKeeper servers.
+                    type: object
+                    properties:
+                      format:
+                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                        type: string
+                        enum:
+                        - text
+                        - json
+                      level:
+                        description: Level of all loggers that have no level of their own. Defaults to INFO.
+                        type: string
+                        enum:
+                        - FATAL
+                        - ERROR
+                        - WARN
+                        - INFO
+                        - DEBUG
+                        - TRACE
+                      loggers:
+                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                        type: object
+                        additionalProperties:
+                          type: string
+                          enum:
+                          - FATAL
+                          - ERROR
+                          - WARN
+                          - INFO
+                          - DEBUG
+                          - TRACE
+                        maxProperties: 64
                   replicas:
                     description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
                     default: 3
@@ -1079,6 +1381,94 @@ spec:
                         description: Priority class of the pods.
                         type: string
                         maxLength: 253
+                      probes:
+                        description: Overrides the timing of the probes of the main container.
+                        type: object
+                        properties:
+                          liveness:
+                            description: The liveness probe, which begins after the startup probe has succeeded.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                          readiness:
+                            description: The readiness probe.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                          startup:
+                            description: The startup probe. The container restarts if it has not started after periodSeconds times failureThreshold.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
                       securityContext:
                         description: Security context of the pod, merged into the defaults field by field.
                         type: object
@@ -1317,7 +1707,7 @@ spec:
                       required:
                       - type
                     external:
-                      description: Options for a listener that is exposed outside the Kubernetes cluster.
+                      description: Options for a listener of any type except internal.
                       type: object
                       properties:
                         addressType:
@@ -1330,29 +1720,29 @@ spec:
                           - InternalDNS
                           - Hostname
                         advertisedPort:
-                          description: Port that is advertised to clients. Defaults to 443 for ingress, and otherwise to the port that Kubernetes assigns.
+                          description: Port that is advertised to clients. Defaults to 443 for ingress, route and tlsroute, and otherwise to the port that Kubernetes assigns.
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 65535
                         annotations:
-                          description: Annotations of the Services or Ingresses. In a value, {id} is replaced with the broker ID; the bootstrap Service or Ingress does not get such an annotation.
+                          description: Annotations of the Services, Ingresses or routes. In a value, {id} is replaced with the broker ID; the bootstrap object does not get such an annotation.
                           type: object
                           additionalProperties:
                             type: string
                           maxProperties: 64
                         bootstrapAnnotations:
-                          description: Annotations of the bootstrap Service or Ingress only. They override entries in the annotations field.
+                          description: Annotations of the bootstrap Service, Ingress or route only. They override entries in the annotations field.
                           type: object
                           additionalProperties:
                             type: string
                           maxProperties: 64
                         bootstrapHost:
-                          description: Bootstrap host name, reported in the status and added to the brokers' certificates. Required for ingress. Defaults to the address that Kubernetes assigns.
+                          description: Bootstrap host name, reported in the status and added to the brokers' certificates. Required for ingress and tlsroute. Defaults to the address that Kubernetes assigns.
                           type: string
                           maxLength: 253
                         brokerHost:
-                          description: Host name of each broker, where {id} is the broker ID, such as broker-{id}.kafka.example.com. Required for ingress. Defaults to the address that Kubernetes assigns.
+                          description: Host name of each broker, where {id} is the broker ID, such as broker-{id}.kafka.example.com. Required for ingress and tlsroute. Defaults to the address that Kubernetes assigns.
                           type: string
                           maxLength: 253
                         brokerNodePort:
@@ -1361,6 +1751,51 @@ spec:
                           format: int32
                           minimum: 1
                           maximum: 65535
+                        brokers:
+                          description: Values for single brokers, which take precedence over the other fields.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              advertisedPort:
+                                description: Port that the broker advertises.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 65535
+                              annotations:
+                                description: Further annotations of the broker's Service, Ingress or route.
+                                type: object
+                                additionalProperties:
+                                  type: string
+                                maxProperties: 64
+                              host:
+                                description: Host that the broker advertises, and that its Ingress or route has.
+                                type: string
+                                minLength: 1
+                                maxLength: 253
+                              id:
+                                description: ID of the broker. Must be unique in the list.
+                                type: integer
+                                format: int32
+                                minimum: 0
+                                maximum: 200000
+                              loadBalancerIP:
+                                description: Address that the broker's Service requests, for a loadbalancer listener.
+                                type: string
+                                maxLength: 64
+                              nodePort:
+                                description: Node port of the broker's Service, for a nodeport listener.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 65535
+                            required:
+                            - id
+                          maxItems: 1000
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys:
+                          - id
                         certificateAndKey:
                           description: Server certificate to use instead of those issued by the cluster CA, such as a certificate from a public CA. Requires tls.
                           type: object
@@ -1389,12 +1824,41 @@ spec:
                           description: Load balancer class or ingress class. The load balancer class is immutable.
                           type: string
                           maxLength: 253
+                        loadBalancerIP:
+                          description: Address that the bootstrap Service of a loadbalancer listener requests.
+                          type: string
+                          maxLength: 64
                         nodePort:
                           description: Node port of the bootstrap Service of a nodeport listener. If omitted, Kubernetes assigns a port.
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 65535
+                        parentRefs:
+                          description: The gateways that serve the routes of a tlsroute listener.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                description: Name of the Gateway.
+                                type: string
+                                maxLength: 253
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                              namespace:
+                                description: Namespace of the Gateway. Defaults to the namespace of the cluster.
+                                type: string
+                                maxLength: 63
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                              sectionName:
+                                description: Name of the Gateway's listener, which must have the TLS mode Passthrough. Defaults to all listeners.
+                                type: string
+                                maxLength: 253
+                                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                            required:
+                            - name
+                          maxItems: 32
+                          x-kubernetes-list-type: atomic
                         sourceRanges:
                           description: CIDR ranges from which the load balancers accept connections, such as 10.0.0.0/8.
                           type: array
@@ -1526,7 +1990,7 @@ spec:
                       default: false
                       type: boolean
                     type:
-                      description: "How the listener is exposed: internal, nodeport, loadbalancer or ingress."
+                      description: "How the listener is exposed: internal, cluster-ip, nodeport, loadbalancer, ingress, route or tlsroute."
                       default: internal
                       type: string
                       enum:
@@ -1534,6 +1998,9 @@ spec:
                       - nodeport
                       - loadbalancer
                       - ingress
+                      - cluster-ip
+                      - route
+                      - tlsroute
                   required:
                   - name
                   - port
@@ -1700,12 +2167,102 @@ spec:
                         minLength: 2
                         maxLength: 16
                         pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
+              pluginImages:
+                description: Plugins for brokers and controllers, such as an authorizer. They are on the class path, except the one that tieredStorage names.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    delivery:
+                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35 or the feature gate ImageVolume.
+                      default: InitContainer
+                      type: string
+                      enum:
+                      - InitContainer
+                      - ImageVolume
+                    image:
+                      description: Image with a fixed tag or digest.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                    name:
+                      description: Name of the plugin. Its files appear in /opt/kafka/plugins/<name>. Must be unique in the list.
+                      type: string
+                      maxLength: 48
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    path:
+                      description: Absolute path of the directory with the JAR files in the image. An image volume can omit it to use the root.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                  required:
+                  - image
+                  - name
+                maxItems: 16
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - name
               profile:
                 description: "Validation profile: development or production. A profile turns some warnings about the cluster and its topics into errors, and production is the stricter one. If omitted, warnings remain warnings."
                 type: string
                 enum:
                 - development
                 - production
+              quotas:
+                description: Default quotas, and quotas of client IDs and addresses. The quotas of a named user belong in its KafkaUser.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    clientId:
+                      description: A client ID, or <default> for each client ID without a quota.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                    connectionCreationRate:
+                      description: Maximum new connections per second to each broker. Only an ip has this quota.
+                      type: integer
+                      format: int32
+                      minimum: 1
+                      maximum: 1000000
+                    consumerByteRate:
+                      description: Maximum bytes per second fetched from each broker, as a Kubernetes quantity such as 20Mi.
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      maxLength: 32
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-int-or-string: true
+                    controllerMutationRate:
+                      description: Maximum number of partitions created or deleted per second.
+                      type: number
+                      minimum: 0
+                      maximum: 1000000
+                    ip:
+                      description: An IP address, or <default>. Cannot be combined with user or clientId.
+                      type: string
+                      minLength: 1
+                      maxLength: 64
+                    producerByteRate:
+                      description: Maximum bytes per second produced to each broker, as a Kubernetes quantity such as 10Mi.
+                      anyOf:
+                      - type: integer
+                      - type: string
+                      maxLength: 32
+                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-int-or-string: true
+                    requestPercentage:
+                      description: Maximum request handling time on each broker, as a percentage of one thread.
+                      type: number
+                      minimum: 0
+                      maximum: 1000000
+                    user:
+                      description: A user name, which needs a clientId, or <default> for each user without a quota.
+                      type: string
+                      minLength: 1
+                      maxLength: 512
+                maxItems: 1000
+                x-kubernetes-list-type: atomic
               rack:
                 description: Enables rack awareness, which spreads brokers across racks and sets broker.rack. Disabled by default.
                 type: object
@@ -1919,6 +2476,35 @@ spec:
                   - namespaces
                 maxItems: 256
                 x-kubernetes-list-type: atomic
+              tieredStorage:
+                description: Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default.
+                type: object
+                properties:
+                  className:
+                    description: Java class of the RemoteStorageManager.
+                    type: string
+                    minLength: 1
+                    maxLength: 512
+                  classPath:
+                    description: Class path of the plugin in a custom image. Use this field instead of plugin.
+                    type: string
+                    minLength: 1
+                    maxLength: 4096
+                  config:
+                    description: Configuration of the plugin, without the prefix rsm.config. Use config providers for secrets.
+                    type: object
+                    additionalProperties:
+                      maxItems: 0
+                      maxProperties: 0
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxProperties: 128
+                  plugin:
+                    description: Name of the entry of spec.pluginImages that contains the class.
+                    type: string
+                    minLength: 1
+                    maxLength: 48
+                required:
+                - className
               upgrade:
                 description: Configures when a Kafka version upgrade starts and how it is finalized.
                 default: {}
@@ -1938,6 +2524,12 @@ spec:
                     enum:
                     - Auto
                     - Manual
+                  migrationSoak:
+                    description: "How long a migration from ZooKeeper to KRaft stays in dual-write mode, such as 72h. The annotation gitopskafka.io/finalize: kraft ends that time. If omitted, the migration waits for the annotation."
+                    type: string
+                    minLength: 2
+                    maxLength: 16
+                    pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   soak:
                     description: How long all nodes must be ready on the new version before the metadata version is raised, such as 24h. If omitted, there is no delay.
                     type: string
@@ -1957,7 +2549,7 @@ spec:
                 maxLength: 32
                 pattern: ^[0-9]+\.[0-9]+\.[0-9]+$
               zookeeper:
-                description: A ZooKeeper ensemble to use instead of KRaft, for Kafka versions before 4.0. Cannot be added or removed after creation.
+                description: A ZooKeeper ensemble to use instead of KRaft, for Kafka versions before 4.0. Replace it with spec.controllers to migrate the cluster to KRaft.
                 type: object
                 properties:
                   config:
@@ -1979,6 +2571,46 @@ spec:
                         maxLength: 32
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
+                      options:
+                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                        type: array
+                        items:
+                          type: string
+                        maxItems: 64
+                        x-kubernetes-list-type: atomic
+                  logging:
+                    description: Log levels and format. A level changes without a restart, except on ZooKeeper servers.
+                    type: object
+                    properties:
+                      format:
+                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                        type: string
+                        enum:
+                        - text
+                        - json
+                      level:
+                        description: Level of all loggers that have no level of their own. Defaults to INFO.
+                        type: string
+                        enum:
+                        - FATAL
+                        - ERROR
+                        - WARN
+                        - INFO
+                        - DEBUG
+                        - TRACE
+                      loggers:
+                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                        type: object
+                        additionalProperties:
+                          type: string
+                          enum:
+                          - FATAL
+                          - ERROR
+                          - WARN
+                          - INFO
+                          - DEBUG
+                          - TRACE
+                        maxProperties: 64
                   replicas:
                     description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
                     default: 3
@@ -2245,6 +2877,94 @@ spec:
                         description: Priority class of the pods.
                         type: string
                         maxLength: 253
+                      probes:
+                        description: Overrides the timing of the probes of the main container.
+                        type: object
+                        properties:
+                          liveness:
+                            description: The liveness probe, which begins after the startup probe has succeeded.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                          readiness:
+                            description: The readiness probe.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                          startup:
+                            description: The startup probe. The container restarts if it has not started after periodSeconds times failureThreshold.
+                            type: object
+                            properties:
+                              failureThreshold:
+                                description: Number of consecutive failed attempts after which the probe fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 100000
+                              initialDelaySeconds:
+                                description: Time in seconds before the first attempt. By default, there is no delay.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 86400
+                              periodSeconds:
+                                description: Time in seconds between two attempts.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
+                              timeoutSeconds:
+                                description: Time in seconds after which an attempt fails.
+                                type: integer
+                                format: int32
+                                minimum: 1
+                                maximum: 3600
                       securityContext:
                         description: Security context of the pod, merged into the defaults field by field.
                         type: object
@@ -2474,6 +3194,9 @@ spec:
                     bootstrapServers:
                       description: Value for the bootstrap.servers client property. Not set until Kubernetes assigns an address.
                       type: string
+                    message:
+                      description: Why clients cannot use the listener yet, such as a route that was rejected. Absent if they can.
+                      type: string
                     name:
                       description: Name of the listener.
                       type: string
@@ -2485,6 +3208,29 @@ spec:
               metadataVersion:
                 description: Metadata version, such as 4.2-IV1, or the inter-broker protocol version in ZooKeeper mode. The cluster cannot be downgraded below this version.
                 type: string
+              migration:
+                description: The migration from ZooKeeper to KRaft, or its rollback. Absent if neither is in progress.
+                type: object
+                properties:
+                  phase:
+                    description: The current phase. The migration can be reverted until the phase is Finalizing.
+                    type: string
+                    enum:
+                    - Preparing
+                    - StartingControllers
+                    - CopyingMetadata
+                    - MigratingBrokers
+                    - DualWrite
+                    - Finalizing
+                    - RemovingZooKeeper
+                    - Completed
+                    - RevertingBrokers
+                    - RemovingControllers
+                    - Reverted
+                  since:
+                    description: When the phase began.
+                    type: string
+                    format: date-time
               nodes:
                 description: Status of each node. Controllers or ZooKeeper servers are listed before brokers, in numerical order.
                 type: array
@@ -2535,7 +3281,7 @@ spec:
                 type: integer
                 format: int32
               readyZookeeper:
-                description: Number of desired ZooKeeper servers that are ready. Set only in ZooKeeper mode.
+                description: Number of desired ZooKeeper servers that are ready. Set while the cluster can use them.
                 type: integer
                 format: int32
               releases:

@@ -22,11 +22,17 @@ rules:
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [list, watch]
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [tlsroutes]
+    verbs: [list, watch]
   - apiGroups: [networking.k8s.io]
     resources: [ingresses, networkpolicies]
     verbs: [list, watch]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
+    verbs: [list, watch]
+  - apiGroups: [route.openshift.io]
+    resources: [routes]
     verbs: [list, watch]
   # END generated
   # It reads a GitSource to remove fields from its status, and records an event if the API server rejects the status.

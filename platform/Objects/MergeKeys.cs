@@ -29,6 +29,8 @@ public static class MergeKeys
         new("secrets", "name"),
         new("imagePullSecrets", "name"),
         new("plugins", "name"),
+        new("pluginImages", "name"),
+        new("brokers", "id"),
         new("references", "name"),
         new("exceptions", "rule"),
     ];

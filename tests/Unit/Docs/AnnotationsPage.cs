@@ -182,6 +182,22 @@ internal static class AnnotationsPage
             "KafkaCluster",
             "Records that the last change of the spec removes parts of a pod template.",
         ],
+        ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
+        [
+            "gitopskafka.io/log-levels",
+            "Kafka or Kafka Connect pod",
+            "Records that the worker manages the log levels of the pod.",
+        ],
+        [
+            "gitopskafka.io/migration",
+            "ConfigMaps and StatefulSets of Kafka nodes",
+            "The state of a migration from ZooKeeper to KRaft.",
+        ],
+        [
+            "gitopskafka.io/quotas",
+            "KafkaCluster, ExternalKafkaCluster",
+            "The entities of `spec.quotas` whose quotas the worker has set.",
+        ],
         ["gitopskafka.io/commit", "Resource", "The SHA of the last applied commit."],
         [
             "gitopskafka.io/config-hash",
@@ -256,6 +272,7 @@ internal static class AnnotationsPage
             "`true` on the namespace of the worker. The NetworkPolicies of the clusters require it.",
         ],
         ["gitopskafka.io/pool", "Pods of a broker pool and their objects", "The name in `spec.brokerPools`."],
+        ["gitopskafka.io/route-kind", "Service", "The kind of the route that leads to the Service."],
         ["gitopskafka.io/role", "Kafka pods and their objects", "`broker`, `controller`, `combined` or `zookeeper`."],
         [
             "gitopskafka.io/sla-history",
@@ -293,6 +310,8 @@ internal static class AnnotationsPage
             "gitopskafka-certificates",
             "The annotation `gitopskafka.io/restart-for` on pods that must restart to load their certificates.",
         ],
+        ["gitopskafka-logging", "The annotation `gitopskafka.io/log-levels`."],
+        ["gitopskafka-quotas", "The annotation `gitopskafka.io/quotas`."],
         ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
         ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
         ["gitopskafka-cli-replace", "The annotation `gitopskafka.io/replace` when the CLI sets it."],

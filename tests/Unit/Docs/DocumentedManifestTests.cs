@@ -28,7 +28,7 @@ public sealed class DocumentedManifestTests
         ["docs/guides/rest-proxy.md"] = ["RestProxy"],
         ["docs/guides/schemas.md"] = ["SchemaRegistry"],
         ["docs/guides/topics.md"] = ["KafkaTopic", "KafkaCluster"],
-        ["docs/guides/users.md"] = ["KafkaUser"],
+        ["docs/guides/users.md"] = ["KafkaUser", "KafkaCluster"],
     };
 
     private static readonly JsonObject[] Examples =

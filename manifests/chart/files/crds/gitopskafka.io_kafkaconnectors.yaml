@@ -117,6 +117,42 @@ spec:
                 description: If true, the connector cannot be deleted.
                 default: false
                 type: boolean
+              offsets:
+                description: Stops the connector, changes its offsets once, and returns it to its state. A request that the resource has when it is created is skipped.
+                type: object
+                properties:
+                  action:
+                    description: Either reset, which deletes all offsets, or alter, which writes those in offsets.
+                    type: string
+                    enum:
+                    - reset
+                    - alter
+                  id:
+                    description: Any text that identifies the request, such as a ticket number. Each ID is applied once.
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                  offsets:
+                    description: The offsets to alter, as gitopskafka offsets prints them. Others stay unchanged.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        offset:
+                          description: The new offset, such as kafka_offset for a sink connector. If omitted, the offset is deleted.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        partition:
+                          description: The source partition, or kafka_topic and kafka_partition for a sink connector.
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                      required:
+                      - partition
+                    maxItems: 1000
+                    x-kubernetes-list-type: atomic
+                required:
+                - action
+                - id
               preservedConfig:
                 description: Configuration keys that keep the values that Kafka Connect has, such as the passwords of an adopted connector. GitOpsKafka never compares, reports or logs these values. The connector must already exist.
                 type: array
@@ -193,6 +229,19 @@ spec:
                 description: The metadata.generation that this status is based on.
                 type: integer
                 format: int64
+              offsetRequests:
+                description: The last 100 requests in spec.offsets that were handled, oldest first.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    applied:
+                      description: False if the request was skipped, because the resource already had it when it was created.
+                      type: boolean
+                    id:
+                      description: The value of spec.offsets.id.
+                      type: string
+                x-kubernetes-list-type: atomic
               restartedFor:
                 description: Last handled value of the gitopskafka.io/restart-for annotation.
                 type: string

@@ -47,6 +47,8 @@ public sealed class KindSchemaTests
                 .Where(field =>
                     field.Property.Node is SchemaNode.List { Key: null, Items: SchemaNode.Object item }
                     && (item.Find("id") ?? item.Find("name")) is not null
+                    // Two parents of a route can have the same name, in different namespaces or sections.
+                    && field.Property.Name != "parentRefs"
                 )
                 .Select(field => field.Path)
         );

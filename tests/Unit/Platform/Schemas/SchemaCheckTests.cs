@@ -21,7 +21,7 @@ public sealed class SchemaCheckTests
     )]
     [InlineData(
         """{"tolerations":[]}""",
-        """spec.brokers.tolerations: Forbidden: unknown field "tolerations"; known fields are replicas, storage, resources, jvm, template [SCHEMA-01]"""
+        """spec.brokers.tolerations: Forbidden: unknown field "tolerations"; known fields are replicas, storage, resources, jvm, logging, template [SCHEMA-01]"""
     )]
     [InlineData(
         """{"replicas":"three"}""",
