@@ -175,10 +175,31 @@ internal static class BrokerSettingRisks
         {
             foreach (var rating in RatingsByKey[key].Where(rating => rating.Applies(settings, key)))
                 yield return new Hazard(rating.Risk, rating.IsSecret ? $"another {key}" : settings.Describe(key));
-            if (!IsRated(key))
+            if (LocatesRemoteSegments(settings, key))
+                yield return new Hazard(RiskClass.DataLoss, $"another {key}");
+            else if (!IsRated(key))
                 yield return new Hazard(RiskClass.Availability, $"the unknown key {key}");
         }
     }
+
+    /// <summary>
+    /// Only the name of a plugin's setting shows whether it is needed to find or to read the uploaded segments.
+    /// </summary>
+    private static bool LocatesRemoteSegments(SettingComparison settings, string key) =>
+        key.StartsWith("rsm.config.", StringComparison.Ordinal)
+        && SettingComparison.Has(settings.Before, "remote.log.storage.system.enable", "true")
+        && key.Split('.')
+            .Any(word =>
+                word
+                    is "backend"
+                        or "bucket"
+                        or "container"
+                        or "encryption"
+                        or "endpoint"
+                        or "folder"
+                        or "prefix"
+                        or "root"
+            );
 
     private static Dictionary<string, string> WithDefaults(
         IReadOnlyDictionary<string, string> config,
