@@ -22,6 +22,21 @@ internal sealed class LoopStatusWriter(StatusWriter writer, TimeProvider time, I
     public Task<bool> TryWriteIfUnchangedAsync(KubeObject live, object status, CancellationToken cancellationToken) =>
         TryAsync(live, () => writer.WriteIfUnchangedAsync(live, status, cancellationToken));
 
+    /// <summary>
+    /// Derives the status again if the resource has changed, so that it keeps what a change has recorded.
+    /// </summary>
+    /// <returns>False if the API server did not accept the status.</returns>
+    public Task<bool> TryUpdateAsync<T>(
+        KubeObject live,
+        Func<KubeObject, T> status,
+        CancellationToken cancellationToken
+    )
+    {
+        var resource = new TrackedResource(live.Key);
+        resource.Confirm(live);
+        return TryAsync(live, () => writer.WriteAsync(resource, status, cancellationToken));
+    }
+
     private async Task<bool> TryAsync(KubeObject live, Func<Task> write)
     {
         try
