@@ -60,6 +60,11 @@ public sealed record PodView(
     /// <inheritdoc cref="NodeRuntimeAnnotations.Advertised"/>
     public string? Advertised { get; private init; }
 
+    /// <summary>
+    /// Whether the node has read <see cref="Advertised"/>. A pod gets it before its first external listener.
+    /// </summary>
+    internal bool UsesAdvertised { get; private init; }
+
     /// <inheritdoc cref="NodeAnnotations.RestartReason"/>
     public string? RestartFor { get; init; }
 
@@ -187,12 +192,10 @@ public sealed record PodView(
             .Items()
             .FirstOrDefault(container => container.Text("name") == ReservedPodNames.Container);
 
-    private static int IdOffsetOf(KubeObject pod)
-    {
-        var variables = KafkaContainerOf(pod).At("env").Items();
-        var offset = variables.FirstOrDefault(variable => variable.Text("name") == "NODE_ID_OFFSET");
-        return NumberList.ParseOne(offset.Text("value")) ?? 0;
-    }
+    private static int IdOffsetOf(KubeObject pod) => NumberList.ParseOne(VariableOf(pod, "NODE_ID_OFFSET")) ?? 0;
+
+    private static string? VariableOf(KubeObject pod, string name) =>
+        KafkaContainerOf(pod).At("env").Items().FirstOrDefault(variable => variable.Text("name") == name).Text("value");
 
     private static PodView Of(KubeObject pod) => (PodView)(pod.Parsed ??= Read(pod));
 
@@ -231,6 +234,9 @@ public sealed record PodView(
             AnnotatedHostAddresses = pod.Annotation(NodeRuntimeAnnotations.HostAddresses),
             Rack = pod.Annotation(NodeRuntimeAnnotations.Rack),
             Advertised = pod.Annotation(NodeRuntimeAnnotations.Advertised),
+            UsesAdvertised =
+                VariableOf(pod, "FACTS")?.Contains(NodeRuntimeAnnotations.AdvertisedFile, StringComparison.Ordinal)
+                == true,
             RestartFor = pod.Annotation(NodeAnnotations.RestartReason),
             FailureReason = KafkaPodState.FailureReasonOf(pod),
             IsStarting = KafkaPodState.IsStarting(pod),

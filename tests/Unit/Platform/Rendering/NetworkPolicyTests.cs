@@ -10,13 +10,14 @@ namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 public sealed class NetworkPolicyTests
 {
     [Fact]
-    public void Only_nodes_of_the_cluster_can_reach_the_controllers()
+    public void Only_nodes_of_the_cluster_and_the_worker_can_reach_the_controllers()
     {
         var rule = Assert.Single(Policy("orders-controllers").Ingress);
 
         Assert.Equal(["9090"], Ports(rule));
-        Assert.Equal("gitopskafka.io/cluster=orders", FormatLabels(Assert.Single(rule.FromProperty).PodSelector));
+        Assert.Equal("gitopskafka.io/cluster=orders", FormatLabels(rule.FromProperty[0].PodSelector));
         Assert.Null(rule.FromProperty[0].NamespaceSelector);
+        Assert.Equivalent(Policy("orders-brokers").Ingress[0].FromProperty, rule.FromProperty, strict: true);
     }
 
     [Fact]

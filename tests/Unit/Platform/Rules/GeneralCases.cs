@@ -138,7 +138,8 @@ internal static class GeneralCases
         Denies(
             "GEN-09",
             Create(WithAnnotation("finalize", "4.3")),
-            "metadata.annotations[gitopskafka.io/finalize]: Invalid value: \"4.3\": must be a version such as 4.3.1",
+            "metadata.annotations[gitopskafka.io/finalize]: Invalid value: \"4.3\": must be a version such as 4.3.1, "
+                + "or kraft or zookeeper for a migration",
             Create(WithAnnotation("finalize", "4.3.0"))
         ),
         Denies(

@@ -7,6 +7,8 @@ namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
 internal static class ListenerCases
 {
+    private const string ExternalTypes = "nodeport, loadbalancer, ingress, cluster-ip, route, tlsroute";
+
     private static readonly Listener Plain = Listener.Plain;
 
     private static readonly Listener Scram = new()
@@ -335,7 +337,7 @@ internal static class ListenerCases
         Denies(
             "KC-048",
             Create(With(Plain with { External = new ExternalAccess { AdvertisedPort = 443 } })),
-            "spec.listeners[0].external.advertisedPort: Forbidden: only for type nodeport, loadbalancer, ingress",
+            "spec.listeners[0].external.advertisedPort: Forbidden: only for type " + ExternalTypes,
             Create(With(IngressListener with { External = Hosts with { AdvertisedPort = 443 } }))
         ),
         Denies(
@@ -362,13 +364,13 @@ internal static class ListenerCases
         Denies(
             "KC-048",
             Create(With(Scram with { External = CustomCertificate })),
-            "spec.listeners[0].external.certificateAndKey: Forbidden: only for type nodeport, loadbalancer, ingress",
+            "spec.listeners[0].external.certificateAndKey: Forbidden: only for type " + ExternalTypes,
             Create(With(Scram with { Type = ListenerType.NodePort, External = CustomCertificate }))
         ),
         Denies(
             "KC-048",
             Create(With(Plain with { External = Hosts })),
-            "spec.listeners[0].external.bootstrapHost: Forbidden: only for type nodeport, loadbalancer, ingress",
+            "spec.listeners[0].external.bootstrapHost: Forbidden: only for type " + ExternalTypes,
             Create(With(LoadBalancerListener with { External = Hosts }))
         ),
         Denies(
@@ -381,7 +383,7 @@ internal static class ListenerCases
         Denies(
             "KC-048",
             Create(With(Plain with { External = Hosts })),
-            "spec.listeners[0].external.brokerHost: Forbidden: only for type nodeport, loadbalancer, ingress",
+            "spec.listeners[0].external.brokerHost: Forbidden: only for type " + ExternalTypes,
             Create(With(LoadBalancerWithHost))
         ),
         Denies(
@@ -399,7 +401,7 @@ internal static class ListenerCases
         Denies(
             "KC-048",
             Create(With(WithAnnotation(Plain))),
-            "spec.listeners[0].external.annotations: Forbidden: only for type nodeport, loadbalancer, ingress",
+            "spec.listeners[0].external.annotations: Forbidden: only for type " + ExternalTypes,
             Create(With(WithAnnotation(LoadBalancerListener)))
         ),
         Denies(

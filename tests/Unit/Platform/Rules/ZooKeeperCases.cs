@@ -95,14 +95,16 @@ internal static class ZooKeeperCases
         ),
         Denies(
             "KC-112",
-            Update(ZooKeeperCluster, KRaftCluster),
-            "spec.zookeeper: Forbidden: cannot be removed after creation; create a new cluster and move the data",
-            Update(KRaftCluster, KRaftCluster)
+            Update(ZooKeeperCluster, ZooKeeperCluster with { Spec = ZooKeeperCluster.Spec with { Zookeeper = null } }),
+            "spec.zookeeper: Forbidden: can be removed only for a migration, which needs spec.controllers with "
+                + "storage and a Kafka version before 4.0",
+            Update(ZooKeeperCluster, KRaftCluster)
         ),
         Denies(
             "KC-112",
             Update(ZooKeeperCluster with { Spec = ZooKeeperCluster.Spec with { Zookeeper = null } }, ZooKeeperCluster),
-            "spec.zookeeper: Forbidden: cannot be added after creation; create a new cluster and move the data",
+            "spec.zookeeper: Forbidden: can be added only to roll back a migration that is not finalized; "
+                + "create a new cluster and move the data",
             Update(ZooKeeperCluster, ZooKeeperCluster.Brokers(5))
         ),
         Denies(
