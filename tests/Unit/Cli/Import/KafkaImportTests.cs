@@ -317,12 +317,12 @@ public sealed class KafkaImportTests : IDisposable
                 "principal \"User:anna\": requestPercentage: ",
                 "principal \"User:anna\": ACL on \"link\": a manifest cannot specify resource type 99",
                 "quota of user \"(a:b)\": ",
-                "quota of the default user with client ID \"etl\": ",
             ],
             line => Assert.Contains(line, result.Output)
         );
         Assert.EndsWith("  config:\n    vendor.tier.enable: true\n", _cli.Read("out/topics/orders.yaml"));
         Assert.DoesNotContain("hunter2", result.Output);
+        Assert.DoesNotContain("etl", result.Output);
         Assert.Equal(0, (await _cli.RunAsync("validate", "out")).Code);
     }
 

@@ -8,7 +8,7 @@ namespace GitOpsKafka.Tests.Unit.Cli.Import.Strimzi;
 
 /// <summary>
 /// Shows that no field is dropped silently, without relying on the converter's own tracking: a change of any field must
-/// change the manifests or put the field into the report.
+/// change the manifests or the notes, or put the field into the report.
 /// </summary>
 public sealed class StrimziCompletenessTests
 {
@@ -30,6 +30,10 @@ public sealed class StrimziCompletenessTests
         "spec.authentication.certificateAndKey.key",
         // With spec.preservedConfig, a connector keeps the live value of a secret.
         "spec.config[connection.password]",
+        // The nodes log to the console, whichever appender follows the level.
+        "spec.kafka.logging.loggers[log4j.logger.kafka.authorizer.logger]",
+        // Brokers with other IDs are matched by their order, which a higher last ID does not change.
+        "spec.kafka.listeners[3].configuration.brokers[2].broker",
     ];
 
     public static TheoryData<string, string> Samples => StrimziSamples.WithTargets();
@@ -84,6 +88,10 @@ public sealed class StrimziCompletenessTests
 
     private static bool IsExempt(JsonNode resource, string path) =>
         ServerFields.Concat(ReplacedFields).Any(field => IsWithin(path, field))
+        // The report leaves out the documents that are not Strimzi's.
+        || !((string)resource["apiVersion"]!).Contains(".strimzi.io/", StringComparison.Ordinal)
+        // A rebalance is an operation, so its name and its labels reach no manifest.
+        || (IsWithin(path, "metadata") && (string?)resource["kind"] == "KafkaRebalance")
         || (path == "metadata.name" && (string?)resource["kind"] == "KafkaNodePool");
 
     private static bool IsNoticed(List<JsonNode> objects, string target, string baseline, int index, string path)
@@ -108,7 +116,8 @@ public sealed class StrimziCompletenessTests
         path.StartsWith(parent, StringComparison.Ordinal)
         && (path.Length == parent.Length || path[parent.Length] is '.' or '[');
 
-    private static string ManifestsOf(ImportResult result) => JsonSerializer.Serialize(result.Manifests);
+    private static string ManifestsOf(ImportResult result) =>
+        JsonSerializer.Serialize(new { result.Manifests, result.Notes });
 
     private static JsonValue ChangedValueOf(JsonValue value) =>
         value.GetValueKind() switch

@@ -120,7 +120,7 @@ public sealed class StrimziPoolTests
     [InlineData(10, 32010, 20, 32020, 32000)]
     [InlineData(10, 32000, 20, 32001, null)]
     [InlineData(0, 32000, 1, 32001, null)]
-    public void Node_ports_are_kept_only_if_each_broker_keeps_its_port(int a, int portA, int b, int portB, int? first)
+    public void Each_broker_keeps_its_node_port(int a, int portA, int b, int portB, int? first)
     {
         var kafka = Kafka();
         var listener = kafka["spec"]!["kafka"]!["listeners"]![0]!;
@@ -134,8 +134,13 @@ public sealed class StrimziPoolTests
 
         var result = Convert([kafka, Quorum(), Pool("a", 1, $"[{a}]"), Pool("b", 1, $"[{b}]")]);
 
-        Assert.Equal(first, (int?)SpecOf(result)["listeners"]![0]!["external"]!["brokerNodePort"]);
-        Assert.Equal(first is null, result.Omissions.Count > 0);
+        var external = SpecOf(result)["listeners"]![0]!["external"]!;
+        Assert.Equal(first, (int?)external["brokerNodePort"]);
+        Assert.Equal(
+            first is null ? [portA, portB] : [],
+            (external["brokers"]?.AsArray() ?? []).Select(broker => (int)broker!["nodePort"]!)
+        );
+        Assert.Empty(result.Omissions);
     }
 
     private static ImportResult Convert(List<JsonNode> objects)
