@@ -26,6 +26,20 @@
   values: [2Gi, 3Gi]
 - fields: "*.heap"
   values: [512Mi, 1Gi]
+- fields: "*.jvm.options"
+  values: [["-XX:+ExitOnOutOfMemoryError"], ["-XX:+UseZGC", "-Dteam=billing"]]
+- fields: "*.loggers"
+  values: [{kafka.server: DEBUG}, {kafka.server.KafkaApis: WARN, org.apache.kafka.raft: ERROR}]
+- fields: "*.loadBalancerIP"
+  values: [192.0.2.201, 192.0.2.202]
+- fields: "*.pluginImages.image"
+  values: ["registry.test/plugin:1.0", "registry.test/plugin:2.0"]
+- fields: "*.pluginImages.path"
+  values: [/plugin, /opt/plugin]
+- fields: "*.className"
+  values: [com.example.First, com.example.Second]
+- fields: "*ByteRate"
+  values: [1Mi, 2Mi]
 - fields: "*Seconds"
   values: [120, 240]
 - fields: "*.sha256"

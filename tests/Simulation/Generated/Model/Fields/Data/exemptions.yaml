@@ -12,7 +12,11 @@
   rule: RP-103
   reason: Each kind supports only one of the two types.
 - fields: KafkaCluster.authorization.type
-  reason: The default is the only value.
+  rule: KC-175
+  reason: The type changes only together with className.
+- fields: KafkaConnector.offsets.action
+  rule: CT-15
+  reason: The action changes only together with the list of offsets.
 - fields: SchemaRegistry.mode
   rule: SR-10
   reason: Karapace supports only the default.

@@ -18,6 +18,20 @@
   with: {metrics.jmxExporter: true}
 - fields: "*.metrics.jmxExporterConfig"
   values: [{rules: [{pattern: "kafka.server<.*>.*"}]}, {lowercaseOutputName: true, rules: [{pattern: ".*"}]}]
+- fields: "*.pluginImages*"
+  with: {pluginImages: [{name: audit, image: "registry.test/plugin:0.9", path: /jars}]}
+- fields: "*.pluginImages"
+  values: [[{name: audit, image: "registry.test/plugin:1.0", delivery: ImageVolume}], [{name: extra, image: "registry.test/extra:1.0", path: /jars}]]
+- fields: "*KafkaCluster.quotas*"
+  with: {quotas: [{clientId: exporter, requestPercentage: 25}]}
+- fields: "*KafkaCluster.quotas"
+  values: [[{user: <default>, producerByteRate: 1Mi}], [{ip: 10.0.0.7, connectionCreationRate: 5}, {clientId: <default>, consumerByteRate: 1Mi}]]
+- fields: "*KafkaCluster.quotas.{ip,connectionCreationRate}"
+  with: {quotas: [{ip: 10.0.0.6, connectionCreationRate: 4}]}
+- fields: "*KafkaCluster.quotas.ip"
+  values: [10.0.0.7, <default>]
+- fields: "*KafkaCluster.quotas.{requestPercentage,controllerMutationRate}"
+  values: [10, 20]
 - fields: "*.driftDetection.ignore.paths"
   values: [["metadata.annotations[mesh.test/*]"], ["metadata.labels[team]", "metadata.annotations[mesh.test/*]"]]
 - fields: "*.monitoring.objectives*"
@@ -105,6 +119,17 @@
   baselines: [authenticated]
 - fields: KafkaCluster.authorization.superUsers
   baselines: [secured]
+- fields: KafkaCluster.authorization.{type,className}
+  baselines: [secured]
+  with: {image: "registry.test/kafka:4.2.1"}
+- fields: KafkaCluster.authorization.className
+  with: {.type: custom, .className: com.example.Authorizer}
+- fields: KafkaCluster.tieredStorage*
+  with: {pluginImages: [{name: first, image: "registry.test/s3:1.0", path: /jars}, {name: second, image: "registry.test/gcs:1.0", path: /jars}]}
+- fields: KafkaCluster.tieredStorage.plugin
+  values: [first, second]
+- fields: KafkaCluster.tieredStorage.config
+  values: [{bucket: first}, {bucket: second, chunk.size: 4194304}]
 - fields: KafkaCluster.listeners{,.name,.port,.tls,.type}
   baselines: [single-node, secured]
 - fields: KafkaCluster.listeners.authentication.oauth*
@@ -115,6 +140,13 @@
   baselines: [node-port, load-balancer, ingress]
 - fields: KafkaCluster.listeners.external.certificateAndKey*
   baselines: [node-port]
+- fields: KafkaCluster.listeners.external.parentRefs*
+  baselines: [ingress]
+  with: {listeners.type: tlsroute, listeners.external.parentRefs: [{name: gateway}]}
+- fields: KafkaCluster.listeners.external.brokers*
+  with: {listeners.external.brokers: [{id: 0}]}
+- fields: KafkaCluster.listeners.external.brokers.id
+  values: [1, 2]
 - fields: KafkaCluster.listeners.external.brokerHost
   values: ["broker-{id}.first.test", "broker-{id}.second.test"]
 - fields: KafkaCluster.listeners.networkPolicyPeers.ipBlock.cidr
@@ -212,6 +244,10 @@
   baselines: [connect, external-connect, external-connect-observe]
 - fields: KafkaConnector.connectRef.namespace
   baselines: [connect-tenant]
+- fields: KafkaConnector.offsets.offsets*
+  with: {offsets: {id: first, action: alter, offsets: [{partition: {table: orders}, offset: {row: 1}}]}}
+- fields: KafkaConnector.offsets.offsets.{partition,offset}
+  values: [{table: refunds}, {row: 2}]
 - fields: KafkaConnector.class
   values: [org.apache.kafka.connect.file.FileStreamSourceConnector]
 - fields: KafkaConnector.config
