@@ -31,59 +31,61 @@ public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper
     private readonly Stopwatch _clock = Stopwatch.StartNew();
 
     [SkippableFact]
-    public Task Migration_is_rolled_back_then_repeated_with_a_killed_worker_and_upgraded_to_Kafka_4() =>
-        RunAsync(async express =>
-        {
-            using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap })
-                .SetLogHandler((_, _) => { })
-                .Build();
-            await CreateStateAsync(express, admin);
-            var before = await DescribeStateAsync(express, admin);
+    public Task Revert_in_dual_write_mode_returns_to_ZooKeeper_with_a_new_topic() =>
+        RunAsync(
+            async (express, admin) =>
+            {
+                await PushAsync(express, "controllers", Old);
+                await WaitForPhaseAsync("DualWrite");
+                await admin.CreateTopicsAsync([
+                    new TopicSpecification
+                    {
+                        Name = "meanwhile",
+                        NumPartitions = 3,
+                        ReplicationFactor = 3,
+                    },
+                ]);
+                await BulkRecords.WriteAsync(express.Bootstrap, "meanwhile", 3, 30);
+                await PushAsync(express, "zookeeper", Old);
+                await WaitForPhaseAsync("RevertingBrokers");
+                await WaitForPhaseAsync(null);
 
-            await PushAsync(express, "controllers", Old);
-            await WaitForPhaseAsync("DualWrite");
-            await admin.CreateTopicsAsync([
-                new TopicSpecification
-                {
-                    Name = "meanwhile",
-                    NumPartitions = 3,
-                    ReplicationFactor = 3,
-                },
-            ]);
-            await BulkRecords.WriteAsync(express.Bootstrap, "meanwhile", 3, 30);
-            await PushAsync(express, "zookeeper", Old);
-            await WaitForPhaseAsync("RevertingBrokers");
-            await WaitForPhaseAsync(null);
+                Assert.Contains("meanwhile", await RunZooKeeperShellAsync(express, "ls", "/express/brokers/topics"));
+                Assert.Contains(
+                    "\"kraftControllerEpoch\":-1",
+                    await RunZooKeeperShellAsync(express, "get", "/express/controller")
+                );
+                await BulkRecords.AssertAllPresentAsync(express.Bootstrap, "meanwhile", 3, 30);
+            }
+        );
 
-            Assert.Contains("meanwhile", await RunZooKeeperShellAsync(express, "ls", "/express/brokers/topics"));
-            Assert.Contains(
-                "\"kraftControllerEpoch\":-1",
-                await RunZooKeeperShellAsync(express, "get", "/express/controller")
-            );
-            await BulkRecords.AssertAllPresentAsync(express.Bootstrap, "meanwhile", 3, 30);
-            Assert.Equal(before, await DescribeStateAsync(express, admin));
+    [SkippableFact]
+    public Task Migration_survives_a_killed_worker_in_each_phase_and_is_upgraded_to_Kafka_4() =>
+        RunAsync(
+            async (express, _) =>
+            {
+                await PushAsync(express, "controllers", Old);
+                foreach (
+                    var phase in (string[])["StartingControllers", "CopyingMetadata", "MigratingBrokers", "DualWrite"]
+                )
+                    await KillWorkerInAsync(phase);
+                await platform.Cluster.Kubectl.GetAsync(
+                    default,
+                    "annotate",
+                    "-n",
+                    "express",
+                    ExpressCluster.Resource,
+                    "gitopskafka.io/finalize=kraft"
+                );
+                await KillWorkerInAsync("Finalizing");
+                await WaitForPhaseAsync(null);
+                await PushAsync(express, "controllers", New);
+                await express.WaitForMetadataVersionAsync("4.3-IV0");
+                Log("the upgrade is finalized");
 
-            await PushAsync(express, "controllers", Old);
-            foreach (var phase in (string[])["StartingControllers", "CopyingMetadata", "MigratingBrokers", "DualWrite"])
-                await KillWorkerInAsync(phase);
-            await platform.Cluster.Kubectl.GetAsync(
-                default,
-                "annotate",
-                "-n",
-                "express",
-                ExpressCluster.Resource,
-                "gitopskafka.io/finalize=kraft"
-            );
-            await KillWorkerInAsync("Finalizing");
-            await WaitForPhaseAsync(null);
-            await PushAsync(express, "controllers", New);
-            await express.WaitForMetadataVersionAsync("4.3-IV0");
-            Log("the upgrade is finalized");
-
-            Assert.Equal([1000, 1001, 1002], (await express.GetVotersAsync()).Keys);
-            await BulkRecords.AssertAllPresentAsync(express.Bootstrap, "meanwhile", 3, 30);
-            Assert.Equal(before, await DescribeStateAsync(express, admin));
-        });
+                Assert.Equal([1000, 1001, 1002], (await express.GetVotersAsync()).Keys);
+            }
+        );
 
     private static Task PushAsync(ExpressCluster express, string quorum, string version)
     {
@@ -179,11 +181,11 @@ public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper
         express.Pods.RunKafkaToolAsync(
             "express-zookeeper-0",
             null,
-            "zookeeper-shell.sh",
-            ["localhost:2181", .. command]
+            "kafka-run-class.sh",
+            ["org.apache.zookeeper.ZooKeeperMain", "-server", "localhost:2181", .. command]
         );
 
-    private async Task RunAsync(Func<ExpressCluster, Task> scenario)
+    private async Task RunAsync(Func<ExpressCluster, IAdminClient, Task> scenario)
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         await using var express = new ExpressCluster(platform, Security)
@@ -193,7 +195,15 @@ public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper
         try
         {
             await express.StartAsync(Old, New);
-            await scenario(express);
+            using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap })
+                .SetLogHandler((_, _) => { })
+                .Build();
+            await CreateStateAsync(express, admin);
+            var before = await DescribeStateAsync(express, admin);
+
+            await scenario(express, admin);
+
+            Assert.Equal(before, await DescribeStateAsync(express, admin));
             var report = await express.Load.StopAsync();
             output.WriteLine($"{report}");
             report.AssertRecordsIntact();
