@@ -85,6 +85,8 @@ internal static class Pods
                 .GetOrAddObject("spec")
                 .GetOrAddObject("selector")["matchLabels"]
                 ?.DeepClone();
+            if (template["metadata"]?["annotations"] is { } annotations)
+                metadata["annotations"] = annotations.DeepClone();
             yield return KubeObject.Of(ResourceType.PersistentVolumeClaims, pvc);
         }
     }

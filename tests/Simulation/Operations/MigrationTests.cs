@@ -152,8 +152,7 @@ public sealed class MigrationTests
         });
 
     [Fact]
-    public void Forced_rollback_needs_no_controller() =>
-        Run(async cluster =>
+    public void Forced_rollback_needs_no_controller() => OperatedCluster.Run(OnZooKeeper, async cluster =>
         {
             await cluster.PushAsync(OnKRaft);
             await WaitForAsync(cluster, MigrationPhase.DualWrite);
@@ -165,6 +164,8 @@ public sealed class MigrationTests
             await cluster.AnnotateAsync(MetadataKeys.Finalize, "zookeeper");
             await cluster.ApplyAsync(OnZooKeeper);
 
+            // The partitions are unavailable meanwhile, because all brokers restart at once.
+            Assert.Empty(cluster.Kafka.MigrationMistakes);
             Assert.Null(PhaseOf(cluster));
             Assert.Empty(cluster.NamesOf(ResourceType.Pods, "controllers"));
         });
@@ -182,9 +183,10 @@ public sealed class MigrationTests
         });
 
     [Fact]
-    public void Migrated_cluster_is_not_recreated_on_the_outdated_ZooKeeper_volumes() =>
-        Run(async cluster =>
+    public void Migrated_cluster_is_recreated_with_its_ID_but_not_on_the_outdated_ZooKeeper_volumes() =>
+        OperatedCluster.Run(OnZooKeeper, async cluster =>
         {
+            var id = cluster.Live.Status.ClusterId;
             await cluster.PushAsync(Automatic);
             await WaitForAsync(cluster, MigrationPhase.Finalizing);
             await cluster.AssertConvergesAsync();
@@ -195,6 +197,12 @@ public sealed class MigrationTests
 
             Assert.Empty(cluster.All(ResourceType.Pods));
             Assert.Contains(Blocks(cluster), block => block.Reason.Explanation.Contains("retained PVCs"));
+
+            await cluster.PushAsync(OnKRaft);
+            await cluster.WaitUntilAsync(() => cluster.All(ResourceType.Pods).Any());
+            await cluster.WaitUntilAsync(() => cluster.Live.IsConditionTrue("Ready"));
+
+            Assert.Equal(id, cluster.Live.Status.ClusterId);
         });
 
     private static void Run(Func<OperatedCluster, Task> scenario) => OperatedCluster.Run(OnZooKeeper, async cluster =>
