@@ -59,7 +59,7 @@ public sealed class StrimziImportTests : IDisposable
         Assert.Equal(["clusters/orders-new.yaml", "topics/clicks.yaml"], FilesIn("server").Select(file => file.Path));
         Assert.Equal(FilesIn("file"), FilesIn("server"));
         Assert.Equal(FilesIn("file"), FilesIn("namespace"));
-        Assert.Contains("Kafka default/orders: spec.kafka.logging: ", fromServer.Output, StringComparison.Ordinal);
+        Assert.Contains("default/orders: spec.kafka.logging.type: ", fromServer.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("metadata.", fromServer.Output, StringComparison.Ordinal);
         Assert.Contains("KafkaBridge kube-public/http: ", fromServer.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("KafkaBridge", fromNamespace.Output, StringComparison.Ordinal);
