@@ -382,12 +382,9 @@ spec:
                       maximum: 1000000
                     consumerByteRate:
                       description: Maximum bytes per second fetched from each broker, as a Kubernetes quantity such as 20Mi.
-                      anyOf:
-                      - type: integer
-                      - type: string
-                      maxLength: 32
-                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
-                      x-kubernetes-int-or-string: true
+                      maxItems: 0
+                      maxProperties: 0
+                      x-kubernetes-preserve-unknown-fields: true
                     controllerMutationRate:
                       description: Maximum number of partitions created or deleted per second.
                       type: number
@@ -400,12 +397,9 @@ spec:
                       maxLength: 64
                     producerByteRate:
                       description: Maximum bytes per second produced to each broker, as a Kubernetes quantity such as 10Mi.
-                      anyOf:
-                      - type: integer
-                      - type: string
-                      maxLength: 32
-                      pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
-                      x-kubernetes-int-or-string: true
+                      maxItems: 0
+                      maxProperties: 0
+                      x-kubernetes-preserve-unknown-fields: true
                     requestPercentage:
                       description: Maximum request handling time on each broker, as a percentage of one thread.
                       type: number

@@ -32,17 +32,15 @@ public sealed record ClientQuota
     [MinLength(1), MaxLength(64), Description("An IP address, or <default>. Cannot be combined with user or clientId.")]
     public string? Ip { get; init; }
 
-    [
-        MaxLength(32),
-        Description("Maximum bytes per second produced to each broker, as a Kubernetes quantity such as 10Mi.")
-    ]
-    public Quantity? ProducerByteRate { get; init; }
+    /// <remarks>
+    /// The rates are no <see cref="Quantity"/>, because Kubernetes 1.20 does not merge the conditions of a kind with an
+    /// int-or-string field. An ExternalKafkaCluster has conditions of two field managers.
+    /// </remarks>
+    [Description("Maximum bytes per second produced to each broker, as a Kubernetes quantity such as 10Mi.")]
+    public ConfigValue? ProducerByteRate { get; init; }
 
-    [
-        MaxLength(32),
-        Description("Maximum bytes per second fetched from each broker, as a Kubernetes quantity such as 20Mi.")
-    ]
-    public Quantity? ConsumerByteRate { get; init; }
+    [Description("Maximum bytes per second fetched from each broker, as a Kubernetes quantity such as 20Mi.")]
+    public ConfigValue? ConsumerByteRate { get; init; }
 
     [Range(0, MaxRate), Description("Maximum request handling time on each broker, as a percentage of one thread.")]
     public double? RequestPercentage { get; init; }
@@ -89,7 +87,9 @@ public sealed record ClientQuota
 
     private static string? TextOf(QuotaName? name) => name is null ? null : name.Value ?? Default;
 
-    private static long? ToBytes(Quantity? rate) => rate is null ? null : long.CreateSaturating(rate.Value);
+    private static long? ToBytes(ConfigValue? rate) =>
+        Quantity.TryParse(rate?.Text, out var bytes) ? long.CreateSaturating(bytes.Value) : null;
 
-    private static Quantity? ToQuantity(long? bytes) => bytes is { } rate ? Quantity.Parse(Print.Bytes(rate)) : null;
+    private static ConfigValue? ToQuantity(long? bytes) =>
+        bytes is { } rate ? new ConfigValue(Print.Bytes(rate)) : null;
 }

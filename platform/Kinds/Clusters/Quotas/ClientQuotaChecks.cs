@@ -16,6 +16,8 @@ public static class ClientQuotaChecks
             return "needs a user, a clientId or an ip";
         if (quota is { User: not (null or ClientQuota.Default), ClientId: null })
             return "the quotas of a named user belong in its KafkaUser";
+        if (!IsByteRate(quota.ProducerByteRate) || !IsByteRate(quota.ConsumerByteRate))
+            return "a byte rate must be a whole number above 0, such as 500000 or 10Mi";
         if (limits == QuotaLimits.None)
             return "needs at least one limit";
         return quota.Ip is null ? FindClientProblem(quota) : FindAddressProblem(quota, limits);
@@ -42,16 +44,14 @@ public static class ClientQuotaChecks
         }
     }
 
+    private static bool IsByteRate(ConfigValue? rate) =>
+        rate is null || (Quantity.TryParse(rate.Text, out var bytes) && bytes.Value > 0 && bytes.Value % 1 == 0);
+
     private static string? FindClientProblem(ClientQuota quota)
     {
         if (quota.ConnectionCreationRate is not null)
             return "only an ip has a connectionCreationRate";
-        if (
-            new[] { quota.ProducerByteRate, quota.ConsumerByteRate }.Any(rate =>
-                rate is not null && (rate.Value <= 0 || rate.Value % 1 != 0)
-            )
-        )
-            return "a byte rate must be a whole number above 0";
+
         return new[] { quota.RequestPercentage, quota.ControllerMutationRate }.Any(rate =>
             rate is <= 0 or > ClientQuota.MaxRate
         )

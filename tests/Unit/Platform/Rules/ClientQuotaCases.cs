@@ -26,6 +26,12 @@ internal static class ClientQuotaCases
             Create(Own(Quota, Quota with { ClientId = "etl" }))
         ),
         Denies(
+            "KC-176",
+            Create(Own(Quota with { ProducerByteRate = new ConfigValue("10 MB") })),
+            "spec.quotas[0]: Forbidden: a byte rate must be a whole number above 0, such as 500000 or 10Mi",
+            Create(Own(Quota with { ProducerByteRate = new ConfigValue("10M") }))
+        ),
+        Denies(
             "EK-11",
             Create(External(Quota with { User = null, Ip = "10.0.0.7" })),
             "spec.quotas[0]: Forbidden: an ip has only a connectionCreationRate",

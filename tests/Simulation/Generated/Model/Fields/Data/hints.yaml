@@ -30,6 +30,8 @@
   with: {quotas: [{ip: 10.0.0.6, connectionCreationRate: 4}]}
 - fields: "*KafkaCluster.quotas.ip"
   values: [10.0.0.7, <default>]
+- fields: "*KafkaCluster.quotas.*ByteRate"
+  values: [1Mi, 2000000]
 - fields: "*KafkaCluster.quotas.{requestPercentage,controllerMutationRate}"
   values: [10, 20]
 - fields: "*.driftDetection.ignore.paths"
