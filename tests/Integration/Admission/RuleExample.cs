@@ -26,6 +26,9 @@ internal sealed partial record RuleExample(RuleCase Case, bool IsBad)
     /// </summary>
     public IEnumerable<Resource> LiveResources => Old is null ? RelatedResources : [.. RelatedResources, Old];
 
+    /// <summary>Whether a delete has the propagation policy <c>Orphan</c>.</summary>
+    public bool OrphansDependents => Input.OrphansDependents;
+
     private RuleInput Input => IsBad ? Case.Bad : Case.Good;
 
     private IEnumerable<Resource> RelatedResources =>

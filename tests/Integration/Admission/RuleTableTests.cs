@@ -184,6 +184,7 @@ public abstract class RuleTableTests(AdmissionApiServer server, ITestOutputHelpe
                 example.Old.Metadata.Name,
                 "--namespace",
                 example.Old.Metadata.Namespace,
+                $"--cascade={(example.OrphansDependents ? "orphan" : "background")}",
                 "--dry-run=server"
             );
 
