@@ -39,6 +39,9 @@ internal sealed class MigrationStep(
             return await RemoveEnsembleAsync(run, snapshot, record, cancellationToken);
 
         var approval = snapshot.Observed.Find(run.Desired.Manifest.Key)!.Annotation(MetadataKeys.Finalize);
+        // A rollback of this migration would skip its checks, although the annotation was meant for an earlier one.
+        if (record.Phase == Preparing && approval == MigrationPlanning.ForcedRollback)
+            return new ClusterStepResult.Wait($"the annotation {MetadataKeys.Finalize}={approval} to be removed");
         if (
             record.Phase == DualWrite
             && MigrationReadiness.SoakWaitReason(run.Cluster, record, approval, time.GetUtcNow()) is { } soak

@@ -171,6 +171,21 @@ public sealed class MigrationTests
         });
 
     [Fact]
+    public void Migration_does_not_start_while_an_annotation_would_force_its_rollback() =>
+        Run(async cluster =>
+        {
+            await cluster.AnnotateAsync(MetadataKeys.Finalize, "zookeeper");
+            await cluster.PushAsync(OnKRaft);
+            await cluster.WaitAsync(10);
+
+            Assert.Empty(cluster.NamesOf(ResourceType.Pods, "controllers"));
+            Assert.Contains("finalize=zookeeper to be removed", $"{cluster.Live.At("status")}");
+
+            await cluster.AnnotateAsync(MetadataKeys.Finalize, "3.9.2");
+            await WaitForAsync(cluster, MigrationPhase.DualWrite);
+        });
+
+    [Fact]
     public void Migration_to_five_controllers_is_blocked() =>
         Run(async cluster =>
         {
