@@ -41,7 +41,8 @@ public static class OffsetRequests
     internal static KafkaConnectorStatus PreviousStatus(KafkaConnector? live)
     {
         var status = live?.Status ?? new KafkaConnectorStatus();
-        return status.ObservedGeneration == 0 && live?.Spec.Offsets is { } request
+        // The API server gives a new resource the observed generation -1.
+        return status.ObservedGeneration <= 0 && live?.Spec.Offsets is { } request
             ? Record(status, request.Id, isApplied: false)
             : status;
     }

@@ -34,7 +34,11 @@ public sealed class ConnectorOffsetTests(RealPlatform platform, ITestOutputHelpe
                 "the stored offset"
             );
 
-            await PushAsync(Reset, "logging: {loggers: {org.apache.kafka.connect.file: TRACE} }");
+            // This logger reports every poll, even of an idle source.
+            await PushAsync(
+                Reset,
+                "logging: {loggers: {org.apache.kafka.connect.runtime.AbstractWorkerSourceTask: TRACE} }"
+            );
             await WaitForRecordsAsync(2 * Lines);
             await Eventually.TrueAsync(
                 async () => (await KubectlAsync("logs", "--since=3s", "lines-connect-0")).Contains("] TRACE "),

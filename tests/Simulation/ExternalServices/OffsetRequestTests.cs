@@ -1,7 +1,11 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Simulation.Connect;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
@@ -52,6 +56,24 @@ public sealed class OffsetRequestTests : ServiceScenario
             await AssertReasonAsync(Import, "Ready", "ConnectorReady");
             Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Import));
         });
+
+    /// <summary>The simulated API server does not apply this default of the CRD.</summary>
+    [Fact]
+    public void Resource_with_the_default_status_records_its_request_as_skipped()
+    {
+        const string Created = """
+            {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaConnector",
+             "metadata": {"name": "import", "namespace": "streaming", "generation": 1},
+             "spec": {"connectRef": {"name": "etl"}, "class": "a.Source",
+               "offsets": {"id": "first", "action": "reset"}},
+             "status": {"observedGeneration": -1}}
+            """;
+        var live = KubeObject.Of(ResourceKinds.Connectors, JsonNode.Parse(Created)!.AsObject());
+
+        var status = ConnectorStatus.Of(live, new Health.Progressing("Progressing", "new"), DateTimeOffset.UnixEpoch);
+
+        Assert.Equal([new HandledOffsetRequest { Id = "first", Applied = false }], status.OffsetRequests!);
+    }
 
     [Fact]
     public void Stopped_connector_gets_its_offset_and_stays_stopped() =>
