@@ -141,7 +141,7 @@ public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper
     /// <summary>
     /// Anna's list of topics shows that her password works, and that her ACL is the only one that she has.
     /// </summary>
-    private static async Task<string[]> DescribeStateAsync(ExpressCluster express, IAdminClient admin)
+    private static async Task<string[]> DescribeStateAsync(ExpressCluster express)
     {
         const string Client = """
             security.protocol=SASL_PLAINTEXT
@@ -163,6 +163,8 @@ public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper
         );
 
         var users = await RunToolAsync(express, "kafka-configs.sh", "--describe", "--entity-type", "users");
+        // An idle client can still send this request to the coordinator from before the restarts.
+        using var admin = Connect(express);
         var offsets = await admin.ListConsumerGroupOffsetsAsync([new("archive", [new TopicPartition("parcels", 0)])]);
         string[] state =
         [
@@ -173,6 +175,11 @@ public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper
         Assert.Equal(4, state.Length);
         return state;
     }
+
+    private static IAdminClient Connect(ExpressCluster express) =>
+        new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap })
+            .SetLogHandler((_, _) => { })
+            .Build();
 
     private static Task<string> RunToolAsync(ExpressCluster express, string tool, params string[] arguments) =>
         express.Pods.RunKafkaToolAsync("express-brokers-0", null, tool, ["--bootstrap-server", Plain, .. arguments]);
@@ -195,15 +202,13 @@ public sealed class KRaftMigrationTests(RealPlatform platform, ITestOutputHelper
         try
         {
             await express.StartAsync(Old, New);
-            using var admin = new AdminClientBuilder(new AdminClientConfig { BootstrapServers = express.Bootstrap })
-                .SetLogHandler((_, _) => { })
-                .Build();
+            using var admin = Connect(express);
             await CreateStateAsync(express, admin);
-            var before = await DescribeStateAsync(express, admin);
+            var before = await DescribeStateAsync(express);
 
             await scenario(express, admin);
 
-            Assert.Equal(before, await DescribeStateAsync(express, admin));
+            Assert.Equal(before, await DescribeStateAsync(express));
             var report = await express.Load.StopAsync();
             output.WriteLine($"{report}");
             report.AssertRecordsIntact();
