@@ -150,7 +150,7 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
     )
     {
         var admin = kafka.For(cluster);
-        var view = await admin.DescribeGroupsAsync(MirrorSelection.GroupsOf(mirror), cancellationToken);
+        var view = await admin.DescribeGroupsAsync(MirrorSelection.SyncedGroupsOf(mirror), cancellationToken);
         if (view.Problem is { } problem)
             throw new ServerApiException(isRejection: false, problem);
         var ranges = await admin.ListOffsetsAsync(sourceNames.Keys, cancellationToken);

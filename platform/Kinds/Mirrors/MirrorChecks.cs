@@ -30,9 +30,21 @@ public static class MirrorChecks
     internal static ImmutableArray<CheckResult> Unknown(string cause) =>
         [CheckResult.Unknown(CaughtUp, "LagUnknown", cause), CheckResult.Unknown(OffsetsSynced, "LagUnknown", cause)];
 
-    /// <param name="wantsGroups">False if the mirror excludes all groups.</param>
-    internal static ImmutableArray<CheckResult> Of(MirrorProgress progress, TimeSpan sinceProgress, bool wantsGroups) =>
-        [CheckRecords(progress, sinceProgress), CheckGroups(progress, wantsGroups)];
+    internal static ImmutableArray<CheckResult> Of(
+        MirrorProgress progress,
+        TimeSpan sinceProgress,
+        KafkaMirrorSpec spec
+    ) =>
+        [
+            CheckRecords(progress, sinceProgress),
+            MirrorSettings.SyncsGroups(spec)
+                ? CheckGroups(progress, wantsGroups: !spec.Groups.Exclude.Contains("*"))
+                : CheckResult.Unknown(
+                    OffsetsSynced,
+                    "GroupSyncDisabled",
+                    $"{MirrorSettings.GroupSyncSetting} is false, so the mirror only writes checkpoints"
+                ),
+        ];
 
     /// <summary>
     /// Replaces the result of <c>CaughtUp</c>, which must not be true unless every offset is accounted for.

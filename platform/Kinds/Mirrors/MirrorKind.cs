@@ -89,7 +89,7 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
         MirrorRisks.Between(((KafkaMirror)previous).Spec, ((KafkaMirror)desired).Spec);
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
-        MirrorRisks.OfRename((KafkaMirror)desired, context);
+        MirrorRisks.OfCreation((KafkaMirror)desired, context);
 
     protected override bool IsDeletionProtected(KafkaMirror resource) => resource.Spec.DeletionProtection;
 

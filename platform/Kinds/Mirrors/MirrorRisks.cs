@@ -13,11 +13,16 @@ internal static class MirrorRisks
     private const string RequestSize = "producer.override.max.request.size";
     private const string DefaultRequestSize = "1048576";
 
+    private static readonly Hazard TopicSync = new(RiskClass.DataLoss, "the source's retention for existing topics");
+
+    public static IEnumerable<Hazard> OfCreation(KafkaMirror created, RiskContext context) =>
+        OfRename(created, context).Concat(MirrorSettings.SyncsTopics(created.Spec) ? [TopicSync] : []);
+
     /// <summary>
     /// Rates a new mirror that replaces a removed one with the same source. The offsets belong to the names of the
     /// connectors, which derive from the name of the mirror.
     /// </summary>
-    public static IEnumerable<Hazard> OfRename(KafkaMirror created, RiskContext context) =>
+    private static IEnumerable<Hazard> OfRename(KafkaMirror created, RiskContext context) =>
         from live in context.Revision is null ? [] : context.Observed.OfType(MirrorKind.Instance.Type).Values
         let old = LiveRelatedResources.Read(live) as KafkaMirror
         where old?.SourceKey == created.SourceKey && Handovers.IsPruned(old!, context.Revision!, context.Observed)
@@ -36,6 +41,10 @@ internal static class MirrorRisks
         // After a failover, a group without offsets starts at the end by default.
         if (AllowList.IsNarrowed(previous.Groups, spec.Groups))
             yield return new Hazard(RiskClass.SkippedRecords, "fewer copied groups");
+        if (MirrorSettings.SyncsGroups(previous) && !MirrorSettings.SyncsGroups(spec))
+            yield return new Hazard(RiskClass.SkippedRecords, "no more copied group offsets");
+        if (MirrorSettings.SyncsTopics(spec) && !MirrorSettings.SyncsTopics(previous))
+            yield return TopicSync;
 
         var settings = new SettingComparison(ConfigOf(previous), ConfigOf(spec));
         if (ConnectorSettingRisks.SkipsOnReset(settings, OffsetReset))

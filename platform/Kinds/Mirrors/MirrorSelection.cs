@@ -39,6 +39,10 @@ public static class MirrorSelection
             Exclude = [.. mirror.Spec.Groups.Exclude, .. InternalGroups],
         };
 
+    /// <summary>Returns the groups whose offsets the mirror sets in the target.</summary>
+    public static NameSelection SyncedGroupsOf(KafkaMirror mirror) =>
+        MirrorSettings.SyncsGroups(mirror.Spec) ? GroupsOf(mirror) : new NameSelection { Exclude = ["*"] };
+
     /// <summary>
     /// Returns the name of a copied topic in the target. IdentityReplicationPolicy also adds the prefix to a name that
     /// looks like a heartbeat topic.

@@ -27,6 +27,10 @@ public static class MirrorSettings
 
     internal const string TopicDefaultsSetting = "use.defaults.from";
 
+    public const string GroupSyncSetting = "sync.group.offsets.enabled";
+
+    public const string TopicSyncSetting = "sync.topic.configs.enabled";
+
     private const string Package = "org.apache.kafka.connect.mirror";
 
     private const string ByteArrayConverter = "org.apache.kafka.connect.converters.ByteArrayConverter";
@@ -51,8 +55,8 @@ public static class MirrorSettings
     ];
 
     /// <summary>
-    /// The keys that <c>spec.config</c> may set. Any other key could redirect credentials, write to the source, undo
-    /// drift correction or make the lag wrong.
+    /// The keys that <c>spec.config</c> may set. Any other key could redirect credentials, write to the source or make
+    /// the lag wrong.
     /// </summary>
     public static ImmutableArray<string> TunableKeys { get; } =
     [
@@ -67,6 +71,7 @@ public static class MirrorSettings
         "consumer.max.poll.records",
         "consumer.receive.buffer.bytes",
         "emit.checkpoints.interval.seconds",
+        "metric.reporters",
         "offset.lag.max",
         "producer.override.batch.size",
         "producer.override.buffer.memory",
@@ -74,9 +79,13 @@ public static class MirrorSettings
         "producer.override.linger.ms",
         "producer.override.max.request.size",
         "producer.override.send.buffer.bytes",
+        "prometheus.metrics.reporter.listener.enable",
         "refresh.groups.interval.seconds",
         "refresh.topics.interval.seconds",
+        GroupSyncSetting,
         "sync.group.offsets.interval.seconds",
+        TopicSyncSetting,
+        "sync.topic.configs.interval.seconds",
         TopicDefaultsSetting,
     ];
 
@@ -92,6 +101,14 @@ public static class MirrorSettings
     public static bool ResetsToEnd(KafkaMirror mirror) =>
         mirror.Spec.Config.TryGetValue("consumer.auto.offset.reset", out var reset)
         && !reset.Text.Trim().Equals("earliest", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>
+    /// Returns whether MirrorMaker sets group offsets in the target, instead of only writing checkpoints.
+    /// </summary>
+    internal static bool SyncsGroups(KafkaMirrorSpec spec) => IsEnabled(spec, GroupSyncSetting) ?? true;
+
+    /// <summary>Returns whether MirrorMaker keeps copying the settings of topics after it has created them.</summary>
+    internal static bool SyncsTopics(KafkaMirrorSpec spec) => IsEnabled(spec, TopicSyncSetting) ?? false;
 
     public static bool IsTunable(string key) => TunableKeys.Contains(key);
 
@@ -118,7 +135,7 @@ public static class MirrorSettings
         settings["replication.factor"] = ReplicationFactorOf(mirror);
         settings["offset-syncs.topic.replication.factor"] = ReplicationFactorOf(mirror);
         // KafkaTopics and KafkaUsers own the configuration and the ACLs. MirrorMaker would undo each drift correction.
-        settings["sync.topic.configs.enabled"] = "false";
+        settings[TopicSyncSetting] = "false";
         settings["sync.topic.acls.enabled"] = "false";
         // Kafka 3.9 ignores this key, and copies a topic named heartbeats even if it is not selected.
         settings["heartbeats.replication.enabled"] = "false";
@@ -134,7 +151,7 @@ public static class MirrorSettings
         settings["checkpoints.topic.replication.factor"] = ReplicationFactorOf(mirror);
         settings["refresh.groups.interval.seconds"] = "60";
         settings["emit.checkpoints.interval.seconds"] = "10";
-        settings["sync.group.offsets.enabled"] = "true";
+        settings[GroupSyncSetting] = "true";
         settings["sync.group.offsets.interval.seconds"] = "10";
         return WithTuning(settings, mirror);
     }
@@ -176,6 +193,9 @@ public static class MirrorSettings
 
         return settings.ToDictionary(pair => pair.Key, pair => new ConfigValue(pair.Value), StringComparer.Ordinal);
     }
+
+    private static bool? IsEnabled(KafkaMirrorSpec spec, string key) =>
+        bool.TryParse(spec.Config.GetValueOrDefault(key)?.Text, out var isEnabled) ? isEnabled : null;
 
     private static string ReferenceTo(KafkaMirror mirror, string key) =>
         $"${{secrets:{MirrorSecret.NameOf(mirror.Metadata.Name)}:{key}}}";

@@ -135,8 +135,8 @@ public static class MirrorStatus
             waitingSince ??= DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds());
         }
 
-        var wantsGroups = !ResourceJson.Read<KafkaMirror>(live.Json).Spec.Groups.Exclude.Contains("*");
-        var checks = MirrorChecks.Of(progress, now - (waitingSince ?? now), wantsGroups);
+        var spec = ResourceJson.Read<KafkaMirror>(live.Json).Spec;
+        var checks = MirrorChecks.Of(progress, now - (waitingSince ?? now), spec);
         return status.WithChecks(live, checks, doubt, now) with
         {
             CheckedAt = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds() / 60 * 60),

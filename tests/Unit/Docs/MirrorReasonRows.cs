@@ -50,6 +50,11 @@ internal static class MirrorReasonRows
             "Check the patterns and the source's ACLs. If no group needs to move, exclude `*`.",
         ],
         [
+            "GroupSyncDisabled",
+            "The mirror writes checkpoints, but sets no group offsets in the target.",
+            "Before you move consumers, remove `sync.group.offsets.enabled` from `spec.config`.",
+        ],
+        [
             "NoTopicsSelected",
             "No topic in the source matches `spec.topics`.",
             "Check the patterns and the source's ACLs.",

@@ -32,8 +32,8 @@ internal static class MirrorFieldRules
         Rule.State<KafkaMirror>(
             "MR-04",
             Severity.Deny,
-            "spec.config sets only intervals and client tuning",
-            "Other keys could expose credentials, write to the source or undo drift correction. The supported keys "
+            "spec.config sets only the supported keys",
+            "Other keys could expose credentials, write to the source or make the lag wrong. The supported keys "
                 + $"are {string.Join(", ", MirrorSettings.TunableKeys.Select(key => $"`{key}`"))}.",
             (mirror, _) => CheckConfig(mirror)
         ),

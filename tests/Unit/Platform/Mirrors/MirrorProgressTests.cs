@@ -1,5 +1,7 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
@@ -59,6 +61,19 @@ public sealed class MirrorProgressTests
         var status = Report(new(), Progress(999, Cluster(0, 1000), Cluster(0, 1000)), Now);
 
         Assert.Equal("NoGroupsSelected", Reason(status, MirrorChecks.OffsetsSynced));
+    }
+
+    [Fact]
+    public void Mirror_that_only_writes_checkpoints_does_not_report_synced_offsets()
+    {
+        var json = MirrorPlanningTests.Mirror.Manifest.ToNode();
+        json["spec"]!["config"] = new JsonObject { ["sync.group.offsets.enabled"] = false };
+        var live = KubeObject.Of(MirrorKind.Instance.Type, json);
+        var progress = new Observed<MirrorProgress>.Known(Progress(999, Cluster(0, 1000), Cluster(0, 1000)));
+
+        var status = new KafkaMirrorStatus().WithProgress(live, progress, Now);
+
+        Assert.Equal("GroupSyncDisabled", Reason(status, MirrorChecks.OffsetsSynced));
     }
 
     [Fact]
