@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka.Protocol;
 
@@ -54,6 +55,12 @@ internal static class AclsMessage
         var error = response.ReadInt16();
         if ((ErrorCode)error == ErrorCode.SecurityDisabled)
             return null;
+        // Kafka reports this code for the exception of an authorizer that stores no ACLs, such as Keycloak's.
+        if ((ErrorCode)error == ErrorCode.Unknown)
+            throw new ServerApiException(
+                isRejection: true,
+                $"{Operation}: the authorizer cannot list ACLs; see the broker's log"
+            );
         KafkaErrors.ThrowIfError(Operation, error, response.ReadString());
         var acls = new List<LiveAcl>();
         for (var resources = response.ReadArrayLength(); resources > 0; resources--)
