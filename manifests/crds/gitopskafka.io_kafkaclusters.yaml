@@ -2051,6 +2051,11 @@ spec:
                     minLength: 1
                     maxLength: 256
                     pattern: ^/[A-Za-z0-9._*/-]+$
+                  reporterPlugin:
+                    description: Name of the entry of spec.pluginImages with a metrics reporter that replaces the JMX exporter. Configure it in spec.config to serve /metrics on port 9404.
+                    type: string
+                    minLength: 1
+                    maxLength: 48
               monitoring:
                 description: Configures the canary, service level objectives and consumer lag. A change restarts no node.
                 type: object

@@ -323,6 +323,11 @@ spec:
                     minLength: 1
                     maxLength: 256
                     pattern: ^/[A-Za-z0-9._*/-]+$
+                  reporterPlugin:
+                    description: Name of the entry of spec.pluginImages with a metrics reporter that replaces the JMX exporter. Configure it in spec.config to serve /metrics on port 9404.
+                    type: string
+                    minLength: 1
+                    maxLength: 48
               port:
                 description: Port that the proxy listens on, from 1024 to 65535.
                 default: 8082

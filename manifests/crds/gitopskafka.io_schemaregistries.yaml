@@ -266,6 +266,11 @@ spec:
                     minLength: 1
                     maxLength: 256
                     pattern: ^/[A-Za-z0-9._*/-]+$
+                  reporterPlugin:
+                    description: Name of the entry of spec.pluginImages with a metrics reporter that replaces the JMX exporter. Configure it in spec.config to serve /metrics on port 9404.
+                    type: string
+                    minLength: 1
+                    maxLength: 48
               mode:
                 description: Mode of the registry. Only READWRITE is supported. READONLY and IMPORT are rejected.
                 default: READWRITE

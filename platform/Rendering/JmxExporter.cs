@@ -103,9 +103,12 @@ internal static class JmxExporter
             ? Encoding.UTF8.GetString(CanonicalJson.Write(customConfig.Json)) + "\n"
             : defaultRules;
 
+    /// <summary>Returns whether the exporter, or a plugin in its place, listens on <see cref="Port"/>.</summary>
+    public static bool UsesPort(Metrics? metrics) => metrics is { JmxExporter: true } or { ReporterPlugin: not null };
+
     /// <summary>Returns the annotations with which many Prometheus installations discover pods.</summary>
     public static IEnumerable<KeyValuePair<string, string>> Annotations(Metrics? metrics) =>
-        metrics is not { JmxExporter: true }
+        !UsesPort(metrics)
             ? []
             :
             [

@@ -36,4 +36,11 @@ public sealed record Metrics
 
     [Description("Exporter configuration, including its rules. Replaces the built-in configuration.")]
     public FreeFormObject? JmxExporterConfig { get; init; }
+
+    [MinLength(1), MaxLength(48)]
+    [Description(
+        "Name of the entry of spec.pluginImages with a metrics reporter that replaces the JMX exporter. Configure it "
+            + "in spec.config to serve /metrics on port 9404."
+    )]
+    public string? ReporterPlugin { get; init; }
 }

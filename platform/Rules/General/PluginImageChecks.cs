@@ -12,6 +12,29 @@ internal static class PluginImageChecks
     public const string Rationale =
         "A floating tag can change a plugin at any restart, and a pod does not start with a wrong path.";
 
+    public const string ReporterTitle = "A metrics reporter is a configured plugin, and replaces the JMX exporter";
+
+    public const string ReporterRationale =
+        "Otherwise nothing would serve the metrics port, or two servers would need it.";
+
+    /// <param name="plugins">The plugins that can be on the class path.</param>
+    public static IEnumerable<Finding> CheckReporter(
+        Metrics? metrics,
+        IEnumerable<PluginImage>? plugins,
+        IReadOnlyDictionary<string, ConfigValue>? config
+    )
+    {
+        if (metrics?.ReporterPlugin is not { } name)
+            yield break;
+        var path = FieldPath.Spec.Field("metrics").Field("reporterPlugin");
+        if (metrics.JmxExporter)
+            yield return Finding.Forbidden(path, "cannot be combined with jmxExporter, which uses the same port");
+        else if (plugins?.Any(plugin => plugin?.Name == name) != true)
+            yield return Finding.NotFound(path, Print.Value(name), "add an entry for it to spec.pluginImages");
+        else if (config?.Keys.Any(key => key is "metric.reporters" or "kafka.metrics.reporters") != true)
+            yield return Finding.FieldRemark(path, "has no effect until spec.config sets metric.reporters").AsWarning();
+    }
+
     /// <param name="templates">The templates of the pods that get the plugins.</param>
     public static IEnumerable<Finding> Check(
         IReadOnlyList<PluginImage>? plugins,

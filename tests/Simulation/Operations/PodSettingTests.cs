@@ -50,4 +50,23 @@ public sealed class PodSettingTests
                 return Task.CompletedTask;
             }
         );
+
+    [Fact]
+    public void Reporter_plugin_gets_the_metrics_port_without_the_exporter() =>
+        OperatedCluster.Run(
+            """
+            brokers: {replicas: 3}, zookeeper: {replicas: 3}, version: 3.9.2, metrics: {reporterPlugin: reporter},
+            pluginImages: [{name: reporter, image: "reporter:1", path: /plugin}], config: {metric.reporters: a.Reporter}
+            """,
+            cluster =>
+            {
+                var script = cluster.Find(ResourceType.ConfigMaps, "orders-brokers-config")!.At("data", "start.sh");
+
+                Assert.Equal("9404", cluster.Pod("brokers-0")!.Annotation("prometheus.io/port"));
+                Assert.Contains("9404", $"{cluster.Pod("brokers-0")!.At("spec", "containers")}");
+                Assert.DoesNotContain("9404", $"{cluster.Pod("zookeeper-0")!.Json}");
+                Assert.DoesNotContain("javaagent", $"{script}");
+                return Task.CompletedTask;
+            }
+        );
 }

@@ -297,6 +297,11 @@ spec:
                     minLength: 1
                     maxLength: 256
                     pattern: ^/[A-Za-z0-9._*/-]+$
+                  reporterPlugin:
+                    description: Name of the entry of spec.pluginImages with a metrics reporter that replaces the JMX exporter. Configure it in spec.config to serve /metrics on port 9404.
+                    type: string
+                    minLength: 1
+                    maxLength: 48
               offsetStorageTopic:
                 description: Topic that stores source connector offsets. Defaults to <groupId>-offsets. Immutable.
                 type: string

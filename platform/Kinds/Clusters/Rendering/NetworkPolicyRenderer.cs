@@ -86,7 +86,7 @@ internal static class NetworkPolicyRenderer
                 yield return rule;
         }
 
-        if (identity.HasMetrics)
+        if (role.ServesMetrics)
             yield return Rule([JmxExporter.Port]);
         var sidecars = role
             .WithPools.SelectMany(pool => SidecarPorts(pool.Spec.Template))

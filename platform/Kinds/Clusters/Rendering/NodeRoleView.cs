@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -109,6 +110,10 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
         Identity.Cluster.Spec is { PluginImages: { } plugins } spec && !IsZooKeeper
             ? plugins.Where(plugin => plugin.Name != spec.TieredStorage?.Plugin)
             : [];
+
+    /// <summary>Whether the nodes listen on the metrics port. ZooKeeper loads no reporter.</summary>
+    public bool ServesMetrics =>
+        IsZooKeeper ? Identity.HasMetrics : JmxExporter.UsesPort(Identity.Cluster.Spec.Metrics);
 
     /// <summary>The name of the Secret with the certificates of these nodes.</summary>
     public string CertificateSecretName => CertificateSecrets.LeafSecretName(Name);

@@ -162,7 +162,7 @@ internal static class PodRenderer
                 };
         }
 
-        if (role.Identity.HasMetrics)
+        if (role.ServesMetrics)
             yield return new V1ContainerPort
             {
                 Name = JmxExporter.PortName,

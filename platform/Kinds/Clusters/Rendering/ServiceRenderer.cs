@@ -171,7 +171,7 @@ internal static class ServiceRenderer
                 yield return Port(listener);
         }
 
-        if (role.Identity.HasMetrics)
+        if (role.ServesMetrics)
             yield return Port(JmxExporter.PortName, JmxExporter.Port);
     }
 

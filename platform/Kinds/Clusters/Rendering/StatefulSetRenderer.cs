@@ -47,7 +47,7 @@ internal static class StatefulSetRenderer
         {
             Labels = role.Labels(),
             Annotations = new Dictionary<string, string>(
-                JmxExporter.Annotations(identity.Cluster.Spec.Metrics),
+                role.ServesMetrics ? JmxExporter.Annotations(identity.Cluster.Spec.Metrics) : [],
                 StringComparer.Ordinal
             )
             {

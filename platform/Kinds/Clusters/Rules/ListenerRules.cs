@@ -121,7 +121,7 @@ internal static class ListenerRules
         }
     }
 
-    private static bool HasMetrics(KafkaCluster cluster) => cluster.Spec.Metrics is { JmxExporter: true };
+    private static bool HasMetrics(KafkaCluster cluster) => JmxExporter.UsesPort(cluster.Spec.Metrics);
 
     private static IEnumerable<Finding> CheckMtlsHasTls(KafkaCluster cluster, RuleInput input) =>
         from entry in ListenersOf(cluster, listener =>

@@ -18,7 +18,8 @@ internal static class ConnectFiles
             [ConfigFiles.StartFile] = ConnectScript.Start(
                 identity.HasMetrics,
                 HasPassword(identity),
-                identity.Connect.Spec.Jvm
+                identity.Connect.Spec.Jvm,
+                identity.ClassPathPlugins
             ),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
@@ -51,7 +52,7 @@ internal static class ConnectFiles
         files[ConnectSettings.File] = ServerProperties.Serialize(
             ConnectSettings.Build(identity).Where(setting => ConnectSettings.RequiresRestart(setting.Key))
         );
-        files[ConfigFiles.StartFile] = ConnectScript.ForConfigHash(identity.HasMetrics);
+        files[ConfigFiles.StartFile] = ConnectScript.ForConfigHash(identity.HasMetrics, identity.ClassPathPlugins);
         files.Remove(JmxExporter.File);
         var logging = NodeLogging.ForConfigHash(identity.Version, identity.Connect.Spec.Logging);
         files[logging.File] = logging.Text;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 using k8s.Models;
@@ -22,6 +23,12 @@ internal sealed record ConnectIdentity(KafkaConnect Connect, string Uid, Connect
     public string Version => Connect.Spec.Version ?? Dependencies.Cluster?.Spec.Version ?? KafkaVersions.Newest.Text;
 
     public bool HasMetrics => Connect.Spec.Metrics is { JmxExporter: true };
+
+    public bool ServesMetrics => JmxExporter.UsesPort(Connect.Spec.Metrics);
+
+    /// <summary>Connect loads a metrics reporter from its class path, and not as an isolated plugin.</summary>
+    public IEnumerable<PluginImage> ClassPathPlugins =>
+        Connect.Spec.PluginImages?.Where(plugin => plugin.Name == Connect.Spec.Metrics?.ReporterPlugin) ?? [];
 
     public V1ObjectMeta Metadata(string name) =>
         new()

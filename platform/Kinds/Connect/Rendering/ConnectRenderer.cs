@@ -117,7 +117,7 @@ public static class ConnectRenderer
         };
         var publicPorts = NetworkPolicyRenderer
             .SidecarPorts(identity.Connect.Spec.Template)
-            .Concat(identity.HasMetrics ? [JmxExporter.Port] : [])
+            .Concat(identity.ServesMetrics ? [JmxExporter.Port] : [])
             .Distinct()
             .Where(port => port != ConnectIdentity.Port)
             .ToArray();

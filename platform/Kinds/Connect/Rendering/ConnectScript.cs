@@ -40,18 +40,27 @@ internal static class ConnectScript
     /// Returns the start script. Connect does not pass its own connection settings to connectors, so the script repeats
     /// them under the prefix of each client.
     /// </summary>
-    public static string Start(bool hasMetrics, bool hasPassword, JvmOptions? jvm = null)
+    public static string Start(
+        bool hasMetrics,
+        bool hasPassword,
+        JvmOptions? jvm = null,
+        IEnumerable<PluginImage>? classPath = null
+    )
     {
         var settings = hasPassword ? Settings.Replace(AsciiPassword, Password, StringComparison.Ordinal) : Settings;
-        return settings + JvmArguments.Script(jvm) + (hasMetrics ? JmxExporter.Script : "") + Serve;
+        return settings
+            + PluginImages.Script(classPath ?? [])
+            + JvmArguments.Script(jvm)
+            + (hasMetrics ? JmxExporter.Script : "")
+            + Serve;
     }
 
     /// <summary>
     /// Returns the script for the configuration hash. It omits the fixes that running workers do not need (the line
     /// break between key and certificate, and the password encoding), so that no worker restarts for them.
     /// </summary>
-    public static string ForConfigHash(bool hasMetrics) =>
-        Start(hasMetrics, hasPassword: false)
+    public static string ForConfigHash(bool hasMetrics, IEnumerable<PluginImage> classPath) =>
+        Start(hasMetrics, hasPassword: false, classPath: classPath)
             .Replace(
                 "echo | cat /etc/kafka-certs/user.key - ",
                 "cat /etc/kafka-certs/user.key ",

@@ -110,7 +110,7 @@ internal static class ConnectStatefulSetRenderer
         worker.Ports =
         [
             Port("http", ConnectIdentity.Port),
-            .. identity.HasMetrics ? [Port(JmxExporter.PortName, JmxExporter.Port)] : Array.Empty<V1ContainerPort>(),
+            .. identity.ServesMetrics ? [Port(JmxExporter.PortName, JmxExporter.Port)] : Array.Empty<V1ContainerPort>(),
         ];
         // Since Kafka 3.9, /health reports whether a worker has joined its group (KIP-1017). It is used only for
         // readiness, because a restart does not help a worker that is waiting for Kafka.

@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Rules.General;
 
 namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
 
-/// <summary>CN-07: validates the plugins that Connect pods download.</summary>
+/// <summary>CN-07, CN-24 and CN-25: the plugins of Connect workers.</summary>
 internal static class ConnectPluginRules
 {
     private const string ChecksumRequired =
@@ -19,6 +19,14 @@ internal static class ConnectPluginRules
             PluginImageChecks.Title,
             PluginImageChecks.Rationale,
             (connect, _) => PluginImageChecks.Check(connect.Spec.PluginImages, [connect.Spec.Template])
+        ),
+        Rule.State<KafkaConnect>(
+            "CN-25",
+            Severity.Deny,
+            PluginImageChecks.ReporterTitle,
+            PluginImageChecks.ReporterRationale,
+            (connect, _) =>
+                PluginImageChecks.CheckReporter(connect.Spec.Metrics, connect.Spec.PluginImages, connect.Spec.Config)
         ),
         Rule.State<KafkaConnect>(
                 "CN-07",

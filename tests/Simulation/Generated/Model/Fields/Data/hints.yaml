@@ -18,6 +18,10 @@
   with: {metrics.jmxExporter: true}
 - fields: "*.metrics.jmxExporterConfig"
   values: [{rules: [{pattern: "kafka.server<.*>.*"}]}, {lowercaseOutputName: true, rules: [{pattern: ".*"}]}]
+- fields: "{KafkaCluster,KafkaConnect}.metrics.reporterPlugin"
+  with: {pluginImages: [{name: first, image: "registry.test/statsd:1.0", path: /jars}, {name: second, image: "registry.test/reporter:1.0", path: /jars}]}
+- fields: "*.metrics.reporterPlugin"
+  values: [first, second]
 - fields: "*.pluginImages*"
   with: {pluginImages: [{name: audit, image: "registry.test/plugin:0.9", path: /jars}]}
 - fields: "*.pluginImages"
