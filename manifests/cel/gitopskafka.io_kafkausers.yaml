@@ -188,6 +188,7 @@ spec:
                     - mtls
                     - scram-sha-512
                     - oauth
+                    - custom
                   validityDays:
                     description: Validity period of the mtls certificate in days. Must be set together with renewalDays. Defaults to the validity period of the cluster's other certificates.
                     type: integer

@@ -67,6 +67,11 @@ spec:
                     type: string
                     minLength: 1
                     maxLength: 512
+                  principalBuilderClass:
+                    description: Java class of a KafkaPrincipalBuilder that the authorizer needs. It must apply ssl.principal.mapping.rules, which name the nodes and GitOpsKafka. Immutable.
+                    type: string
+                    minLength: 1
+                    maxLength: 512
                   superUsers:
                     description: Principals that are allowed all operations, without the "User:" prefix.
                     type: array
@@ -1706,12 +1711,13 @@ spec:
                           - issuer
                           - jwksUrl
                         type:
-                          description: "Authentication type: mtls, scram-sha-512 or oauth."
+                          description: "Authentication type: mtls, scram-sha-512, oauth or custom."
                           type: string
                           enum:
                           - mtls
                           - scram-sha-512
                           - oauth
+                          - custom
                       required:
                       - type
                     external:

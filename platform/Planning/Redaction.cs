@@ -121,8 +121,8 @@ public static class Redaction
         };
 
     /// <summary>
-    /// Redacts the environment variables that may be secrets inside a composite value, such as a container that was
-    /// added.
+    /// Redacts the environment variables and settings that may be secrets inside a composite value, such as a container
+    /// or a listener that was added.
     /// </summary>
     /// <returns>Whether any variable was redacted.</returns>
     private static bool RedactVariables(JsonNode node)
@@ -135,6 +135,13 @@ public static class Redaction
         )
         {
             variable["value"] = Placeholder;
+            return true;
+        }
+
+        // The settings of a listener with custom authentication.
+        if (node is JsonObject owner && $"{owner["type"]}" == "custom" && owner["config"] is JsonObject settings)
+        {
+            owner["config"] = RedactField("config", JsonSerializer.SerializeToElement(settings), isFreeForm: false);
             return true;
         }
 

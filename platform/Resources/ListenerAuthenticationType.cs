@@ -16,4 +16,8 @@ public enum ListenerAuthenticationType
     /// <summary>A signed access token from an identity provider (RFC 7628). GitOpsKafka issues no tokens.</summary>
     [JsonStringEnumMemberName("oauth")]
     OAuth,
+
+    /// <summary>Any mechanism that the listener's own settings configure. GitOpsKafka issues no credentials.</summary>
+    [JsonStringEnumMemberName("custom")]
+    Custom,
 }

@@ -19,6 +19,13 @@ public sealed record Authorization
     ]
     public string? ClassName { get; init; }
 
+    [MinLength(1), MaxLength(512)]
+    [Description(
+        "Java class of a KafkaPrincipalBuilder that the authorizer needs. It must apply ssl.principal.mapping.rules, "
+            + "which name the nodes and GitOpsKafka. Immutable."
+    )]
+    public string? PrincipalBuilderClass { get; init; }
+
     [MaxLength(64), Description("Principals that are allowed all operations, without the \"User:\" prefix.")]
     public IReadOnlyList<string> SuperUsers { get; init; } = [];
 }

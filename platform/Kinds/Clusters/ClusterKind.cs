@@ -120,6 +120,7 @@ public sealed class ClusterKind
             .. RackRules.All,
             .. AuthorizationRules.All,
             .. OAuthListenerRules.All,
+            .. CustomListenerRules.All,
             .. TenantIsolationRules.All,
             .. NodeTemplateRules.All,
             .. ZooKeeperRules.All,

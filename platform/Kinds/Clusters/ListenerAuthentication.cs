@@ -6,9 +6,16 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 
 public sealed record ListenerAuthentication
 {
-    [Required, Description("Authentication type: mtls, scram-sha-512 or oauth.")]
+    [Required, Description("Authentication type: mtls, scram-sha-512, oauth or custom.")]
     public ListenerAuthenticationType Type { get; init; }
 
     [Description("How the brokers validate access tokens. Required for the type oauth.")]
     public ListenerOAuth? Oauth { get; init; }
+
+    [MaxLength(128)]
+    [Description(
+        "Kafka's settings for the type custom, without the prefix listener.name.<name>. They must set "
+            + "sasl.enabled.mechanisms, or ssl.client.auth: required. Use config providers for secrets."
+    )]
+    public IReadOnlyDictionary<string, ConfigValue>? Config { get; init; }
 }

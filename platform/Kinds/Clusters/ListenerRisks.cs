@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -15,6 +16,8 @@ internal static class ListenerRisks
             return "another port, type, TLS setting or authentication";
         if (RejectsTokens(old.Authentication?.Oauth, listener.Authentication?.Oauth))
             return "another issuer, key set, audience or user name claim";
+        if (!CustomAuthentication.SettingsOf(old).ToHashSet().SetEquals(CustomAuthentication.SettingsOf(listener)))
+            return "other authentication settings";
 
         var (before, after) = (old.External ?? new ExternalAccess(), listener.External ?? new ExternalAccess());
         if ((before.ParentRefs ?? []).Except(after.ParentRefs ?? []).Any())

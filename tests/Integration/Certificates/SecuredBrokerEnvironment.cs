@@ -222,7 +222,7 @@ internal sealed class SecuredBrokerEnvironment : IAsyncDisposable
 
     private IEnumerable<string> SelectSecuritySettings(string[] rendered)
     {
-        string[] securityPrefixes = ["listener.name.", "ssl.", "authorizer.", "super.users"];
+        string[] securityPrefixes = ["listener.name.", "ssl.", "authorizer.", "super.users", "config.providers"];
         return rendered
             .Where(line => securityPrefixes.Any(prefix => line.StartsWith(prefix, StringComparison.Ordinal)))
             .Select(line =>

@@ -45,6 +45,12 @@ internal static class ListenerSettings
         return [.. settings, .. InternalTls(role), .. role.ClientListeners.SelectMany(ClientListenerSettings)];
     }
 
+    /// <summary>Returns the settings that the manifest gives to listeners with custom authentication.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> Custom(NodeRoleView role) =>
+        from listener in role.ClientListeners
+        from setting in CustomAuthentication.SettingsOf(listener.Spec)
+        select Setting(listener.Name, setting.Key, setting.Value);
+
     private static IEnumerable<string> Protocols(NodeRoleView role)
     {
         var internalProtocol = role.Identity.Cluster.Spec.InternalTls ? "SSL" : "PLAINTEXT";

@@ -30,6 +30,7 @@ internal sealed record ListenerView(ClusterIdentity Identity, Listener Spec)
         (
             Spec.Tls,
             Spec.Authentication?.Type is ListenerAuthenticationType.ScramSha512 or ListenerAuthenticationType.OAuth
+                || CustomAuthentication.UsesSasl(Spec)
         ) switch
         {
             (true, true) => "SASL_SSL",

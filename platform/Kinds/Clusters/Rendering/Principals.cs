@@ -43,6 +43,8 @@ internal static class Principals
             ? "kafka.security.authorizer.AclAuthorizer"
             : "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
         yield return KeyValuePair.Create("authorizer.class.name", authorization.ClassName ?? builtIn);
+        if (authorization.PrincipalBuilderClass is { } builder)
+            yield return KeyValuePair.Create("principal.builder.class", builder);
         yield return KeyValuePair.Create(
             "super.users",
             string.Join(

@@ -142,7 +142,8 @@ internal static class ServerProperties
         role
             .Identity.Cluster.DeclaredConfig()
             .Where(setting => TieredStorageSettings.AppliesTo(role, setting.Key))
-            .Select(setting => KeyValuePair.Create(setting.Key, setting.Value.Text));
+            .Select(setting => KeyValuePair.Create(setting.Key, setting.Value.Text))
+            .Concat(ListenerSettings.Custom(role));
 
     private static IEnumerable<string> Addresses(NodeRoleView voters, int port) =>
         Enumerable

@@ -6,9 +6,11 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
-/// <summary>KC-173 to KC-175: the plugins of the nodes, and the fields that use them.</summary>
+/// <summary>KC-173 to KC-175, KC-179 and KC-180: the plugins of the nodes, and the fields that use them.</summary>
 internal static class PluginRules
 {
+    public const string SecretRemedy = "use a reference such as ${env:NAME}, and list the provider in config.providers";
+
     public static IEnumerable<Rule> All { get; } =
     [
         Rule.State<KafkaCluster>(
@@ -31,9 +33,29 @@ internal static class PluginRules
         Rule.State<KafkaCluster>(
             "KC-175",
             Severity.Deny,
-            "A custom authorizer names a class that the nodes have",
-            "Nodes do not start without their authorizer.",
+            "A custom authorizer or principal builder names a class that the nodes have",
+            "Nodes do not start without these classes.",
             CheckAuthorizer
+        ),
+        Rule.Transition<KafkaCluster>(
+            "KC-179",
+            Severity.Deny,
+            "The principal builder is immutable",
+            "Brokers forward requests with the principal in the builder's format. During a rolling restart, the "
+                + "controllers could not read it.",
+            CheckBuilderUnchanged
+        ),
+        Rule.State<KafkaCluster>(
+            "KC-180",
+            Severity.Deny,
+            PluginImageChecks.ReporterTitle,
+            PluginImageChecks.ReporterRationale,
+            (cluster, _) =>
+                PluginImageChecks.CheckReporter(
+                    cluster.Spec.Metrics,
+                    cluster.Spec.PluginImages?.Where(plugin => plugin?.Name != cluster.Spec.TieredStorage?.Plugin),
+                    cluster.Spec.Config
+                )
         ),
     ];
 
@@ -42,7 +64,7 @@ internal static class PluginRules
         if (cluster.Spec.TieredStorage is not { } storage)
             yield break;
         var path = FieldPath.Spec.Field("tieredStorage");
-        if (CheckClass(path, storage.ClassName, cluster) is { } finding)
+        if (CheckClass(path.Field("className"), storage.ClassName, cluster) is { } finding)
             yield return finding;
         if (storage is { Plugin: not null, ClassPath: not null })
             yield return Finding.Forbidden(path.Field("classPath"), "cannot be combined with plugin");
@@ -59,17 +81,20 @@ internal static class PluginRules
             var entry = path.Field("config").Key(key);
             if (Settings.HasControlCharacter(key + value.Text))
                 yield return Finding.InvalidWithoutValue(entry, "contains a line break or a control character");
-            else if (LiteralSecrets.IsLikely(key, value.Text))
-                yield return FindSecret(entry, LiteralSecrets.IsCertain(key, value.Text)).WithHiddenValue(value.Text);
+            else if (FindSecret(entry, key, value.Text) is { } secret)
+                yield return secret;
         }
     }
 
-    private static Finding FindSecret(FieldPath path, bool isCertain)
+    /// <summary>Checks that a setting of a plugin has no literal secret.</summary>
+    public static Finding? FindSecret(FieldPath path, string key, string value)
     {
-        const string Remedy = "use a reference such as ${env:NAME}, and list the provider in config.providers";
-        return isCertain
-            ? Finding.InvalidWithoutValue(path, $"is a secret; {Remedy}")
-            : Finding.InvalidWithoutValue(path, $"may be a secret; {Remedy}").AsWarning();
+        if (!LiteralSecrets.IsLikely(key, value))
+            return null;
+        var finding = LiteralSecrets.IsCertain(key, value)
+            ? Finding.InvalidWithoutValue(path, $"is a secret; {SecretRemedy}")
+            : Finding.InvalidWithoutValue(path, $"may be a secret; {SecretRemedy}").AsWarning();
+        return finding.WithHiddenValue(value);
     }
 
     private static IEnumerable<Finding> CheckAuthorizer(KafkaCluster cluster, RuleInput input)
@@ -77,16 +102,26 @@ internal static class PluginRules
         var path = FieldPath.Spec.Field("authorization");
         var finding = cluster.Spec.Authorization switch
         {
-            { Type: AuthorizationType.Custom } custom => CheckClass(path, custom.ClassName, cluster),
+            { Type: AuthorizationType.Custom } custom => CheckClass(path.Field("className"), custom.ClassName, cluster),
             { ClassName: not null } => Finding.Forbidden(path.Field("className"), "needs type: custom"),
             _ => null,
         };
+        if (cluster.Spec.Authorization?.PrincipalBuilderClass is { } builder)
+            finding ??= CheckClass(path.Field("principalBuilderClass"), builder, cluster);
         return finding is null ? [] : [finding];
     }
 
-    private static Finding? CheckClass(FieldPath owner, string? name, KafkaCluster cluster)
+    private static IEnumerable<Finding> CheckBuilderUnchanged(KafkaCluster old, KafkaCluster cluster, RuleInput input)
     {
-        var path = owner.Field("className");
+        if (old.Spec.Authorization?.PrincipalBuilderClass != cluster.Spec.Authorization?.PrincipalBuilderClass)
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("authorization").Field("principalBuilderClass"),
+                "cannot change after creation; create a new cluster and move the data"
+            );
+    }
+
+    private static Finding? CheckClass(FieldPath path, string? name, KafkaCluster cluster)
+    {
         if (string.IsNullOrEmpty(name))
             return Finding.Required(path, "the Java class of the plugin");
         if (!ClassChecks.IsClassName(name))

@@ -135,7 +135,8 @@ internal static class CredentialRules
     private static IEnumerable<Finding> CheckListenerSupportsType(KafkaUser user, RuleInput input)
     {
         if (
-            user.Spec.Authentication is { Type: not ListenerAuthenticationType.OAuth } authentication
+            user.Spec.Authentication
+                is { Type: ListenerAuthenticationType.Mtls or ListenerAuthenticationType.ScramSha512 } authentication
             && input.Related.ClusterOf(user) is { } cluster
             && !ListenerRules
                 .ListenersOf(cluster)

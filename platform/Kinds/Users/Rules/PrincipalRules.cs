@@ -30,19 +30,24 @@ internal static class PrincipalRules
         Rule.State<KafkaUser>(
             "KU-50",
             Severity.Deny,
-            "A client of an OAuth listener is declared as a principal",
-            "The identity provider issues its tokens, so GitOpsKafka has no credential to generate.",
-            CheckNotOAuth
+            "A client of an OAuth or custom listener is declared as a principal",
+            "Another system issues its credentials, so GitOpsKafka has none to generate.",
+            CheckCredentialIsIssued
         ),
     ];
 
-    private static IEnumerable<Finding> CheckNotOAuth(KafkaUser user, RuleInput input)
+    private static IEnumerable<Finding> CheckCredentialIsIssued(KafkaUser user, RuleInput input)
     {
         if (user.Spec.Authentication?.Type is ListenerAuthenticationType.OAuth)
             yield return Finding.Forbidden(
                 FieldPath.Spec.Field("authentication"),
                 "GitOpsKafka issues no tokens; remove this field, and set principal to User:NAME with the token's "
                     + "user name"
+            );
+        if (user.Spec.Authentication?.Type is ListenerAuthenticationType.Custom)
+            yield return Finding.Forbidden(
+                FieldPath.Spec.Field("authentication"),
+                "GitOpsKafka issues no custom credentials; remove this field, and set principal to User:NAME"
             );
     }
 

@@ -116,5 +116,16 @@ public sealed class PlanPrinterTests
         );
     }
 
+    [Fact]
+    public void Secrets_inside_listeners_are_redacted()
+    {
+        const string Listener =
+            """{"authentication":{"type":"custom","config":{"ldap.url":"ldaps://a","ldap.token":"hunter2"}}}""";
+
+        var redacted = Redaction.Of(new FieldDelta("spec.listeners[name=ldap]", null, Json(Listener)));
+
+        Assert.Equal(Listener.Replace("hunter2", "<redacted>"), redacted.After!.Value.GetRawText());
+    }
+
     private static JsonElement? Json(string? text) => text is null ? null : JsonElement.Parse(text);
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.ConnectSamples;
 using static GitOpsKafka.Tests.Unit.Platform.Rules.RuleCase;
@@ -67,7 +68,44 @@ internal static class PluginCases
                 + "set spec.pluginImages or spec.image",
             Create(Authorized(With(Plugin)))
         ),
+        Denies(
+            "KC-179",
+            Update(Authorized(With(Plugin)), Authorized(With(Plugin), "com.example.Builder")),
+            "spec.authorization.principalBuilderClass: Forbidden: cannot change after creation; create a new cluster "
+                + "and move the data",
+            Update(Authorized(With(Plugin), "com.example.Builder"), Authorized(With(Plugin), "com.example.Builder"))
+        ),
+        Denies(
+            "KC-180",
+            Create(Reporting(With(Plugin, Remote))),
+            "spec.metrics.reporterPlugin: Not found: \"tiered\": add an entry for it to spec.pluginImages",
+            Create(Reporting(With(Plugin)))
+        ),
+        Denies(
+            "CN-25",
+            Create(Reporting(Reporter with { JmxExporter = true }), Prod),
+            "spec.metrics.reporterPlugin: Forbidden: cannot be combined with jmxExporter, which uses the same port",
+            Create(Reporting(Reporter), Prod)
+        ),
     ];
+
+    private static Metrics Reporter => new() { ReporterPlugin = Plugin.Name };
+
+    private static KafkaCluster Reporting(KafkaCluster cluster) =>
+        (cluster with { Spec = cluster.Spec with { Metrics = Reporter } }).Set(
+            ("metric.reporters", "com.example.Reporter")
+        );
+
+    private static KafkaConnect Reporting(Metrics metrics) =>
+        Etl with
+        {
+            Spec = Etl.Spec with
+            {
+                PluginImages = [Plugin],
+                Metrics = metrics,
+                Config = Config(("metric.reporters", "com.example.Reporter")),
+            },
+        };
 
     private static KafkaCluster With(PluginImage plugin, TieredStorageSpec? storage = null) =>
         Prod with
@@ -75,7 +113,7 @@ internal static class PluginCases
             Spec = Prod.Spec with { PluginImages = [plugin], TieredStorage = storage },
         };
 
-    private static KafkaCluster Authorized(KafkaCluster cluster)
+    private static KafkaCluster Authorized(KafkaCluster cluster, string? builder = null)
     {
         var listener = new Listener
         {
@@ -84,7 +122,12 @@ internal static class PluginCases
             Tls = true,
             Authentication = new() { Type = ListenerAuthenticationType.Mtls },
         };
-        var authorization = new Authorization { Type = AuthorizationType.Custom, ClassName = "com.example.Authorizer" };
+        var authorization = new Authorization
+        {
+            Type = AuthorizationType.Custom,
+            ClassName = "com.example.Authorizer",
+            PrincipalBuilderClass = builder,
+        };
         return cluster with
         {
             Spec = cluster.Spec with { InternalTls = true, Listeners = [listener], Authorization = authorization },

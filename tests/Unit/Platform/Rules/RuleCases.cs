@@ -21,6 +21,7 @@ internal static class RuleCases
         .. TemplateCases.All,
         .. JavaProcessCases.All,
         .. PluginCases.All,
+        .. CustomListenerCases.All,
         .. ClientQuotaCases.All,
         .. ZooKeeperCases.All,
         .. TopicCases.All,

@@ -125,11 +125,13 @@
   baselines: [authenticated]
 - fields: KafkaCluster.authorization.superUsers
   baselines: [secured]
-- fields: KafkaCluster.authorization.{type,className}
+- fields: KafkaCluster.authorization.{type,className,principalBuilderClass}
   baselines: [secured]
   with: {image: "registry.test/kafka:4.2.1"}
 - fields: KafkaCluster.authorization.className
   with: {.type: custom, .className: com.example.Authorizer}
+- fields: KafkaCluster.authorization.principalBuilderClass
+  values: [com.example.Builder]
 - fields: KafkaCluster.tieredStorage*
   with: {pluginImages: [{name: first, image: "registry.test/s3:1.0", path: /jars}, {name: second, image: "registry.test/gcs:1.0", path: /jars}]}
 - fields: KafkaCluster.tieredStorage.plugin
@@ -140,6 +142,11 @@
   baselines: [single-node, secured]
 - fields: KafkaCluster.listeners.authentication.oauth*
   with: {listeners.tls: true, listeners.authentication.type: oauth}
+- fields: KafkaCluster.listeners.authentication.config
+  with: {listeners.tls: true, listeners.authentication: {type: custom, config: {ssl.client.auth: required, ssl.truststore.location: /mnt/old.jks}}}
+  values:
+    - {ssl.client.auth: required, ssl.truststore.location: /mnt/new.jks}
+    - {sasl.enabled.mechanisms: PLAIN, plain.sasl.jaas.config: "com.example.LoginModule required;"}
 - fields: KafkaCluster.listeners.authentication.type
   with: {listeners.tls: true}
 - fields: KafkaCluster.listeners.external*
