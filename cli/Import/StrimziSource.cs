@@ -40,6 +40,14 @@ internal sealed partial class StrimziSource(CliServices services) : IImportSourc
         DefaultValueFactory = _ => "-new",
     };
 
+    private readonly Option<string> _pluginImage = new("--plugin-image")
+    {
+        Description =
+            "With --target new: an image with Strimzi's OAuth libraries in /plugins/strimzi-oauth, and its metrics "
+            + "reporter in /plugins/strimzi-metrics. The settings that need them are then kept.",
+        HelpName = "IMAGE",
+    };
+
     private readonly Option<bool> _allNamespaces = CommonOptions.AllNamespaces();
     private readonly KubernetesOptions _kubernetes = new();
 
@@ -50,6 +58,7 @@ internal sealed partial class StrimziSource(CliServices services) : IImportSourc
         command.Add(_files);
         command.Add(_target);
         command.Add(_nameSuffix);
+        command.Add(_pluginImage);
         command.Add(_allNamespaces);
         _kubernetes.AddTo(command);
     }
@@ -70,11 +79,18 @@ internal sealed partial class StrimziSource(CliServices services) : IImportSourc
     private ConversionOptions ReadOptions(ParseResult parsed)
     {
         var isExternal = parsed.GetRequiredValue(_target) == ExternalTarget;
-        if (isExternal && parsed.GetResult(_nameSuffix) is { Implicit: false })
-            throw new CommandException("--name-suffix can be used only with --target new");
+        foreach (var option in (Option[])[_nameSuffix, _pluginImage])
+        {
+            if (isExternal && parsed.GetResult(option) is { Implicit: false })
+                throw new CommandException($"{option.Name} can be used only with --target new");
+        }
+
         var suffix = parsed.GetRequiredValue(_nameSuffix);
         return ValidSuffix().IsMatch(suffix)
             ? new ConversionOptions(isExternal ? ConversionTarget.External : ConversionTarget.New, suffix)
+            {
+                PluginImage = parsed.GetValue(_pluginImage),
+            }
             : throw new CommandException(
                 $"--name-suffix {suffix}: must consist of lowercase letters, digits and '-', and must not end with '-'"
             );

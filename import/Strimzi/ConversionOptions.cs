@@ -9,6 +9,11 @@ internal sealed record ConversionOptions(ConversionTarget Target, string NameSuf
 {
     /// <summary>Whether the new pods run in the same Kubernetes cluster as Strimzi's pods.</summary>
     public bool IsSideBySide => NameSuffix.Length > 0;
+
+    /// <summary>
+    /// The user's image with Strimzi's libraries. Without one, the settings that need them are reported.
+    /// </summary>
+    public string? PluginImage { get; init; }
 }
 
 internal enum ConversionTarget

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Import.Strimzi.Input;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -11,12 +10,9 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Import.Strimzi.Converters;
 
 /// <summary>Converts a Kafka and its node pools to a new KafkaCluster in KRaft mode.</summary>
-internal sealed partial class ClusterConverter(Conversion conversion, StrimziResource kafka)
+internal sealed class ClusterConverter(Conversion conversion, StrimziResource kafka)
 {
     private InputField Spec => kafka.Spec["kafka"];
-
-    /// <summary>Also true for a listener whose settings were not converted, because the user will add them.</summary>
-    private bool HasOAuth => Spec["listeners"].Items().Any(OAuthListenerConverter.AcceptsTokens);
 
     public void Convert()
     {
@@ -31,11 +27,15 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
 
         var version = ChooseVersion();
         var listeners = ConvertListeners(nodes);
-        if (HasOAuth)
+        // An OAuth listener also counts if its settings were not converted, because the user will add them.
+        var hasForeignNames =
+            Spec["listeners"].Items().Any(OAuthListenerConverter.AcceptsTokens)
+            || listeners.Any(listener => $"{listener?["authentication"]?["type"]}" == "custom");
+        if (hasForeignNames)
         {
             conversion.Note(
-                $"In the new cluster of {kafka}, a certificate and a token with the same name are the same user. Make "
-                    + "sure that the identity provider issues no token with the name of a KafkaUser of the type tls."
+                $"In the new cluster of {kafka}, a certificate and a token or custom login with the same name are the "
+                    + "same user. Make sure that no such client has the name of a KafkaUser of the type tls."
             );
         }
 
@@ -49,16 +49,18 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
             // Strimzi encrypts and authenticates the traffic between nodes by default.
             ("internalTls", true),
             // Otherwise a token whose subject is the name of an internal user would be a super user.
-            ("isolateInternalPrincipals", HasOAuth ? true : null),
+            ("isolateInternalPrincipals", hasForeignNames ? true : null),
             ("listeners", listeners),
-            ("authorization", ConvertAuthorization(Spec["authorization"])),
+            ("authorization", new AuthorizationConverter(conversion, kafka, hasForeignNames).Convert()),
             ("config", ConvertConfig(version)),
             ("tieredStorage", ConvertTieredStorage(Spec["tieredStorage"])),
             ("quotas", ConvertQuotas(Spec["quotas"])),
             ("rebalance", RebalanceConverter.ConvertPolicy(conversion, kafka)),
             ("monitoring", Json.Object(("consumerLag", ConvertExporter(kafka.Spec["kafkaExporter"])))),
             ("metrics", MetricsConverter.Convert(conversion, kafka.Namespace, Spec["metricsConfig"]))
-        );
+        )!;
+        StrimziLibraries.AddReferenced(conversion, spec, Spec["config"]);
+        ReporterConverter.AddToCluster(conversion, spec, Spec);
         kafka.Spec["entityOperator"].Drop("the worker manages topics and users, so no other operator is needed");
         conversion.Add(KafkaCluster.KindName, kafka.Namespace, conversion.NameOf(kafka.Name), spec, kafka);
     }
@@ -92,74 +94,22 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
         return rack["type"].CarryTo(json);
     }
 
-    /// <summary>
-    /// An authorizer of Strimzi becomes Kafka's own, so that the new cluster is never more open than the old one.
-    /// </summary>
-    private JsonObject? ConvertAuthorization(InputField authorization)
-    {
-        if (!authorization.Exists)
-            return null;
-        var type = authorization["type"];
-        var className = authorization["authorizerClass"];
-        if (type.Text == "custom" && className.Exists && !ConfigConverter.NeedsStrimziLibrary(className))
-        {
-            conversion.AddStep($"Add the authorizer of {kafka} to spec.pluginImages of the new cluster.");
-            var custom = Json.Object(
-                ("type", type.Copy()),
-                ("className", className.Copy()),
-                ("superUsers", Json.List(authorization["superUsers"].Items().Select(ConvertSuperUser)))
-            );
-            return authorization["supportsAdminApi"].IsTrue
-                ? authorization["supportsAdminApi"].CarryTo(custom)
-                : custom;
-        }
-
-        authorization.Drop("the new cluster uses Kafka's ACLs, and denies every operation that no KafkaUser allows");
-        return Json.Object(
-            ("type", type.Text == "simple" ? type.Copy() : "simple"),
-            ("superUsers", Json.List(authorization["superUsers"].Items().Select(ConvertSuperUser)))
-        );
-    }
-
-    /// <summary>Strimzi names a certificate's principal by its subject, and GitOpsKafka by its common name.</summary>
-    private JsonNode? ConvertSuperUser(InputField entry)
-    {
-        var subject = CommonNameOnly().Match(entry.Text ?? "");
-        var name = subject.Success ? subject.Groups["name"].Value : entry.Text;
-        if (name?.Contains('=') == true)
-            return entry.Drop(
-                "GitOpsKafka identifies a certificate only by its common name; add that name if it is unique"
-            );
-        if (subject.Success && HasOAuth)
-            return entry.Drop(
-                "a token with this name would also be a super user; reserve the name in the identity provider, and "
-                    + "then add it"
-            );
-        var namesake = conversion
-            .All(StrimziKinds.User)
-            .FirstOrDefault(user => user.Name == name && ClusterReferences.KafkaOf(conversion, user) == kafka);
-        if (namesake is not null && UserConverter.HasCertificate(namesake) != subject.Success)
-            return entry.Drop(
-                $"it would make {namesake} a super user, although Strimzi gives that user another principal"
-            );
-        return entry.As(name);
-    }
-
     private JsonObject? ConvertConfig(KafkaVersion version) =>
         Json.Map(Spec["config"].Entries(), entry => ConvertSetting(version, entry));
 
-    private static JsonNode? ConvertSetting(KafkaVersion version, InputField entry)
+    private JsonNode? ConvertSetting(KafkaVersion version, InputField entry)
     {
         if (
             entry.Name is "inter.broker.protocol.version" or "log.message.format.version"
             || entry.Name.StartsWith("zookeeper.", StringComparison.Ordinal)
         )
             return entry.Drop("the key applies only to clusters that use ZooKeeper");
-        if (ConfigConverter.NeedsStrimziLibrary(entry))
-            return entry.Drop(ConfigConverter.StrimziLibraryReason);
+        if (StrimziLibraries.FindMissing(conversion.Options, entry) is { } library)
+            return entry.Drop(library);
         var setting = ClassifiedSetting.Classify(version, entry.Name, entry.Text ?? "");
         return setting.Class switch
         {
+            SettingClass.Managed when entry.Outputs.Count > 0 => null,
             SettingClass.Managed => entry.Drop(ConfigConverter.ManagedReason),
             SettingClass.Removed => entry.Drop($"Kafka {version.Minor} no longer has this key"),
             _ when SecretSettings.ContainsLiteralSecret(entry.Name, setting.Definition, setting.Text) => entry.Drop(
@@ -243,7 +193,4 @@ internal sealed partial class ClusterConverter(Conversion conversion, StrimziRes
             ? regex.CarryTo(Json.List(patterns.Select(JsonNode? (pattern) => pattern)))
             : regex.Drop("a pattern has only the wildcard *; set it in spec.monitoring.consumerLag");
     }
-
-    [GeneratedRegex(@"^CN=(?<name>[^,=+\\]+)\z", RegexOptions.ExplicitCapture)]
-    private static partial Regex CommonNameOnly();
 }

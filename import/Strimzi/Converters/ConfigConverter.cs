@@ -31,9 +31,12 @@ internal static class ConfigConverter
     public static bool IsSecret(InputField entry) =>
         entry.Text is { } text && SuspectedSecrets.Contain(entry.Name, text);
 
-    /// <summary>Returns whether an entry configures or names a class that only Strimzi's images contain.</summary>
-    public static bool NeedsStrimziLibrary(InputField entry) =>
-        entry.Name.StartsWith("strimzi.", StringComparison.Ordinal)
-        || entry.Text?.Contains("io.strimzi.", StringComparison.Ordinal) == true
-        || entry.Text?.Contains("${strimzi", StringComparison.Ordinal) == true;
+    /// <summary>Adds an item to the comma-separated list in a converted setting, unless the list has it.</summary>
+    /// <param name="source">The map from which <paramref name="config"/> was converted.</param>
+    public static void Append(JsonObject config, string key, string item, InputField source)
+    {
+        var items = $"{config[key]}".Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+        config[key] = string.Join(',', items.Union([item], StringComparer.Ordinal));
+        source[key].CarryTo(config[key]);
+    }
 }

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Import.Strimzi.Input;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Import.Strimzi.Converters;
 
@@ -56,12 +58,46 @@ internal sealed class ListenerConverter(
         var type = authentication["type"];
         if (type.Text is "tls" or "scram-sha-512")
             return Json.Object(("type", type.Text == "tls" ? type.As("mtls") : type.Copy()));
-        if (new OAuthListenerConverter(conversion, kafka, listener).Convert() is { } oauth)
+        if (ConvertCustom(authentication) is { } custom)
+            return custom;
+        // Strimzi's principal builder cannot read the tokens that Kafka's own validator has accepted.
+        if (
+            !StrimziLibraries.NeedsOAuth(StrimziLibraries.KeptPrincipalBuilder(conversion.Options, kafka))
+            && new OAuthListenerConverter(conversion, kafka, listener).Convert() is { } oauth
+        )
             return Json.Object(("type", type.As("oauth")), ("oauth", oauth));
         authentication.Drop(
-            "GitOpsKafka supports mtls, scram-sha-512 and oauth with a JWKS endpoint; the new listener requires "
+            "its settings are incomplete, contain a secret or need --plugin-image; the new listener requires "
                 + "scram-sha-512, so that it is not anonymous"
         );
         return Json.Object(("type", "scram-sha-512"));
     }
+
+    /// <summary>Keeps all settings or none, because a missing one could admit more clients.</summary>
+    private JsonObject? ConvertCustom(InputField authentication)
+    {
+        var (settings, sasl) = (authentication["listenerConfig"], authentication["sasl"]);
+        if (
+            authentication["type"].Text != "custom"
+            || sasl.IsTrue != settings[CustomAuthentication.Mechanisms].Exists
+            || !(sasl.IsTrue ? settings.Entries().Any(IsLoginModule) : settings["ssl.client.auth"].Text == "required")
+            || !settings.Entries().All(CanKeep)
+        )
+            return null;
+        var config = Json.Map(settings.Entries(), entry =>
+            CustomAuthentication.IsManaged(entry.Name) ? entry.Drop(ConfigConverter.ManagedReason) : entry.Copy()
+        );
+        return Json.Object(("type", authentication["type"].Copy()), ("config", sasl.CarryTo(config)));
+    }
+
+    private static bool IsLoginModule(InputField setting) =>
+        setting.Name.EndsWith(".sasl.jaas.config", StringComparison.Ordinal);
+
+    /// <summary>The names of most of these settings suggest a secret, so only their values decide.</summary>
+    private bool CanKeep(InputField setting) =>
+        setting.Text is { } text
+        && !LiteralSecrets.IsLikely(setting.Name, text)
+        && !SuspectedSecrets.Contain("", text)
+        && !CustomAuthentication.HasCredential(setting.Name, text)
+        && StrimziLibraries.FindMissing(conversion.Options, setting) is null;
 }

@@ -59,8 +59,9 @@ internal static class LoggingConverter
         }
 
         json.With(("loggers", loggers.Count > 0 ? loggers : null));
+        // The type only says where the levels are.
         if (logging["type"].Text is "inline" or "external")
-            logging["type"].CarryTo(json);
+            logging["type"].Ignore();
         return json.Count > 0 ? json : null;
     }
 }

@@ -12,10 +12,15 @@ internal static class MetricsConverter
     {
         if (!metrics.Exists)
             return null;
+        if (ReporterConverter.IsKept(conversion, metrics))
+            return Json.Object(("reporterPlugin", metrics["type"].As(StrimziLibraries.Metrics)));
         var json = new JsonObject { ["jmxExporter"] = true };
         if (metrics["type"].Text != "jmxPrometheusExporter")
         {
-            metrics.Drop("the pods run the JMX exporter with built-in rules, whose metrics have other names");
+            metrics.Drop(
+                "the pods run the JMX exporter with built-in rules, whose metrics have other names; to "
+                    + "keep the reporter, use --plugin-image"
+            );
             return json;
         }
 

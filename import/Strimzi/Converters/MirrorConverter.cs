@@ -12,8 +12,6 @@ internal sealed class MirrorConverter(Conversion conversion, StrimziResource mir
 
     private InputField CheckpointConnector => mirror["checkpointConnector"];
 
-    private InputField SyncsOffsets => CheckpointConnector["config"]["sync.group.offsets.enabled"];
-
     /// <param name="source">The connection settings of the source cluster.</param>
     public void Convert(InputField source, WorkerConverter workers)
     {
@@ -37,7 +35,7 @@ internal sealed class MirrorConverter(Conversion conversion, StrimziResource mir
             ("sourceUserRef", sourceUserRef),
             ("sourceAlias", source["alias"].Copy()),
             ("topics", topics),
-            ("groups", SyncsOffsets.CarryTo(groups)),
+            ("groups", CheckpointConnector.CarryTo(groups)),
             ("naming", ConvertNaming()),
             ("replicationFactor", ConvertReplicationFactor()),
             ("tasksMax", SourceConnector["tasksMax"].Copy()),
@@ -95,10 +93,14 @@ internal sealed class MirrorConverter(Conversion conversion, StrimziResource mir
 
     private JsonObject? ConvertGroups()
     {
-        if (SyncsOffsets.IsTrue)
-            return ConvertSelection("groups");
+        var groups = CheckpointConnector.Exists ? ConvertSelection("groups") : null;
+        if (groups is not null || CheckpointConnector["config"][MirrorSettings.GroupSyncSetting].IsTrue)
+            return groups;
+        var reason = CheckpointConnector.Exists
+            ? "a pattern has only the wildcard *"
+            : "it had no effect without a checkpointConnector";
         foreach (var field in (string[])["groupsPattern", "groupsExcludePattern", "groupsBlacklistPattern"])
-            mirror[field].Drop("the mirror did not synchronize group offsets; to enable that, set spec.groups");
+            mirror[field].Drop($"{reason}; to select groups, set spec.groups");
         return Json.Object(("exclude", Json.List("*")));
     }
 
@@ -126,14 +128,39 @@ internal sealed class MirrorConverter(Conversion conversion, StrimziResource mir
         return factor.Integer is > 0 and var replicas ? factor.CarryTo<JsonNode>(replicas) : null;
     }
 
-    private JsonObject? ConvertConfig()
+    /// <summary>Adds MirrorMaker's defaults for what is synchronized, which are not those of a KafkaMirror.</summary>
+    private JsonObject ConvertConfig()
     {
         var entries = SourceConnector["config"].Entries().Concat(CheckpointConnector["config"].Entries());
-        return Json.Map(
-            entries.Where(entry => MirrorSettings.IsTunable(entry.Name)).DistinctBy(entry => entry.Name),
-            ConfigConverter.ConvertValue
-        );
+        var tunable = entries.Where(IsTunable).DistinctBy(entry => entry.Name);
+        var config = Json.Map(tunable, ConfigConverter.ConvertValue) ?? [];
+        config[MirrorSettings.TopicSyncSetting] ??= true;
+        if (!string.Equals($"{config[MirrorSettings.TopicSyncSetting]}", "false", StringComparison.OrdinalIgnoreCase))
+        {
+            conversion.Note(
+                $"As in {mirrorMaker}, the source's settings overwrite those of the copied topics, even their "
+                    + $"retention. To declare KafkaTopics for them, remove {MirrorSettings.TopicSyncSetting}."
+            );
+        }
+
+        if (CheckpointConnector.Exists)
+            config[MirrorSettings.GroupSyncSetting] ??= false;
+        if (ReporterConverter.IsKept(conversion, mirrorMaker.Spec["metricsConfig"]))
+            ReporterConverter.AddToMirror(config, SourceConnector["config"]);
+        return config;
     }
+
+    /// <summary>
+    /// Both connectors of a KafkaMirror get its configuration, but MirrorMaker reads a switch from one.
+    /// </summary>
+    private bool IsTunable(InputField entry) =>
+        entry.Name switch
+        {
+            MirrorSettings.TopicSyncSetting => entry == SourceConnector["config"][entry.Name],
+            MirrorSettings.GroupSyncSetting => entry == CheckpointConnector["config"][entry.Name],
+            _ => MirrorSettings.IsTunable(entry.Name)
+                && StrimziLibraries.FindMissing(conversion.Options, entry) is null,
+        };
 
     /// <summary>Records the settings whose value is the one that every KafkaMirror has.</summary>
     private void CarryFixedSettings(JsonObject spec)
@@ -153,12 +180,14 @@ internal sealed class MirrorConverter(Conversion conversion, StrimziResource mir
         CheckpointConnector.CarryWhereEqualTo(SourceConnector);
     }
 
-    private static bool IsFixedSetting(InputField entry) =>
+    private bool IsFixedSetting(InputField entry) =>
         (entry.Name, entry.Text) switch
         {
-            ("sync.topic.acls.enabled" or "sync.topic.configs.enabled", "false") => true,
+            ("sync.topic.acls.enabled", "false") => true,
             ("offset-syncs.topic.location", "target") => true,
             ("replication.factor", "-1") => true,
+            ("offset-syncs.topic.replication.factor" or "checkpoints.topic.replication.factor", var factor) => factor
+                == (SourceConnector["config"]["replication.factor"].Text ?? "-1"),
             _ => false,
         };
 }

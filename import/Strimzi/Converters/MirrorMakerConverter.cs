@@ -42,7 +42,8 @@ internal sealed class MirrorMakerConverter(Conversion conversion, StrimziResourc
         workers.Convert(connection);
         conversion.Note(
             "A KafkaMirror does not take over the progress of Strimzi's MirrorMaker, so it copies from the start. It "
-                + "does not synchronize ACLs or topic configuration. Check its ACLs against docs/guides/mirroring.md."
+                + "does not synchronize ACLs, and only the portable topic settings. Check its ACLs against "
+                + "docs/guides/mirroring.md."
         );
     }
 

@@ -12,14 +12,37 @@ internal static class RebalanceConverter
     private const string GoalsReason =
         "GitOpsKafka has fixed goals, and no Cruise Control; see docs/guides/rebalancing.md";
 
+    /// <summary>The goals of Cruise Control that every plan pursues. See decision 0010.</summary>
+    private static readonly string[] BuiltInGoals =
+    [
+        "RackAwareGoal",
+        "RackAwareDistributionGoal",
+        "DiskCapacityGoal",
+        "ReplicaCapacityGoal",
+        "ReplicaDistributionGoal",
+        "TopicReplicaDistributionGoal",
+        "DiskUsageDistributionGoal",
+        "LeaderReplicaDistributionGoal",
+        "LeaderBytesInDistributionGoal",
+    ];
+
     public static JsonObject? ConvertPolicy(Conversion conversion, StrimziResource kafka)
     {
         var cruiseControl = kafka.Spec["cruiseControl"];
         if (!cruiseControl.Exists)
             return null;
         cruiseControl.Drop(GoalsReason);
+        cruiseControl["metricsConfig"].Drop("no Cruise Control runs, so it has no metrics");
         var policy = new JsonObject { ["onScaleOut"] = nameof(ScaleOutRebalance.Auto) };
-        var throttle = cruiseControl["config"]["default.replication.throttle"];
+        var config = cruiseControl["config"];
+        foreach (var goals in config.Entries().Where(entry => entry.Name is "goals" or "default.goals" or "hard.goals"))
+        {
+            // Beside default.goals, the key goals only lists those that a request may select.
+            if (AreBuiltIn(goals.Text?.Split(',')) || (goals.Name == "goals" && config["default.goals"].Exists))
+                goals.CarryTo(policy);
+        }
+
+        var throttle = config["default.replication.throttle"];
         foreach (var entry in cruiseControl["autoRebalance"].Items())
         {
             // A broker is always drained before it is removed.
@@ -60,6 +83,8 @@ internal static class RebalanceConverter
         ];
         foreach (var field in replaced)
             field.Ignore();
+        if (AreBuiltIn(spec["goals"].Items().Select(goal => goal.Text ?? "")))
+            spec["goals"].Ignore();
         foreach (var field in spec.Entries().Where(field => !field.IsIgnored))
             field.Drop(GoalsReason);
         if (
@@ -73,4 +98,8 @@ internal static class RebalanceConverter
             );
         }
     }
+
+    private static bool AreBuiltIn(IEnumerable<string>? goals) =>
+        goals?.Select(goal => goal.Trim().Split('.')[^1]).All(goal => goal is "" || BuiltInGoals.Contains(goal))
+        == true;
 }

@@ -44,6 +44,7 @@ internal sealed class WorkerConverter(Conversion conversion, StrimziResource sou
             ("template", PodConverter.WithProbes(ConvertTemplate(), Spec)),
             ("secrets", Secrets.ToJson())
         );
+        ReporterConverter.AddToWorkers(conversion, spec, Spec["metricsConfig"], cluster["config"]);
         source.Metadata["annotations"]["strimzi.io/use-connector-resources"].CarryTo(spec);
         conversion.Add(KafkaConnect.KindName, source.Namespace, Name, spec, source);
     }

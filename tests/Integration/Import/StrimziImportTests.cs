@@ -15,7 +15,7 @@ public sealed class StrimziImportTests : IDisposable
             replicas: 3
             listeners: [{name: scram, port: 9092, type: internal, tls: true, authentication: {type: scram-sha-512}}]
             storage: {type: persistent-claim, size: 100Gi}
-            logging: {type: inline}
+            jmxOptions: {}
           zookeeper: {replicas: 3, storage: {type: persistent-claim, size: 10Gi}}
         ---
         apiVersion: kafka.strimzi.io/v1
@@ -59,7 +59,7 @@ public sealed class StrimziImportTests : IDisposable
         Assert.Equal(["clusters/orders-new.yaml", "topics/clicks.yaml"], FilesIn("server").Select(file => file.Path));
         Assert.Equal(FilesIn("file"), FilesIn("server"));
         Assert.Equal(FilesIn("file"), FilesIn("namespace"));
-        Assert.Contains("default/orders: spec.kafka.logging.type: ", fromServer.Output, StringComparison.Ordinal);
+        Assert.Contains("default/orders: spec.kafka.jmxOptions: ", fromServer.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("metadata.", fromServer.Output, StringComparison.Ordinal);
         Assert.Contains("KafkaBridge kube-public/http: ", fromServer.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("KafkaBridge", fromNamespace.Output, StringComparison.Ordinal);

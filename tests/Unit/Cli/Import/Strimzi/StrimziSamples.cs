@@ -37,10 +37,18 @@ internal static class StrimziSamples
     public static List<JsonNode> ReadObjects(string name) => [.. Parse(Read(name)).Select(ToJson)];
 
     /// <summary>Converts the objects. The subject of each omission starts with the index of its object.</summary>
-    public static ImportResult Convert(IEnumerable<JsonNode> objects, string target, string suffix = "-new") =>
+    public static ImportResult Convert(
+        IEnumerable<JsonNode> objects,
+        string target,
+        string suffix = "-new",
+        string? pluginImage = null
+    ) =>
         StrimziConverter.Convert(
             [.. objects.Select((json, index) => new StrimziResource($"{index}", Parse(json.ToJsonString())[0], null))],
             new ConversionOptions(Enum.Parse<ConversionTarget>(target, ignoreCase: true), suffix)
+            {
+                PluginImage = pluginImage,
+            }
         );
 
     private static List<ManifestNode> Parse(string text) =>
