@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -33,8 +34,8 @@ internal sealed class OffsetChanger(IKubernetesApi kubernetes, IConnectApiProvid
                 :
                 [
                     .. (request.Offsets ?? []).Select(entry => new ConnectorOffset(
-                        entry.Partition.Json,
-                        entry.Offset?.Json ?? Null
+                        ExactNumbers.Unwrap(entry.Partition.Json),
+                        ExactNumbers.Unwrap(entry.Offset?.Json ?? Null)
                     )),
                 ];
         await connects

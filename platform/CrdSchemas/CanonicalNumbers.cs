@@ -17,7 +17,10 @@ internal static class CanonicalNumbers
         if (manifest.At("spec") is not { } spec || !HasNonCanonicalNumber(spec))
             return manifest;
         var json = manifest.ToNode();
-        json["spec"] = NormalizeValue(KindSchema.Of(ResourceKinds.Get(manifest.Key.Type.Kind)).Spec, spec);
+        var kind = ResourceKinds.Get(manifest.Key.Type.Kind);
+        json["spec"] = NormalizeValue(KindSchema.Of(kind).Spec, spec);
+        if (kind.FieldWithExactNumbers is { } field && manifest.At("spec", field) is { } value)
+            json["spec"]![field] = ExactNumbers.Wrap(value);
         return KubeObject.Of(manifest.Key.Type, json);
     }
 

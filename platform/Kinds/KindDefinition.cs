@@ -62,6 +62,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// </summary>
     internal abstract IEnumerable<Rule> Rules { get; }
 
+    /// <summary>The spec field whose numbers must keep their type and value; null if there is none.</summary>
+    internal virtual string? FieldWithExactNumbers => null;
+
     /// <summary>
     /// Whether a plan reads only the views of the resource's own server, cluster-scoped objects, and the objects in its
     /// namespace that are not applied in a server. <see cref="PlanScope"/> then omits the resource until one of them

@@ -61,6 +61,8 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
 
     public bool StaysReadyWhileHeld => true;
 
+    internal override string FieldWithExactNumbers => "offsets";
+
     internal override IEnumerable<Rule> Rules =>
         [
             .. SecretReferenceRules.All,

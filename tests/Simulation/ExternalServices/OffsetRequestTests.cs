@@ -20,7 +20,7 @@ public sealed class OffsetRequestTests : ServiceScenario
     private SimulatedConnect Connect => Platform.Environment.Connects.Group(Legacy);
 
     private string Offsets =>
-        string.Join(' ', Connect.Offsets[Import.Name].Select(entry => entry.Offset.GetProperty("row")));
+        string.Join(' ', Connect.Offsets[Import.Name].Select(entry => entry.Offset.GetProperty("row").GetRawText()));
 
     [Fact]
     public void Reset_happens_once_although_its_request_returns_and_the_resource_is_recreated() =>
@@ -75,8 +75,11 @@ public sealed class OffsetRequestTests : ServiceScenario
         Assert.Equal([new HandledOffsetRequest { Id = "first", Applied = false }], status.OffsetRequests!);
     }
 
-    [Fact]
-    public void Stopped_connector_gets_its_offset_and_stays_stopped() =>
+    [Theory]
+    [InlineData("3")]
+    [InlineData("1798829083489000001")]
+    [InlineData("1.0")]
+    public void Stopped_connector_gets_its_exact_offset_and_stays_stopped(string row) =>
         Platform.Run(async () =>
         {
             await CommitConnectorAsync("state: stopped");
@@ -84,10 +87,10 @@ public sealed class OffsetRequestTests : ServiceScenario
 
             await CommitConnectorAsync(
                 "state: stopped, offsets: {id: back, action: alter, offsets: [{partition: {table: orders}, offset: "
-                    + "{row: 3}}]}"
+                    + $"{{row: {row}}}}}]}}"
             );
 
-            Assert.Equal("3", Offsets);
+            Assert.Equal(row, Offsets);
             Assert.Equal("STOPPED", Connect.Connectors[Import.Name].State);
             await AssertReasonAsync(Import, "Ready", "ConnectorReady");
         });
