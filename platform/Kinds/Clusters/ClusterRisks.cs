@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -16,7 +17,8 @@ internal static class ClusterRisks
             .Of(settings, previous.VersionOrNewest(), cluster.VersionOrNewest())
             .Concat(
                 FindLostAccess(previous.Spec, cluster.Spec).Select(cause => new Hazard(RiskClass.AccessLoss, cause))
-            );
+            )
+            .Concat(QuotaRisks.Between(previous.Spec.Quotas, cluster.Spec.Quotas));
     }
 
     /// <summary>Rates the correction of the values that were set directly in Kafka.</summary>

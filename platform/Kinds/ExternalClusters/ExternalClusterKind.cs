@@ -65,4 +65,13 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
             },
             ResourceJson.Options
         );
+
+    internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
+        QuotaRisks.Between(WrittenQuotasOf(previous), WrittenQuotasOf(desired));
+
+    internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
+        QuotaRisks.Between(null, WrittenQuotasOf(desired));
+
+    private static IReadOnlyList<ClientQuota>? WrittenQuotasOf(Resource cluster) =>
+        ServerPolicy.Of(cluster).IsReadOnly ? null : ((ExternalKafkaCluster)cluster).Spec.Quotas;
 }

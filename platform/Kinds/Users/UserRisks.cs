@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Observation;
@@ -12,8 +13,6 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 /// <summary>Rates what a change of a user means for the clients of its cluster. Pure.</summary>
 internal static class UserRisks
 {
-    private static readonly Hazard LowerQuota = new(RiskClass.Availability, "a lower quota");
-
     public static IEnumerable<Hazard> Between(KafkaUser previous, KafkaUser user, RiskContext context)
     {
         var before = AclBinding.Of(previous).ToHashSet();
@@ -24,8 +23,8 @@ internal static class UserRisks
             yield return hazard;
         if (FindLostCredential(previous, user) is { } cause)
             yield return new Hazard(RiskClass.AccessLoss, cause);
-        if (IsStricter(UserPlanning.ToLimits(previous.Spec.Quotas), UserPlanning.ToLimits(user.Spec.Quotas)))
-            yield return LowerQuota;
+        if (QuotaRisks.IsStricter(UserPlanning.ToLimits(previous.Spec.Quotas), UserPlanning.ToLimits(user.Spec.Quotas)))
+            yield return QuotaRisks.LowerQuota;
     }
 
     /// <summary>A user without a credential of its own is a principal whose clients may be running already.</summary>
@@ -49,8 +48,8 @@ internal static class UserRisks
     public static IEnumerable<Hazard> Of(Effect effect, KafkaUser user, RiskContext context) =>
         effect is UserEffect.SetQuotas quotas
         && FindView(user, context.Observed) is { } view
-        && IsStricter(view.Quotas, quotas.Limits)
-            ? [LowerQuota]
+        && QuotaRisks.IsStricter(view.Quotas, quotas.Limits)
+            ? [QuotaRisks.LowerQuota]
             : [];
 
     /// <returns>Null if Kafka was not observed, or has nothing for the user.</returns>
@@ -106,11 +105,4 @@ internal static class UserRisks
             ? "another source of the password"
             : null;
     }
-
-    /// <summary>A missing quota counts as unlimited.</summary>
-    private static bool IsStricter(QuotaLimits before, QuotaLimits after) =>
-        after.ProducerByteRate < (before.ProducerByteRate ?? long.MaxValue)
-        || after.ConsumerByteRate < (before.ConsumerByteRate ?? long.MaxValue)
-        || after.RequestPercentage < (before.RequestPercentage ?? double.MaxValue)
-        || after.ControllerMutationRate < (before.ControllerMutationRate ?? double.MaxValue);
 }
