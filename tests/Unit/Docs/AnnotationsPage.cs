@@ -193,6 +193,7 @@ internal static class AnnotationsPage
             "ConfigMaps and StatefulSets of Kafka nodes",
             "The state of a migration from ZooKeeper to KRaft.",
         ],
+        ["gitopskafka.io/parents", "TLSRoute", "The gateways of the listener, so that each change of them is applied."],
         [
             "gitopskafka.io/quotas",
             "KafkaCluster, ExternalKafkaCluster",
