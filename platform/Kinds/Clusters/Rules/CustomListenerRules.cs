@@ -70,6 +70,8 @@ internal static partial class CustomListenerRules
             return Finding.InvalidWithoutValue(path, "contains a control character");
         if (CustomAuthentication.HasCredential(key, value))
             return Finding.InvalidWithoutValue(path, $"is a secret; {PluginRules.SecretRemedy}").WithHiddenValue(value);
+        if (key.EndsWith("sasl.jaas.config", StringComparison.Ordinal) && value.TrimEnd() is not [.., ';' or '}'])
+            return Finding.InvalidWithoutValue(path, "must end with a semicolon");
         return key.StartsWith("listener.name.", StringComparison.Ordinal)
             ? Finding.Forbidden(path, "remove the prefix listener.name.NAME., which GitOpsKafka adds")
             : PluginRules.FindSecret(path, key, value);

@@ -81,6 +81,8 @@ internal static class PluginRules
             var entry = path.Field("config").Key(key);
             if (Settings.HasControlCharacter(key + value.Text))
                 yield return Finding.InvalidWithoutValue(entry, "contains a line break or a control character");
+            else if (key.StartsWith("rsm.config.", StringComparison.Ordinal))
+                yield return Finding.Forbidden(entry, "remove the prefix rsm.config., which GitOpsKafka adds");
             else if (FindSecret(entry, key, value.Text) is { } secret)
                 yield return secret;
         }

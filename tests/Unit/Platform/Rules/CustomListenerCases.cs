@@ -77,6 +77,12 @@ internal static class CustomListenerCases
             Create(With(Plain, (Jaas, "com.example.LdapModule required bindCredential=\"${env:BIND}\";")))
         ),
         Denies(
+            "KC-178",
+            Create(With(Plain, (Jaas, "com.example.LoginModule required"))),
+            $"{Path}[{Jaas}]: Invalid value: must end with a semicolon",
+            Create(With(Plain, Module))
+        ),
+        Denies(
             "KC-181",
             Create(With(Plain, (Jaas, "com.example.LoginModule required user_ann=\"${secrets:ann:password}\";"))),
             $"{Path}[{Jaas}]: Forbidden: needs the provider secrets; list it in config.providers, and set "

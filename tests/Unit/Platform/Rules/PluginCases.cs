@@ -62,6 +62,13 @@ internal static class PluginCases
             Create(With(Plugin, Remote with { Config = Config(("storage.password", "${env:PASSWORD}")) }))
         ),
         Denies(
+            "KC-174",
+            Create(With(Plugin, Remote with { Config = Config(("rsm.config.bucket", "a")) })),
+            "spec.tieredStorage.config[rsm.config.bucket]: Forbidden: remove the prefix rsm.config., "
+                + "which GitOpsKafka adds",
+            Create(With(Plugin, Remote with { Config = Config(("bucket", "a")) }))
+        ),
+        Denies(
             "KC-175",
             Create(Authorized(Prod)),
             "spec.authorization.className: Invalid value: \"com.example.Authorizer\": Kafka's image has no plugins; "
