@@ -104,7 +104,11 @@ internal static class InvisibleEdits
             @"listeners\[\]\.external\.certificateAndKey\.(certificate|key)",
             "The generated Secrets have the same certificate under each of their keys."
         ),
-        new("KafkaCluster", @"listeners\[\]\.external\.(nodePort|brokerNodePort)", "A Service keeps its node port.")
+        new(
+            "KafkaCluster",
+            @"listeners\[\]\.external\.(nodePort|brokerNodePort|brokers\[\]\.nodePort)",
+            "A Service keeps its node port."
+        )
         {
             When = (_, edit) => edit.After is null,
         },
@@ -124,6 +128,18 @@ internal static class InvisibleEdits
         {
             When = (step, _) => step.Writes.Any(write => WriteMatching.OperationOf(write) == "set-password"),
         },
+        new("KafkaCluster|KafkaConnect", @"(.+\.)?logging", "The level INFO and the format text are the defaults.")
+        {
+            When = (_, edit) =>
+                new[] { edit.Before, edit.After }.All(value =>
+                    Regex.Replace(value ?? "", @"INFO|text|level|format|loggers|\W", "") == ""
+                ),
+        },
+        new("KafkaCluster", @"metrics\.reporterPlugin", "Nodes have every plugin on their class path.")
+        {
+            When = (_, edit) => edit is { Before: not null, After: not null },
+        },
+        new("KafkaConnector", "offsets", "A request is applied once, and its removal restores nothing."),
         new("KafkaConnector", "autoRestart", "It acts when a task fails."),
         new("KafkaConnector", "preservedConfig", "It keeps the values that Kafka Connect has."),
     ];

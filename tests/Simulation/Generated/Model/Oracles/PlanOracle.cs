@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
@@ -38,12 +39,18 @@ internal static class PlanOracle
         from change in PlannedWork.Allowed(preview)
         where !IsIncomplete(step, change.Key)
         from effect in change.Effects
+        where !IsTemporaryStop(change, effect)
         let missing = EffectResults.FindMissing(step, change.Key, effect)
         where missing is not null
         select new Failure(
             $"plan: {effect.GetType().Name} of a {change.Key.Kind} did not happen",
             $"{change.Key}: {effect.Describe()}, but {missing}"
         );
+
+    /// <summary>A connector is stopped only while its offsets change.</summary>
+    private static bool IsTemporaryStop(Change change, Effect effect) =>
+        effect is ConnectorEffect.SetConnectorState
+        && !ReferenceEquals(effect, change.Effects.OfType<ConnectorEffect.SetConnectorState>().Last());
 
     private static bool IsIncomplete(StepRecord step, ResourceKey key) =>
         step.IsReported(key)

@@ -12,6 +12,8 @@
 # Parts that several kinds share.
 - fields: "*.template.extraVolumeMounts"
   with: {.extraVolumes: [{name: scratch, emptyDir: {}}]}
+- fields: "*.template.probes.*.*"
+  values: [17, 19]
 - fields: "*.template.tolerations.*"
   with: {.key: dedicated, .effect: NoExecute}
 - fields: "Kafka*.metrics.jmxExporter{Config,Download,Jar}*"
@@ -157,9 +159,11 @@
   baselines: [ingress]
   with: {listeners.type: tlsroute, listeners.external.parentRefs: [{name: gateway}]}
 - fields: KafkaCluster.listeners.external.brokers*
-  with: {listeners.external.brokers: [{id: 0}]}
+  with: {listeners.external.brokers: [{id: 0, annotations: {team: shop}}]}
+- fields: KafkaCluster.listeners.external.brokers
+  values: [[{id: 0, annotations: {team: billing}}]]
 - fields: KafkaCluster.listeners.external.brokers.id
-  values: [1, 2]
+  values: [1]
 - fields: KafkaCluster.listeners.external.brokerHost
   values: ["broker-{id}.first.test", "broker-{id}.second.test"]
 - fields: KafkaCluster.listeners.networkPolicyPeers.ipBlock.cidr
