@@ -5,4 +5,9 @@ namespace GitOpsKafka.Controllers.Clusters.Certificates;
 
 /// <summary>The state of a cluster's certificates after all possible steps were performed. Immutable.</summary>
 /// <param name="Cluster">The live KafkaCluster.</param>
-internal sealed record CertificateReconcileResult(KubeObject Cluster, CertificatePlan Plan, CertificateState State);
+internal sealed record CertificateReconcileResult(
+    KubeObject Cluster,
+    CertificatePlan Plan,
+    CertificateState State,
+    DesiredCertificates Desired
+);

@@ -136,7 +136,7 @@ internal sealed class CertificateReconciler(
             var state = CertificateState.Of(desired, secrets, served, time.GetUtcNow()) with { StartTimes = started };
             var plan = CertificatePlan.Next(desired, state, time.GetUtcNow());
             if (plan.Step is not { } step || steps == MaxSteps)
-                return new CertificateReconcileResult(live, plan, state);
+                return new CertificateReconcileResult(live, plan, state, desired);
             var write = writeBuilder.Render(step, state, time.GetUtcNow());
             if (
                 SecretDrift.Detect(
@@ -161,7 +161,7 @@ internal sealed class CertificateReconciler(
                 written is not null
                 && written.ResourceVersion == secrets.GetValueOrDefault(written.Key)?.ResourceVersion
             )
-                return new CertificateReconcileResult(live, plan, state);
+                return new CertificateReconcileResult(live, plan, state, desired);
             secrets = written is null
                 ? await ReadSecretsAsync(desired, live.Uid, cancellationToken)
                 : secrets.SetItem(written.Key, written);

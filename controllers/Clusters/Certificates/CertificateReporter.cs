@@ -19,7 +19,7 @@ internal sealed class CertificateReporter(
         CancellationToken cancellationToken
     )
     {
-        var expiries = CertificateExpiry.All(result.State, times, time.GetUtcNow());
+        var expiries = CertificateExpiry.InUse(result.State, result.Desired, times, time.GetUtcNow());
         metrics.Set(cluster, new CertificateHealth(expiries, result.Plan.Problems));
         await warnings.WarnAsync(
             cluster,

@@ -12,7 +12,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 public sealed record CertificateExpiry(string Name, DateTimeOffset NotAfter, bool IsExpiringSoon)
 {
     /// <summary>
-    /// Returns the expiry of every certificate in use, soonest first. A CA is included even if it can no longer issue
+    /// Returns the expiry of every certificate, soonest first. A CA is included even if it can no longer issue
     /// certificates.
     /// </summary>
     public static ImmutableArray<CertificateExpiry> All(
@@ -37,5 +37,18 @@ public sealed record CertificateExpiry(string Name, DateTimeOffset NotAfter, boo
 
         CertificateExpiry Of(string name, Certificate certificate) =>
             new(name, certificate.NotAfter, times.WarnAt(certificate) <= now);
+    }
+
+    /// <summary>Omits the certificates of removed nodes, which stay in their Secret and are not renewed.</summary>
+    public static ImmutableArray<CertificateExpiry> InUse(
+        CertificateState state,
+        DesiredCertificates desired,
+        CertificateTimes times,
+        DateTimeOffset now
+    )
+    {
+        var removed = state.Leaves.Values.SelectMany(leaves => leaves.Pods.Keys).ToHashSet(StringComparer.Ordinal);
+        removed.ExceptWith(desired.AllGroups.SelectMany(group => group.Nodes).Select(node => node.Pod));
+        return All(state, times, now).RemoveAll(expiry => removed.Contains(expiry.Name));
     }
 }

@@ -156,6 +156,8 @@ public sealed class CertificatePlanTests
         _harness.AdvanceTime(TimeSpan.FromDays(250));
         _harness.ApplyAllSteps();
         Assert.Contains("orders-brokers-1", _harness.State.Leaves["orders-brokers"].Pods.Keys);
+        var reported = CertificateExpiry.InUse(_harness.State, _harness.Desired, _harness.Desired.Times, _harness.Now);
+        Assert.Equal(["clients-ca", "cluster-ca", "orders-brokers-0"], reported.Select(expiry => expiry.Name).Order());
         _harness.AdvanceTime(TimeSpan.FromDays(250));
         _harness.ApplyAllSteps();
 

@@ -104,6 +104,16 @@ internal static partial class LegitimateDifferences
             When = (difference, step) => !IsDeclared(difference, step),
         },
         new("Secret", @"data\..*\.before\.crt", "A node may still serve the certificate that it had before."),
+        new("Secret", @"data\.[\w-]+-\d+\.(crt|pem)", "A removed node keeps its certificate until it expires.")
+        {
+            When = (difference, step) =>
+                difference.Left is null
+                && !step
+                    .After.Get(
+                        $"kubernetes/Pod/{ObjectName.Parse(difference.Name).Scope}/{difference.Path.Split('.')[1]}"
+                    )
+                    .Exists(),
+        },
         new("broker", @"config\..*", "A new broker reads from its file what a running broker was given dynamically.")
         {
             When = IsDesiredBrokerValue,
