@@ -35,6 +35,7 @@ internal static class WriteMatching
         ["configure-connector"] = "configure connector NAME",
         ["set-connector-state"] = "set connector NAME|create connector NAME",
         ["restart-connector"] = "restart .* connector NAME",
+        ["change-offsets"] = "offsets? of connector NAME",
         ["delete-connector"] = "delete connector NAME",
         ["register-schema"] = "schema of subject NAME",
         ["set-compatibility"] = "set compatibility of (the registry|subject NAME)",
