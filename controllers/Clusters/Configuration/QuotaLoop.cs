@@ -38,17 +38,19 @@ internal sealed class QuotaLoop(
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
+        // A cache that is behind would bring back the quotas of an earlier spec.
         if (
-            MonitoredClusters.TryRead(item.Live) is not IClusterWithQuotas cluster
+            await kubernetes.GetAsync(item.Live.Key, cancellationToken) is not { IsTerminating: false } live
+            || MonitoredClusters.TryRead(live) is not IClusterWithQuotas cluster
             || ServerPolicy.Of((Resource)cluster) is not { IsReadOnly: false, Precondition: null }
-            || Suspension.IsAnnotated(item.Live)
+            || Suspension.IsAnnotated(live)
             || !cluster.HasReadyBroker(item.Observed)
         )
             return LoopResult.After(Interval);
         using var writes = WriteScope.Begin(item.Resource);
         try
         {
-            if (await ApplyAsync(item.Live, cluster, cancellationToken) is { } rejection)
+            if (await ApplyAsync(live, cluster, cancellationToken) is { } rejection)
                 await ReportAsync(item, rejection, cancellationToken);
             else
                 _failures.Clear(item.Live);
