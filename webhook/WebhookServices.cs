@@ -40,7 +40,14 @@ internal static class WebhookServices
             provider.GetRequiredService<AdmissionCache>().Observe,
             provider.GetRequiredService<ILogger<UpdatePreview>>()
         ));
-        services.AddSingleton<AdmissionReviewer>();
+        services.AddSingleton(provider => new AdmissionReviewer(
+            provider.GetRequiredService<Func<IRelatedResources>>(),
+            provider.GetRequiredService<UpdatePreview>(),
+            provider.GetRequiredService<TimeProvider>()
+        )
+        {
+            InstallNamespace = provider.GetRequiredService<IOptions<WebhookOptions>>().Value.Namespace,
+        });
         services.AddSingleton<AdmissionMetrics>();
         services.AddSingleton<ResponseRecorder>();
         services.AddSingleton<ReviewEndpoint>();

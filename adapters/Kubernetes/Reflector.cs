@@ -41,12 +41,19 @@ internal sealed class Reflector(
     private int _failures;
     private volatile bool _isSynced;
     private string? _resourceVersion;
+    private volatile string? _cachedVersion;
     private (string Reason, long At)? _lastLogged;
 
     /// <summary>Whether the first list has completed.</summary>
     public bool IsSynced => _isSynced;
 
     public WatchHealth Health => _health;
+
+    /// <summary>The namespace of the objects; null for all namespaces.</summary>
+    public string? Namespace => scope.Namespace;
+
+    /// <summary>The resource version up to which the cache has every change; null before the first list.</summary>
+    public string? CachedVersion => _cachedVersion;
 
     /// <summary>Lists and watches until it is canceled, and then completes normally. Retries after failures.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -106,6 +113,7 @@ internal sealed class Reflector(
         if (isFirst)
             logger.CacheSynced(scope, list.Items.Length);
         var changed = cache.Replace(scope.Namespace, list.Items);
+        _cachedVersion = list.ResourceVersion;
         _isSynced = true;
         if (changed.Length > 0 || isFirst)
             cache.Changes.Raise();
@@ -138,7 +146,9 @@ internal sealed class Reflector(
             hasReceivedEvent = true;
             _resourceVersion = change.ResourceVersion;
             OnWatchSucceeded();
-            if (!cache.Apply(change))
+            var hasChanged = cache.Apply(change);
+            _cachedVersion = change.ResourceVersion;
+            if (!hasChanged)
                 continue;
             cache.Changes.Raise();
             cache.OnObjectChanged?.Invoke(change.Object!.Key);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
@@ -65,6 +66,18 @@ public sealed class WatchCache
 
     /// <inheritdoc cref="WatchCaches.ObjectChanged"/>
     internal Action<ObjectKey>? OnObjectChanged { get; init; }
+
+    /// <summary>
+    /// Returns whether the snapshot includes a write in a namespace, and therefore all earlier writes there. A
+    /// namespace that is not watched has nothing to include. The versions of one type are increasing numbers
+    /// (KEP-5504).
+    /// </summary>
+    public bool Includes(string @namespace, ulong resourceVersion) =>
+        Array.Find(_reflectors, reflector => (reflector.Namespace ?? @namespace) == @namespace) is not { } found
+        || (
+            ulong.TryParse(found.CachedVersion, CultureInfo.InvariantCulture, out var cached)
+            && cached >= resourceVersion
+        );
 
     /// <summary>Completes when the snapshot is newer than the given version.</summary>
     public Task<long> WaitForChangeAsync(long afterVersion, CancellationToken cancellationToken) =>

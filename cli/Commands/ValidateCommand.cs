@@ -27,6 +27,9 @@ internal static class ValidateCommand
         # Validate a directory at a Git revision
         gitopskafka validate platform/ --revision main
 
+        # Validate a team's repository against the platform's grant and policies
+        gitopskafka validate . --among ../platform --base origin/main
+
         # Write a SARIF report for the checks of a pull request
         gitopskafka validate -o sarif > validate.sarif
         """,
@@ -51,6 +54,12 @@ internal static class ValidateCommand
             "DIR"
         );
         var revision = CommonOptions.Revision();
+        var baseRevision = CommonOptions.Text(
+            "--base",
+            "Treat the resources in the directories at this Git revision as live. As in the reconciler, a violation "
+                + "that they already have is then a warning.",
+            "REV"
+        );
         var strict = CommonOptions.Flag("--strict", "Treat warnings as errors.");
         var output = CommonOptions.Output("text", "json", "yaml", "sarif", "junit");
         var command = new DocumentedCommand(
@@ -62,6 +71,7 @@ internal static class ValidateCommand
             among,
             namespaceOption,
             revision,
+            baseRevision,
             strict,
             output,
         };
@@ -80,6 +90,7 @@ internal static class ValidateCommand
                         parsed.GetRequiredValue(output)
                     )
                     {
+                        Base = parsed.GetValue(baseRevision),
                         Helm = helm.Read(parsed),
                         IsVerbose = parsed.GetValue<bool>(CommonOptions.VerboseName),
                     },

@@ -44,16 +44,38 @@ internal sealed class ValidateHandler(CliServices services)
             settings,
             cancellationToken
         );
-        if (request.Among is null)
+        var context = request.Among is null
+            ? null
+            : await new ManifestFiles(services, settings).ReadAsync([request.Among], cancellationToken);
+        if (request.Base is not null)
+        {
+            var (earlier, _) = await DesiredInput.ReadAsync(
+                services,
+                request.Paths,
+                request.Base,
+                null,
+                settings,
+                cancellationToken
+            );
+            var named = input.Files.Select(file => services.FullPath(file.File)).ToHashSet();
+            var others = context?.Files.Where(file => !named.Contains(services.FullPath(file.File))) ?? [];
+            input = input with { Existing = DesiredRevision.AsApplied(earlier.Files.Concat(others)) };
+            revision = DesiredRevision.Of(input, revision.Commit);
+        }
+
+        if (context is null)
             return (
                 WarnIfEmpty(Overlays.Validate(input, revision, request.IsStrict), input, request),
                 input.Unreadable
             );
-        var context = await new ManifestFiles(services, settings).ReadAsync([request.Among], cancellationToken);
+
         var report = ChangedFiles.Validate(
             input,
-            context,
-            request.Among,
+            context with
+            {
+                Existing = input.Existing,
+            },
+            request.Among!,
             services.FullPath,
             revision.Commit,
             request.IsStrict

@@ -20,5 +20,8 @@ internal sealed record ValidateRequest(
     /// <summary>Whether the skipped documents are listed.</summary>
     public bool IsVerbose { get; init; }
 
+    /// <summary>The revision whose resources already exist; null if none does.</summary>
+    public string? Base { get; init; }
+
     public HelmOptions Helm { get; init; } = new();
 }

@@ -1,6 +1,9 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Desired;
 
@@ -22,6 +25,7 @@ internal static class DesiredRevision
         ObservedState? live = null
     )
     {
+        live ??= input.Existing;
         var validate = live is null ? null : LiveRatchet.For(commit, live);
         var revision = RevisionReader.Read(
             commit,
@@ -52,4 +56,28 @@ internal static class DesiredRevision
                     .ThenBy(error => error.Line)
                     .ThenBy(error => error.Column),
             ];
+
+    /// <summary>
+    /// Returns the state in which a source has applied these files. Of two equal keys, the first counts.
+    /// </summary>
+    public static ObservedState AsApplied(IEnumerable<ManifestFile> files)
+    {
+        var byType = files
+            .SelectMany(file => file.Resources)
+            .DistinctBy(desired => desired.Key)
+            .ToLookup(desired => desired.Manifest.Key.Type, desired => WithSource(desired.Manifest));
+        return new ObservedState(
+            ResourceKinds.All.ToImmutableDictionary(
+                kind => kind.Type,
+                kind => byType[kind.Type].ToImmutableDictionary(live => live.Key)
+            )
+        );
+
+        static KubeObject WithSource(KubeObject manifest)
+        {
+            var json = manifest.ToNode();
+            (json["metadata"]!["labels"] ??= new JsonObject())[MetadataKeys.Source] = "base";
+            return KubeObject.Of(manifest.Key.Type, json);
+        }
+    }
 }

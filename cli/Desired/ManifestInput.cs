@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 
@@ -29,6 +30,9 @@ internal sealed record ManifestInput(
 
     /// <summary>The files and folders that <c>.sourceignore</c> hides. They have not been read.</summary>
     public ImmutableArray<RepositoryEntry> Ignored { get; init; } = [];
+
+    /// <summary>The resources that count as applied, whose existing violations only warn; null for none.</summary>
+    public ObservedState? Existing { get; init; }
 
     public int Resources => Files.Sum(file => file.Resources.Length);
 

@@ -18,6 +18,7 @@ internal sealed class ChangeRunner(
     ProgressDeadlineFactory deadlines,
     CachedReader cache,
     TenantGuard tenants,
+    PolicyGuard policies,
     IdentityGuard identities,
     HoldGuard holds,
     DeletionSteps deletions,
@@ -55,6 +56,7 @@ internal sealed class ChangeRunner(
                 new RunWaiter(controller, run, parent, deadlines, cache, reporter, time),
                 async () =>
                     await tenants.CheckAsync(run, stoppingToken)
+                    ?? await policies.CheckAsync(run, stoppingToken)
                     ?? await identities.CheckAsync(run, stoppingToken)
                     ?? await holds.CheckAsync(controller, run, stoppingToken)
                     ?? await controller.ApplyAsync(run, stoppingToken),

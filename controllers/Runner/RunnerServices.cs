@@ -47,6 +47,7 @@ internal static class RunnerServices
             .AddSingleton<ReportingApplier>()
             .AddSingleton<HoldGuard>()
             .AddSingleton<TenantGuard>()
+            .AddSingleton<PolicyGuard>()
             .AddSingleton<IdentityGuard>()
             .AddSingleton<DependentDeleter>()
             .AddSingleton<KindControllers>()

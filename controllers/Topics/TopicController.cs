@@ -22,6 +22,7 @@ internal sealed class TopicController(
     TopicWriter topics,
     TopicReplicator replicator,
     TenantPartitionGuard partitionLimit,
+    StorageBudgetGuard budgets,
     PolicyReader policies,
     VerifiedWriter verified,
     StatusWriter status
@@ -66,8 +67,8 @@ internal sealed class TopicController(
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         TopicStatus.WithoutCluster(live, observed, now);
 
-    protected override Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken) =>
-        partitionLimit.CheckAsync(run, cancellationToken);
+    protected override async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        await partitionLimit.CheckAsync(run, cancellationToken) ?? await budgets.CheckAsync(run, cancellationToken);
 
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {

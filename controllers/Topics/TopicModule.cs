@@ -17,5 +17,6 @@ internal static class TopicModule
             .AddSingleton<TopicReplicator>()
             .AddSingleton<TopicReleaser>()
             .AddSingleton<TenantPartitionGuard>()
+            .AddSingleton<StorageBudgetGuard>()
             .AddLoop<TopicRemovalLoop>();
 }

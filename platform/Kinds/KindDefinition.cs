@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Incremental;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -188,6 +189,15 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
         IReadOnlyList<Change> deletions,
         ObservedState observed
     ) => change;
+
+    /// <summary>
+    /// Returns the blocks of the changes that exceed a limit of a policy only together with others. Default none.
+    /// </summary>
+    /// <param name="changes">The changes of all kinds.</param>
+    internal virtual IEnumerable<KeyValuePair<ResourceKey, BlockReason>> CheckSharedLimits(
+        IReadOnlyList<Change> changes,
+        PolicyPlanning planning
+    ) => [];
 
     /// <summary>
     /// Replaces references to files in a manifest with their content. By default, the manifest is unchanged.

@@ -11,7 +11,7 @@ internal sealed class IndexedFile
     public IndexedFile(ManifestFile content)
     {
         Content = content;
-        HasTotals = content.AliasNodes > 0 || !content.Skipped.IsEmpty;
+        HasTotals = content.AliasNodes > 0 || !content.Skipped.IsEmpty || !content.Deletions.IsEmpty;
         Documents =
         [
             .. content
@@ -22,7 +22,7 @@ internal sealed class IndexedFile
 
     public ManifestFile Content { get; }
 
-    /// <summary>Whether the file adds to the commit's totals of aliases or of skipped documents.</summary>
+    /// <summary>Whether the file adds to the commit's totals of aliases, skipped documents or deletions.</summary>
     public bool HasTotals { get; }
 
     /// <summary>The documents that the rules validate.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Manifests;
 
@@ -10,6 +11,7 @@ public sealed class ManifestFile
     {
         (File, Documents) = (file, documents);
         Resources = [.. documents.Select(document => document.Desired).OfType<DesiredResource>()];
+        Deletions = [.. documents.Select(document => document.Deletion).OfType<ResourceKey>()];
         (Errors, OmittedErrors) = (errors.ToSorted(), errors.OmittedCount);
     }
 
@@ -21,6 +23,9 @@ public sealed class ManifestFile
 
     /// <summary>The resources in document order. The same key may occur more than once.</summary>
     public ImmutableArray<DesiredResource> Resources { get; }
+
+    /// <summary>The resources whose deletion the file acknowledges.</summary>
+    public ImmutableArray<ResourceKey> Deletions { get; }
 
     /// <summary>
     /// The errors in the text and the structure, sorted by line and column. There are at most

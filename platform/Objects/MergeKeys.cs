@@ -33,6 +33,7 @@ public static class MergeKeys
         new("brokers", "id"),
         new("references", "name"),
         new("exceptions", "rule"),
+        new("policies", "name"),
     ];
 
     private static readonly ImmutableArray<KeyedList> ServiceLists = [.. CommonLists, new("ports", "port", "protocol")];

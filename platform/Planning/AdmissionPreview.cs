@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -31,12 +32,15 @@ public sealed class AdmissionPreview(Plan plan, ObservedState observed, DateTime
             return Validate(old, change.Desired?.Value);
         // The commit has validated a new resource, but possibly without the live parent that another source owns.
         return change is { Operation: ChangeOperation.Create, Desired: { } created } && HasLiveParent(created)
-            ? Validate(null, created.Value).RemoveAll(violation => violation.Severity != Severity.Deny)
+            ? Validate(null, created.Value)
+                .RemoveAll(violation =>
+                    violation.Severity != Severity.Deny && !PolicyRule.Ids.Contains(violation.RuleId)
+                )
             : [];
     }
 
     private ImmutableArray<Violation> Validate(Resource? old, Resource? desired) =>
-        RuleSet.Validate(new RuleInput(old, desired, _related.Value) { Time = time }).Violations;
+        RuleSet.Validate(new RuleInput(old, desired, _related.Value) { Time = time, IsPlanned = true }).Violations;
 
     private bool HasLiveParent(DesiredResource desired) =>
         ResourceKinds.ParentOf(desired.Manifest) is { } parent

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -28,8 +29,10 @@ public static class LiveRatchet
 
         // The applied resource is validated among the live resources. Otherwise a commit that breaks a topic by
         // changing its cluster would pass, because the topic itself is unchanged.
-        var before = RuleSet.Validate(input with { New = applied, Related = new LiveRelatedResources(live) });
-        return new ValidationResult([.. Ratchet.DowngradeExisting(result.Violations, before.Violations)]);
+        var related = new LiveRelatedResources(live);
+        var before = RuleSet.Validate(input with { New = applied, Related = related }).Violations;
+        var existing = before.Concat(PolicyChecks.FindExisting(applied, input, related));
+        return new ValidationResult([.. Ratchet.DowngradeExisting(result.Violations, existing)]);
     }
 
     /// <returns>Null if no worker has applied the resource, even though it may exist in Kubernetes.</returns>
@@ -37,9 +40,12 @@ public static class LiveRatchet
     {
         var kind = ResourceKinds.Get(desired.GetType().Name);
         var found = live.Find(new ObjectKey(kind.Type, desired.Metadata.Namespace, desired.Metadata.Name));
-        var applied = found is null ? null : AppliedObject(found);
-        return applied is null ? null : ResourceJson.TryRead(kind, applied.Json, out _);
+        return found is null ? null : LastApplied(found);
     }
+
+    /// <inheritdoc cref="LastApplied(Resource, ObservedState)"/>
+    internal static Resource? LastApplied(KubeObject live) =>
+        AppliedObject(live) is { } applied ? LiveRelatedResources.Read(applied) : null;
 
     private static KubeObject? AppliedObject(KubeObject live)
     {

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Incremental;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Tenancy;
 
@@ -65,9 +66,10 @@ public static class Planner
         var parents = new ParentGate(desiredChanges, observed);
         var sourceBlock = Suspension.CheckSource(revision.Commit.Source, observed);
         var handovers = new Handovers(revision, observed);
+
         var deletions = Pruning.Plan(inventory, revision, observed, policy, handovers);
         var risks = new RiskContext(observed, revision);
-        var changes = desiredChanges
+        var rated = desiredChanges
             .Concat(ownedElsewhere)
             .Concat(UnmanagedPlanning.Plan(inventory, revision.Commit, observed, policy, planResource))
             .Concat(SystemDefaults.Plan(inventory, revision, observed, policy, planResource))
@@ -77,7 +79,9 @@ public static class Planner
             .Select(change => DeletionDelays.OrderUpdate(change, deletions, observed))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckAgainstDeletions(change, deletions, observed))
             .Select(change => ManifestRisks.Rate(change, handovers.PredecessorOf(change.Key), risks))
-            .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed))
+            .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed));
+        var changes = new PolicyPlanning(revision, observed)
+            .Apply(rated)
             .Select(change => Suspension.Apply(change, sourceBlock, observed))
             .Select(change => PolicyGate.Apply(change, policy))
             .Select(parents.Apply)

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Tenancy;
@@ -90,6 +91,7 @@ internal static class Pruning
             && !DeletionDelays.HasStarted(observed.Find(ResourceKinds.ObjectOf(change.Key))!);
         var deletionCount = planned.Count(change => !ignored.ContainsKey(change.Key) && IsLimited(change));
         var limitBlock = CheckDeletionLimits(revision, deletionCount, policy);
+        var policies = new PolicyPlanning(revision, observed);
         // Dependents come before the resources that they reference, so it is known by then which dependents remain.
         var deleting = new HashSet<ResourceKey>();
         var removedKeys = new HashSet<ResourceKey?>(removed);
@@ -102,6 +104,7 @@ internal static class Pruning
                 ?? Suspension.CheckResource(change, observed)
                 ?? UnknownHeads.CheckOwn(observed.Head)
                 ?? (IsLimited(change) ? limitBlock : null)
+                ?? (isHandover ? null : policies.CheckPruning(change))
                 ?? (isHandover ? null : UnknownHeads.CheckOthers(change.Key, observed.Others))
                 ?? CheckInUse(change.Key, revision, observed, deleting)
                 ?? change.Blocked

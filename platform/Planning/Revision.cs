@@ -27,6 +27,9 @@ public sealed record Revision(
     /// <summary>How many documents were skipped because they belong to other tools.</summary>
     public int Skipped { get; init; }
 
+    /// <summary>The resources whose manifests have the annotation <see cref="MetadataKeys.Delete"/>.</summary>
+    public ImmutableHashSet<ResourceKey> AcknowledgedDeletions { get; init; } = [];
+
     /// <summary>The manifests that <c>.sourceignore</c> hides. Their resources are never pruned.</summary>
     public ImmutableArray<IgnoredManifest> Ignored { get; init; } = [];
 

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -11,9 +12,16 @@ internal sealed record RiskContext(ObservedState Observed, Revision? Revision)
     /// <summary>Whether live resources are read without their <see cref="ForeignFields"/>.</summary>
     public bool OmitsForeignFields { get; init; }
 
+    /// <summary>The live resources if they were not observed, as in a rule; otherwise null.</summary>
+    public IRelatedResources? Related { get; init; }
+
     /// <returns>Null if the resource does not exist or is unreadable.</returns>
-    public Resource? FindLive(ResourceKey key) =>
-        Observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
+    public Resource? FindLive(ResourceKey key)
+    {
+        if (Related is not null)
+            return Related.Find(key);
+        return Observed.Find(ResourceKinds.ObjectOf(key)) is { } live ? Read(live) : null;
+    }
 
     /// <returns>Null if the resource is unreadable.</returns>
     public Resource? Read(KubeObject live) =>

@@ -82,7 +82,7 @@ internal static class UnmanagedPlanning
     public static BlockReason? CheckRules(Resource resource, ObservedState observed)
     {
         var denials = LiveRatchet
-            .Validate(new RuleInput(null, resource, new LiveRelatedResources(observed)), observed)
+            .Validate(new RuleInput(null, resource, new LiveRelatedResources(observed)) { IsPlanned = true }, observed)
             .Denials.ToList();
         if (denials.Count == 0)
             return null;

@@ -222,6 +222,14 @@ public static class MetadataKeys
     /// </summary>
     public const string AcceptSchemaIdLoss = Prefix + "accept-schema-id-loss";
 
+    /// <summary>The annotation whose each new value acknowledges one change with the risk data loss.</summary>
+    public const string AcknowledgeDataLoss = Prefix + "acknowledge-data-loss";
+
+    /// <summary>
+    /// The annotation with which a manifest in Git counts as removed, and which acknowledges the loss of its data.
+    /// </summary>
+    public const string Delete = Prefix + "delete";
+
     /// <summary>The annotation that blocks the changes of a resource or, on a source, of all its resources.</summary>
     public const string Suspend = Prefix + "suspend";
 

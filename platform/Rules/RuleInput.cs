@@ -20,6 +20,12 @@ public sealed record RuleInput(Resource? Old, Resource? New, IRelatedResources R
     /// </summary>
     public bool IsFromGit { get; init; }
 
+    /// <summary>
+    /// Whether the planner and the worker enforce the policies for this write. They know which version was applied, so
+    /// the rules of policies then only warn.
+    /// </summary>
+    public bool IsPlanned { get; init; }
+
     /// <summary>Whether a deletion keeps the dependents, as with <c>kubectl delete --cascade=orphan</c>.</summary>
     public bool OrphansDependents { get; init; }
 

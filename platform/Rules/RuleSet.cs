@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Tenancy;
@@ -21,6 +22,7 @@ public static class RuleSet
         .. NamingRules.All,
         .. ReferenceRules.All,
         .. TenantRules.All,
+        .. PolicyRules.All,
         .. DuplicateRules.All,
         .. ComputeRules.All,
         .. JvmOptionRules.All,
@@ -62,6 +64,8 @@ public static class RuleSet
         if (input.Old?.Metadata.DeletionTimestamp is not null)
             return ValidationResult.Valid;
         var violations = FindViolations(Of(input.Subject.GetType().Name), input);
+        if (input.IsPlanned)
+            violations.RemoveAll(PolicyChecks.IsDenial);
         return violations.Count == 0
             ? ValidationResult.Valid
             : new ValidationResult(SortDistinct(ApplyRatchet(violations, input)));

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules;
@@ -53,7 +54,7 @@ internal static class SeverityPolicy
 
     /// <summary>The sorted ids of the rules that an exception can waive.</summary>
     public static ImmutableArray<string> WaivableRules { get; } =
-    [.. ProductionErrors.Concat(["KC-034", "KC-037", "KC-063"]).Order(StringComparer.Ordinal)];
+    [.. ProductionErrors.Concat(["KC-034", "KC-037", "KC-063", .. PolicyRule.Ids]).Order(StringComparer.Ordinal)];
 
     /// <summary>Returns whether violations of the rule can be errors.</summary>
     public static bool MayDeny(RuleInfo rule) => rule.Severity == Severity.Deny || ProductionErrors.Contains(rule.Id);
@@ -61,6 +62,8 @@ internal static class SeverityPolicy
     /// <summary>Returns the severity of the rule in words: <c>warning; error with any profile</c>.</summary>
     public static string Describe(RuleInfo rule) =>
         ExternalWarnings.Contains(rule.Id) ? "error; warning on an external server"
+        : rule.Severity == Severity.Deny && rule.Id != "PO-01" && rule.Id.StartsWith("PO-", StringComparison.Ordinal)
+            ? "error; warning with the action Warn"
         : rule.Severity == Severity.Deny ? "error"
         : DevelopmentErrors.Contains(rule.Id) ? "warning; error with any profile"
         : MayDeny(rule) ? "warning; error with the production profile"
@@ -106,8 +109,10 @@ internal static class SeverityPolicy
     public static bool HasExpired(RuleException exception, DateTimeOffset? time) =>
         time is { } now && exception.LastDay is { } lastDay && DateOnly.FromDateTime(now.UtcDateTime) > lastDay;
 
+    /// <summary>The rule of a policy applies exceptions itself, because the policy can disallow them.</summary>
     private static bool IsActive(RuleException exception, RuleInput input) =>
         WaivableRules.Contains(exception.Rule)
+        && !PolicyRule.Ids.Contains(exception.Rule)
         && exception.LastDay is not null
         && (!HasExpired(exception, input.Time) || MayPredateExpiry(input));
 

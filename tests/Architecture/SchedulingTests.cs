@@ -15,6 +15,7 @@ public sealed partial class SchedulingTests
         "Clusters/Canary/CanaryProber.cs",
         // These wait for a limited time within one step or one scan.
         "Clusters/Certificates/CertificateReconciler.cs",
+        "Topics/StorageBudgetGuard.cs",
         "Undeclared/UndeclaredChangeScanner.cs",
         "Users/Rotations/BrokerPropagation.cs",
         // The runner waits between the steps of a change.

@@ -21,6 +21,9 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
     /// </summary>
     public const int MaxReviewBytes = 7 << 20;
 
+    /// <summary>The namespace in which GitOpsKafka is installed. Its service accounts are the workers.</summary>
+    public string InstallNamespace { get; init; } = "gitopskafka";
+
     /// <summary>
     /// Validates the object in a review. It never throws because of the review's content: an unreadable review gets
     /// status 400 or 413.
@@ -73,9 +76,13 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         }
     }
 
+    /// <summary>Any client can use the worker's field manager, but not its identity.</summary>
+    private bool IsFromWorker(ReviewRequest request) =>
+        request.User.StartsWith($"system:serviceaccount:{InstallNamespace}:", StringComparison.Ordinal);
+
     private ReviewResponse Decide(ReviewRequest request)
     {
-        var decision = new AdmissionValidator(getRelated(), preview, time).Decide(request);
+        var decision = new AdmissionValidator(getRelated(), preview, time, IsFromWorker(request)).Decide(request);
         var summary = new ReviewSummary(
             request.Operation,
             KindLabel(request),

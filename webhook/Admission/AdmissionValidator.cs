@@ -6,7 +6,13 @@ using GitOpsKafka.Platform.Rules.General;
 namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>Validates one admission request without I/O. Related resources come from the caches.</summary>
-internal sealed class AdmissionValidator(IRelatedResources related, UpdatePreview preview, TimeProvider time)
+/// <param name="isFromWorker">Whether a worker sent the request, which has checked the policies itself.</param>
+internal sealed class AdmissionValidator(
+    IRelatedResources related,
+    UpdatePreview preview,
+    TimeProvider time,
+    bool isFromWorker = false
+)
 {
     private const string GarbageCollector = "system:serviceaccount:kube-system:generic-garbage-collector";
 
@@ -49,6 +55,7 @@ internal sealed class AdmissionValidator(IRelatedResources related, UpdatePrevie
                 new RuleInput(IsRevertByWorker(request, old, resource) ? resource : old, resource, related)
                 {
                     Time = time.GetUtcNow(),
+                    IsPlanned = isFromWorker,
                 }
             ),
             schemaViolations
@@ -100,6 +107,7 @@ internal sealed class AdmissionValidator(IRelatedResources related, UpdatePrevie
                 {
                     Time = time.GetUtcNow(),
                     OrphansDependents = request.IsOrphanDeletion,
+                    IsPlanned = isFromWorker || request.User == GarbageCollector,
                 }
             )
         );

@@ -46,6 +46,7 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
             .. SelectionRules.All,
             .. BackupScheduleRules.All,
             ExternalBackupRules.Drill,
+            BackupPolicyRules.Coverage,
         ];
 
     internal override Change CheckAgainstDeletions(

@@ -12,6 +12,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -27,7 +28,8 @@ public sealed class ClusterKind
         IRevertibleKind,
         IDefaultingKind,
         IPreviewedKind,
-        IMultiTenantKind
+        IMultiTenantKind,
+        IPolicyOwnerKind
 {
     private ClusterKind()
         : base("kafkaclusters") { }
@@ -90,6 +92,7 @@ public sealed class ClusterKind
         [
             .. ClusterAnnotationRules.All,
             ExceptionRules.For<KafkaCluster>(),
+            DataLossGuard.DeletionRule<KafkaCluster>(_ => true),
             DeprecationRules.For<KafkaCluster>(
                 SettingScope.Broker,
                 (cluster, _) => cluster.UpgradableVersion(),
@@ -134,6 +137,22 @@ public sealed class ClusterKind
     internal override bool CanPlanInvalid => false;
 
     internal override bool IsPlannedWithinNamespace => true;
+
+    public IReadOnlyList<Policy>? PoliciesOf(Resource owner) => ((KafkaCluster)owner).Spec.Policies;
+
+    public object PolicyInputsOf(Resource owner)
+    {
+        var spec = ((KafkaCluster)owner).Spec;
+        return new
+        {
+            spec.Policies,
+            spec.Tenants,
+            spec.Quotas,
+            spec.Version,
+            spec.Config,
+            spec.TieredStorage,
+        };
+    }
 
     public IReadOnlyList<Tenant>? TenantsOf(Resource cluster) => ((KafkaCluster)cluster).Spec.Tenants;
 

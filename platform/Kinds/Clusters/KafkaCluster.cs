@@ -10,6 +10,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Platform.Status;
@@ -110,6 +111,9 @@ public sealed record KafkaClusterSpec
 
     [MaxLength(Tenant.MaxCount), Description(Tenant.ListDescription)]
     public IReadOnlyList<Tenant>? Tenants { get; init; }
+
+    [MaxLength(Policy.MaxCount), Description(Policy.ListDescription)]
+    public IReadOnlyList<ClusterPolicy>? Policies { get; init; }
 
     [DefaultValue(false)]
     [Description(

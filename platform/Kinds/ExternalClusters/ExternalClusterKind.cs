@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Servers;
@@ -11,7 +12,7 @@ using GitOpsKafka.Platform.Servers;
 namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
 
 /// <summary>The definition of <see cref="ExternalKafkaCluster"/>. See decision 0058.</summary>
-public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluster>, IMultiTenantKind
+public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluster>, IMultiTenantKind, IPolicyOwnerKind
 {
     private ExternalClusterKind()
         : base("externalkafkaclusters") { }
@@ -39,6 +40,19 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
 
     internal override ImmutableArray<string> ReadOnlyReasons { get; } =
     [ExternalReasons.Observed, ExternalReasons.TopicNotFound];
+
+    public IReadOnlyList<Policy>? PoliciesOf(Resource owner) => ((ExternalKafkaCluster)owner).Spec.Policies;
+
+    public object PolicyInputsOf(Resource owner)
+    {
+        var spec = ((ExternalKafkaCluster)owner).Spec;
+        return new
+        {
+            spec.Policies,
+            spec.Tenants,
+            spec.Quotas,
+        };
+    }
 
     public IReadOnlyList<Tenant>? TenantsOf(Resource cluster) => ((ExternalKafkaCluster)cluster).Spec.Tenants;
 

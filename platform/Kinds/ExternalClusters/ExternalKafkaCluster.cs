@@ -10,6 +10,7 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Servers;
@@ -163,6 +164,9 @@ public sealed record ExternalKafkaClusterSpec
 
     [MaxLength(Tenant.MaxCount), Description(Tenant.ListDescription)]
     public IReadOnlyList<Tenant>? Tenants { get; init; }
+
+    [MaxLength(Policy.MaxCount), Description(Policy.ListDescription)]
+    public IReadOnlyList<ClusterPolicy>? Policies { get; init; }
 }
 
 public sealed record ExternalKafkaClusterStatus : ResourceStatus

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
 
 /// <summary>The definition of <see cref="ExternalSchemaRegistry"/>.</summary>
-public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaRegistry>
+public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaRegistry>, IPolicyOwnerKind
 {
     private ExternalRegistryKind()
         : base("externalschemaregistries") { }
@@ -14,4 +15,12 @@ public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaReg
     public override ImmutableArray<string> ShortNames { get; } = ["gkesr"];
 
     public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.AcceptSchemaIdLoss];
+
+    public IReadOnlyList<Policy>? PoliciesOf(Resource owner) => ((ExternalSchemaRegistry)owner).Spec.Policies;
+
+    public object PolicyInputsOf(Resource owner)
+    {
+        var spec = ((ExternalSchemaRegistry)owner).Spec;
+        return new { spec.Policies, spec.Tenants };
+    }
 }

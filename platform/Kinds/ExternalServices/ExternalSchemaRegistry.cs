@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
@@ -30,4 +31,7 @@ public sealed record ExternalSchemaRegistrySpec : ExternalServiceSpec
     [MaxLength(Tenant.MaxCount)]
     [Description("Other namespaces whose Schemas can reference this registry, and their subject prefixes.")]
     public IReadOnlyList<ServiceTenant>? Tenants { get; init; }
+
+    [MaxLength(Policy.MaxCount), Description(Policy.ListDescription)]
+    public IReadOnlyList<Policy>? Policies { get; init; }
 }

@@ -82,6 +82,9 @@ public sealed record SchemaSpec
 
     [DefaultValue(false), Description("If true, the subject cannot be deleted.")]
     public bool DeletionProtection { get; init; }
+
+    [MaxLength(16), Description("Temporary exceptions from the rules of policies for this schema.")]
+    public IReadOnlyList<RuleException>? Exceptions { get; init; }
 }
 
 /// <summary>

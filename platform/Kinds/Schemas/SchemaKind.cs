@@ -8,13 +8,14 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Schemas;
 
 /// <summary>The definition of <see cref="Schema"/>, a subject in a schema registry.</summary>
-public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IHeldKind, ITenantKind
+public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IHeldKind, ITenantKind, IProfiledKind
 {
     private SchemaKind()
         : base("schemas") { }
@@ -68,6 +69,8 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
             .. SchemaSourceRules.All,
             .. ExternalServiceRules.ForDependents<Schema>(),
             SchemaPlanning.ModeRule,
+            SchemaPolicyRules.Compatibility,
+            ExceptionRules.For<Schema>(),
         ];
 
     internal override bool NeedsValidation(Change change) =>
@@ -85,6 +88,10 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
         ParentOf(resource) is { } parent && holds.Find(parent) is SchemaRegistry registry
             ? RegistryKind.Instance.FindHoldOnTopic(registry, holds)
             : null;
+
+    public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) => null;
+
+    public IReadOnlyList<RuleException>? ExceptionsOf(Resource resource) => ((Schema)resource).Spec.Exceptions;
 
     IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>
         ServiceTenants.CheckName(resource, "subject", grant);

@@ -3,9 +3,11 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
+using GitOpsKafka.Platform.Kinds.Topics.Policies;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.General;
@@ -87,6 +89,8 @@ public sealed class TopicKind
             .. MessageSizeRules.All,
             .. TieredStorageRules.All,
             .. ClusterChangeRules.All,
+            .. TopicPolicyRules.All,
+            DataLossGuard.DeletionRule<KafkaTopic>(topic => topic.Spec.DeletionPolicy == TopicDeletionPolicy.Delete),
             ExternalClusterRules.Ownership<KafkaTopic>("KT-40", "topic"),
         ];
 
@@ -156,6 +160,11 @@ public sealed class TopicKind
 
     internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
         KeptSettings.AddTo(change, observed, "config");
+
+    internal override IEnumerable<KeyValuePair<ResourceKey, BlockReason>> CheckSharedLimits(
+        IReadOnlyList<Change> changes,
+        PolicyPlanning planning
+    ) => BudgetPlanning.FindBlocks(changes, planning);
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         TopicRisks.Between((KafkaTopic)previous, (KafkaTopic)desired, context);

@@ -77,6 +77,9 @@ public sealed record KafkaUserSpec
 
     [DefaultValue(false), Description("If true, the user cannot be deleted.")]
     public bool DeletionProtection { get; init; }
+
+    [MaxLength(16), Description("Temporary exceptions from the rules of policies for this user.")]
+    public IReadOnlyList<RuleException>? Exceptions { get; init; }
 }
 
 public sealed record KafkaUserStatus : ResourceStatus

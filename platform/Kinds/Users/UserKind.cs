@@ -9,13 +9,14 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>The definition of <see cref="KafkaUser"/>, a principal with its credentials, ACLs and quotas.</summary>
-public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, ITenantKind
+public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, ITenantKind, IProfiledKind
 {
     private UserKind()
         : base("kafkausers") { }
@@ -64,6 +65,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             .. QuotaRules.All,
             .. IneffectiveAclRules.All,
             .. TenantUserRules.All,
+            .. UserPolicyRules.All,
+            ExceptionRules.For<KafkaUser>(),
             ExternalClusterRules.Ownership<KafkaUser>("KU-32", "user"),
         ];
 
@@ -86,6 +89,10 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             ? RotationPlan.SelectViews(user, status, users)
             : users.GetValueOrDefault(user.UserName, UserView.None);
     }
+
+    public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) => null;
+
+    public IReadOnlyList<RuleException>? ExceptionsOf(Resource resource) => ((KafkaUser)resource).Spec.Exceptions;
 
     IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>
         TenantUserRules.CheckName((KafkaUser)resource, grant);

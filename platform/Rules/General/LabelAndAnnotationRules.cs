@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.General;
@@ -15,6 +16,7 @@ internal static class LabelAndAnnotationRules
         .. MetadataKeys.Provenance,
         DeletionRules.CascadeAnnotation,
         MetadataKeys.Suspend,
+        MetadataKeys.AcknowledgeDataLoss,
     ];
 
     public static IEnumerable<Rule> All { get; } =
@@ -49,6 +51,11 @@ internal static class LabelAndAnnotationRules
             .Keys.Where(key => key.StartsWith(MetadataKeys.Prefix, StringComparison.Ordinal))
             .Where(key => !AllowedOnResources.Contains(key) && !allowedForKind.Contains(key))
             .Select(key =>
-                Finding.Forbidden(FieldPath.Metadata.Field(field).Key(key), "the prefix is reserved; choose another")
+                Finding.Forbidden(
+                    FieldPath.Metadata.Field(field).Key(key),
+                    key == MetadataKeys.Delete
+                        ? $"can be used only as an annotation in Git, with the value {DataLossGuard.DeleteValue}"
+                        : "the prefix is reserved; choose another"
+                )
             );
 }

@@ -100,6 +100,18 @@ internal static class AnnotationsPage
                 + "`cluster:2027-01`.",
         ],
         [
+            "gitopskafka.io/acknowledge-data-loss",
+            "Resource",
+            "Each new value [acknowledges](../guides/policies.md#guard-against-data-loss) one change with the risk "
+                + "data loss. The value `delete` allows a deletion with kubectl.",
+        ],
+        [
+            "gitopskafka.io/delete",
+            "Manifest in Git",
+            "With the value `acknowledge-data-loss`, the manifest counts as removed, and its "
+                + "[deletion](../guides/policies.md#guard-against-data-loss) is acknowledged.",
+        ],
+        [
             "gitopskafka.io/suspend",
             "Resource",
             "Any value except `false` [suspends](../guides/operations.md#suspend-and-resume) the resource. On a "

@@ -25,6 +25,7 @@ public sealed class DocumentedManifestTests
         ["docs/guides/git-access.md"] = ["GitSource"],
         ["docs/guides/kafka-connect.md"] = ["KafkaConnect", "KafkaConnector"],
         ["docs/guides/mirroring.md"] = ["KafkaMirror"],
+        ["docs/guides/policies.md"] = ["KafkaCluster", "KafkaTopic"],
         ["docs/guides/rest-proxy.md"] = ["RestProxy"],
         ["docs/guides/schemas.md"] = ["SchemaRegistry"],
         ["docs/guides/topics.md"] = ["KafkaTopic", "KafkaCluster"],

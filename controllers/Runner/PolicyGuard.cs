@@ -1,0 +1,36 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Checks the policies before the worker applies a new manifest, because a request may be older than a policy. The
+/// policies come from the caches: a change that passes just before a stricter policy is one that already exists.
+/// Thread-safe.
+/// </summary>
+internal sealed class PolicyGuard(WatchCaches caches, TimeProvider time)
+{
+    /// <summary>Checks a change before each step. It waits, because the same commit may relax the policy.</summary>
+    /// <returns>The result of the step; null if the change may proceed.</returns>
+    public async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        // Drift is reverted to a manifest that was applied before, even if its resource was lost.
+        if (
+            run.Request.Operation == ChangeOperation.Restore
+            || ResourceKinds.Get(run.Desired.Key.Kind) is not { Category: KindCategory.ServerObject, Parent: not null }
+        )
+            return null;
+
+        await caches.WaitForSyncAsync(cancellationToken);
+        var observed = new ObservedState(caches.Observe());
+        var live = run.Resource.Live ?? observed.Find(run.Resource.Key);
+        return
+            PolicyChecks.CheckWrite(run.Desired, live, new LiveRelatedResources(observed), time.GetUtcNow())
+                is { } block
+            ? new StepResult.Requeue(block.Code, block.Explanation)
+            : null;
+    }
+}

@@ -1,0 +1,157 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Topics.Policies;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Topics;
+
+/// <summary>
+/// Applies the resource of a topic that has a storage budget. It adds up the other topics and writes this one while it
+/// holds the <see cref="BudgetLock"/>, so that two changes cannot both take the rest of a budget. Thread-safe.
+/// </summary>
+internal sealed class StorageBudgetGuard(
+    WatchCaches caches,
+    IKubernetesApi kubernetes,
+    ResourceApplier resources,
+    TimeProvider time
+)
+{
+    /// <summary>How long a worker may use the lock.</summary>
+    private static readonly TimeSpan MaxUse = TimeSpan.FromSeconds(15);
+
+    /// <summary>When other workers take the lock over. The margin covers a slow request and different clocks.</summary>
+    private static readonly TimeSpan Expiry = TimeSpan.FromSeconds(60);
+
+    private static readonly StepResult Busy = new StepResult.Requeue(
+        "StorageBudgetBusy",
+        "waiting for another topic of the cluster to be checked against the storage budgets"
+    );
+
+    /// <summary>The changes of one worker queue here instead of conflicting at the API server.</summary>
+    private readonly Dictionary<ResourceKey, Task> _lastTurns = [];
+
+    /// <returns>The result of the step; null if the change may proceed.</returns>
+    public async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var topic = (KafkaTopic)run.Desired.Value;
+        if (
+            run.Request.Operation == ChangeOperation.Restore
+            || !PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live)
+            || ObserveLive().Find(topic.ClusterKey) is not { } cluster
+            || StorageBudgets.Of(cluster) is not { } budgets
+            || !budgets.Limit(topic)
+        )
+            return null;
+
+        var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await Enqueue(topic.ClusterKey, turn.Task);
+        using var timeout = new CancellationTokenSource(MaxUse, time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        try
+        {
+            return await ApplyWithLockAsync(run, budgets, linked.Token);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return Busy;
+        }
+        finally
+        {
+            turn.SetResult();
+        }
+    }
+
+    private async Task<StepResult?> ApplyWithLockAsync(
+        ChangeRun run,
+        StorageBudgets budgets,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await TryAcquireAsync(run, budgets.Cluster, cancellationToken) is not { } held)
+            return Busy;
+
+        run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
+        var live = run.Resource.Live is { } found ? ResourceJson.TryRead<KafkaTopic>(found.Json) : null;
+        var topic = (KafkaTopic)run.Desired.Value;
+        if (StorageUsage.CheckWrite(topic, live, budgets, ObserveLive(), time.GetUtcNow()) is { } block)
+        {
+            await TryWriteAsync(held.Release(written: null), cancellationToken);
+            return new StepResult.Requeue(block.Code, block.Explanation);
+        }
+
+        // After any other failure, the write may still arrive, so the lock must expire.
+        try
+        {
+            var result = await resources.ApplyAsync(run, cancellationToken);
+            await TryWriteAsync(held.Release(run.Resource.Live), cancellationToken);
+            return result;
+        }
+        catch (Exception denial)
+            when (denial is AdmissionDeniedException or KubernetesApiException { IsRejection: true })
+        {
+            await TryWriteAsync(held.Release(written: null), cancellationToken);
+            throw;
+        }
+    }
+
+    /// <returns>Null if another worker has the lock.</returns>
+    private async Task<BudgetLock?> TryAcquireAsync(
+        ChangeRun run,
+        Resource cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        var current = new BudgetLock(cluster, await kubernetes.GetAsync(BudgetLock.KeyOf(cluster), cancellationToken));
+        if (current.IsHeldAt(time.GetUtcNow()))
+            return null;
+
+        var abandoned = current.Holder is { } holder
+            ? await kubernetes.GetAsync(ResourceKinds.ObjectOf(holder), cancellationToken)
+            : null;
+        var request = current.Acquire(run.Desired.Key, time.GetUtcNow() + Expiry, abandoned);
+
+        // The cache catches up first, so that a slow watch does not keep the lock from other workers.
+        await WaitForWritesAsync(new BudgetLock(cluster, request), cancellationToken);
+        var acquired = await TryWriteAsync(request, cancellationToken);
+        return acquired is null ? null : new BudgetLock(cluster, acquired);
+    }
+
+    private async Task WaitForWritesAsync(BudgetLock current, CancellationToken cancellationToken)
+    {
+        var cache = caches.Of(ResourceKinds.Topics);
+        var version = cache.Version;
+        while (!current.Writes.All(write => cache.Includes(write.Namespace, write.Version)))
+            version = await cache.WaitForChangeAsync(version, cancellationToken);
+    }
+
+    /// <summary>Unlike a semaphore, this queue needs no thread pool, which keeps the simulation deterministic.</summary>
+    private Task Enqueue(ResourceKey cluster, Task turn)
+    {
+        lock (_lastTurns)
+        {
+            var previous = _lastTurns.GetValueOrDefault(cluster, Task.CompletedTask);
+            _lastTurns[cluster] = turn;
+            return previous;
+        }
+    }
+
+    /// <returns>Null if another worker has written the lock first.</returns>
+    private async Task<KubeObject?> TryWriteAsync(KubeObject desired, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await kubernetes.ApplyAsync(desired, ObjectWriter.Options, cancellationToken);
+        }
+        catch (KubernetesApiException lost) when (lost.IsConflict)
+        {
+            return null;
+        }
+    }
+
+    private LiveRelatedResources ObserveLive() => new(new ObservedState(caches.Observe()));
+}

@@ -1,0 +1,63 @@
+using System.Globalization;
+using System.Runtime.CompilerServices;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
+
+/// <summary>The values that Kafka gives a topic: those of its manifest, or else the cluster's defaults. Pure.</summary>
+public sealed class EffectiveTopic(KafkaTopic topic, Resource cluster)
+{
+    /// <summary>The value with which a limit for local segments is the same as that for all segments.</summary>
+    private const string SameAsTotal = "-2";
+
+    private const string LocalPrefix = "local.";
+
+    private static readonly ConditionalWeakTable<KafkaCluster, Dictionary<string, string>> Defaults = [];
+
+    /// <summary>The number of partitions; null if the manifest omits it and the cluster is external.</summary>
+    public long? Partitions => topic.Spec.Partitions ?? (cluster as KafkaCluster)?.EffectiveNumber("num.partitions");
+
+    /// <summary>The replication factor; null if the manifest omits it and the cluster is external.</summary>
+    public long? ReplicationFactor =>
+        topic.Spec.ReplicationFactor ?? (cluster as KafkaCluster)?.EffectiveNumber("default.replication.factor");
+
+    /// <summary>Returns the value of a key, or null if the manifest omits it and its default is unknown.</summary>
+    public string? Config(string key)
+    {
+        var value = topic.Settings().Text(key) ?? DefaultOf(key);
+        return value?.Trim() == SameAsTotal && key.StartsWith(LocalPrefix, StringComparison.Ordinal)
+            ? Config(key[LocalPrefix.Length..])
+            : value;
+    }
+
+    /// <summary>
+    /// Returns the most bytes that the topic can occupy, or null if nothing limits them. Kafka deletes a segment only
+    /// if <c>retention.bytes</c> remain afterward, so a replica can exceed that limit by one segment.
+    /// </summary>
+    /// <param name="status">The size of the existing topic, which counts if the manifest omits it; null if none.</param>
+    public Int128? ReservedBytes(KafkaTopicStatus? status)
+    {
+        var policies = Config(CleanupPolicy.Key)?.Split(',', StringSplitOptions.TrimEntries);
+        var partitions = topic.Spec.Partitions ?? status?.Partitions ?? Partitions;
+        var replicas = topic.Spec.ReplicationFactor ?? status?.ReplicationFactor ?? ReplicationFactor;
+        if (policies?.Contains("delete") != true || Number("retention.bytes") is not (>= 0 and { } retention))
+            return null;
+
+        return ((Int128)retention + Number("segment.bytes")) * partitions * replicas;
+    }
+
+    private long? Number(string key) =>
+        long.TryParse(Config(key), NumberStyles.Integer, CultureInfo.InvariantCulture, out var number) ? number : null;
+
+    private string? DefaultOf(string key) =>
+        cluster is KafkaCluster managed ? Defaults.GetValue(managed, ReadDefaults).GetValueOrDefault(key) : null;
+
+    private static Dictionary<string, string> ReadDefaults(KafkaCluster cluster)
+    {
+        var config = cluster.DeclaredConfig().Where(setting => setting.Value is not null).ToDictionary();
+        return TopicSettingRisks.DefaultsOf(SettingComparison.ConfigOf(config), cluster.VersionOrNewest());
+    }
+}

@@ -1,0 +1,175 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
+using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.KafkaSettings;
+
+namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
+
+/// <summary>PO-03 to PO-05, PO-07 and PO-08: checks topics against the policies of their cluster.</summary>
+internal static class TopicPolicyRules
+{
+    public static IEnumerable<Rule> All { get; } =
+    [
+        PolicyRule.ForNames<KafkaTopic>(
+            (topic, policy) => For(topic, policy)?.NamePattern,
+            topic => (TopicNameRules.NamePath(topic), topic.TopicName)
+        ),
+        PolicyRule.For<KafkaTopic>(
+            PolicyRule.Size,
+            "The partitions and the replication factor are within the ranges of each policy",
+            "Partitions cannot be removed, and too few replicas can lose records.",
+            (topic, policy, _) => CheckSize(topic, policy)
+        ),
+        PolicyRule.For<KafkaTopic>(
+            PolicyRule.Config,
+            "The effective topic configuration is within the ranges of each policy",
+            "A topic could otherwise keep its records forever, or weaken their durability.",
+            (topic, policy, _) => CheckConfig(topic, policy)
+        ),
+        PolicyRule.For<KafkaTopic>(
+            PolicyRule.Budget,
+            "A topic has a limited size that fits each storage budget",
+            "One team could otherwise fill the disks that all teams share.",
+            CheckBudget
+        ),
+        Rule.State<Resource>(
+                PolicyRule.BudgetTotal,
+                Severity.Deny,
+                "The topics of a commit fit each storage budget together",
+                "No topic could be added. A budget that the existing topics exceed only causes a warning.",
+                CheckTotals
+            )
+            .For(KafkaCluster.KindName, ExternalKafkaCluster.KindName),
+    ];
+
+    /// <summary>Returns the requirements of a policy for a topic, or null if it has none for that topic.</summary>
+    public static TopicPolicy? For(KafkaTopic topic, AppliedPolicy policy) =>
+        policy.Topics is { } topics && Selects(topics, topic) ? topics : null;
+
+    public static bool Selects(TopicPolicy policy, KafkaTopic topic) =>
+        policy.Select is not { Include: not null, Exclude: not null } selection
+        || selection.Include.Concat(selection.Exclude).Contains(null)
+        || selection.Matches(topic.TopicName);
+
+    /// <summary>The message omits the usage, which would reveal the topics of other teams.</summary>
+    public static Finding ExceedsBudget(Int128 bytes, TopicPolicy policy) =>
+        Finding.Forbidden(
+            Settings.Path("retention.bytes"),
+            $"the topic reserves {Print.Bytes(long.CreateSaturating(bytes))}, which exceeds what is left of the storage "
+                + $"budget of {policy.StorageBudget}; lower retention.bytes, segment.bytes or the partitions, "
+                + "or shrink another topic"
+        );
+
+    private static IEnumerable<Finding> CheckSize(KafkaTopic topic, AppliedPolicy policy)
+    {
+        if (For(topic, policy) is not { } topics)
+            return [];
+
+        var effective = new EffectiveTopic(topic, policy.Owner);
+        return Check("partitions", topics.Partitions, effective.Partitions, topic.Spec.Partitions)
+            .Concat(
+                Check(
+                    "replicationFactor",
+                    topics.ReplicationFactor,
+                    effective.ReplicationFactor,
+                    topic.Spec.ReplicationFactor
+                )
+            );
+
+        static IEnumerable<Finding> Check(string field, ValueRange? range, long? value, int? declared)
+        {
+            var text = value?.ToString(CultureInfo.InvariantCulture);
+            return CheckValue(FieldPath.Spec.Field(field), "", range, text, declared is not null);
+        }
+    }
+
+    private static IEnumerable<Finding> CheckConfig(KafkaTopic topic, AppliedPolicy policy)
+    {
+        var effective = new EffectiveTopic(topic, policy.Owner);
+        return For(topic, policy)
+            ?.Config?.SelectMany(entry =>
+                CheckValue(
+                    Settings.Path(entry.Key),
+                    entry.Key,
+                    entry.Value,
+                    effective.Config(entry.Key),
+                    topic.Settings().IsSet(entry.Key)
+                )
+            )
+            ?? [];
+    }
+
+    /// <param name="key">The configuration key; empty for a field.</param>
+    private static IEnumerable<Finding> CheckValue(
+        FieldPath path,
+        string key,
+        ValueRange? range,
+        string? value,
+        bool isDeclared
+    )
+    {
+        if (range is null)
+            return [];
+        if (value is null)
+            return [Finding.Required(path, "must be set, because the cluster's default is unknown")];
+        if (PolicyValues.FindRequirement(range, key, value) is not { } requirement)
+            return [];
+
+        var found = key.Length == 0 ? value : Print.Value(value);
+        return isDeclared
+            ? [Finding.Invalid(path, found, $"must be {requirement}")]
+            : [Finding.Required(path, $"must be {requirement}, but the cluster's default is {found}")];
+    }
+
+    private static IEnumerable<Finding> CheckBudget(KafkaTopic topic, AppliedPolicy policy, RuleInput input)
+    {
+        if (For(topic, policy) is not { StorageBudget: not null } topics)
+            yield break;
+
+        var effective = new EffectiveTopic(topic, policy.Owner);
+        var status = (input.Old as KafkaTopic)?.Status ?? topic.Status;
+        if (effective.ReservedBytes(status) is not { } bytes)
+        {
+            var external =
+                policy.Owner is KafkaCluster ? "" : ", and also segment.bytes, partitions and replicationFactor";
+            yield return Finding
+                .Required(
+                    Settings.Path("retention.bytes"),
+                    "a storage budget needs a limited size; set retention.bytes and a cleanup.policy that includes "
+                        + $"delete{external}"
+                )
+                .WithHiddenValue($"{topic.Spec.Partitions}/{topic.Spec.ReplicationFactor}");
+        }
+        // Adding up the topics once for each topic of a commit or a plan would take quadratic time.
+        else if (
+            input is { IsFromGit: false, IsPlanned: false }
+            && !ReferenceEquals(input.Old, topic)
+            && StorageBudgets.Of(policy.Owner) is { } budgets
+            && StorageUsage.OfRequest(topic, budgets, input).IsExceededBy(topic, status, policy.Policy)
+        )
+            yield return ExceedsBudget(bytes, topics);
+    }
+
+    private static IEnumerable<Finding> CheckTotals(Resource cluster, RuleInput input)
+    {
+        if (StorageBudgets.Of(cluster) is not { } budgets)
+            yield break;
+
+        var usage = new StorageUsage(budgets, input.Time);
+        usage.AddDeclared(budgets.TopicsIn(input.Related), exceptTopic: null);
+        foreach (var (budget, tenant) in usage.FindExceeded())
+        {
+            var topics = tenant?.Namespaces is [var name, ..] ? $"the topics of tenant {name}" : "the topics";
+            var finding = Finding.Invalid(
+                FieldPath.Spec.Field("policies").Index(budget.Position).Field("topics").Field("storageBudget"),
+                Print.Value(budget.Policy.Topics!.StorageBudget!.Text),
+                $"is less than {topics} reserve; lower their retention.bytes, or raise the budget"
+            );
+            yield return budget.Policy.Attribute(finding, isWaived: !input.IsFromGit);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Policies;
+
+/// <summary>
+/// PO-14 and its counterpart in the planner: a policy can require that a change with the risk data loss is
+/// acknowledged. Pure. See decision 0076.
+/// </summary>
+public static class DataLossGuard
+{
+    /// <summary>The reason of a blocked change that is not acknowledged.</summary>
+    public const string DataLossNotAcknowledged = nameof(DataLossNotAcknowledged);
+
+    /// <summary>The value of <see cref="MetadataKeys.Delete"/>.</summary>
+    public const string DeleteValue = "acknowledge-data-loss";
+
+    /// <summary>The value of <see cref="MetadataKeys.AcknowledgeDataLoss"/> that allows a deletion.</summary>
+    private const string AllowsDeletion = "delete";
+
+    private const string Title = "A change with the risk data loss is acknowledged if a policy requires it";
+    private const string Why = "Kafka deletes the records within minutes, and reverting the change restores none.";
+    private const int MaxSuggestionLength = 80;
+
+    private static readonly FieldPath AnnotationPath = FieldPath
+        .Metadata.Field("annotations")
+        .Key(MetadataKeys.AcknowledgeDataLoss);
+
+    /// <summary>The planner guards the resources from Git, and an edit of one with kubectl is only drift.</summary>
+    internal static Rule UpdateRule { get; } =
+        Rule.Transition<Resource>("PO-14", Severity.Deny, Title, Why, CheckUpdate).For(_ => true);
+
+    /// <summary>Creates the rule for a kind whose deletion with kubectl can delete records.</summary>
+    internal static Rule DeletionRule<T>(Func<T, bool> losesData)
+        where T : Resource =>
+        Rule.Delete<T>("PO-14", Severity.Deny, Title, Why, (resource, input) =>
+            input.IsPlanned
+            || IsFromGit(resource)
+            || !losesData(resource)
+            || AcknowledgementOf(resource) == AllowsDeletion
+                ? []
+                : Require(PoliciesFor(resource, input.Related), ExplainDeletion())
+        );
+
+    /// <summary>Returns the policies that guard a resource, including those that it declares itself.</summary>
+    internal static IEnumerable<AppliedPolicy> PoliciesFor(Resource resource, IRelatedResources related) =>
+        AppliedPolicy
+            .PoliciesOf(resource)
+            .Where(policy => policy is not null && AppliedPolicy.Covers(policy, tenant: null))
+            .Select(policy => new AppliedPolicy(policy, resource))
+            .Concat(AppliedPolicy.For(resource, related))
+            .Where(policy => policy.Policy.AcknowledgeDataLoss);
+
+    /// <summary>
+    /// Checks a change that applies a new manifest. In Git, the annotation must differ from the live one, so that an
+    /// earlier acknowledgement allows nothing. With kubectl, only the webhook knows the previous value.
+    /// </summary>
+    internal static BlockReason? CheckUpdate(Change change, KubeObject? live, Func<Change, AppliedPolicy?> findGuard)
+    {
+        if (change.Risk != RiskClass.DataLoss || findGuard(change) is not { } policy)
+            return null;
+
+        var current = live?.Annotation(MetadataKeys.AcknowledgeDataLoss);
+        var isAcknowledged = change.IsUnmanaged
+            ? !string.IsNullOrEmpty(current)
+            : IsNew(AcknowledgementOf(change.Desired!.Value), current);
+        return isAcknowledged ? null : Block(policy, ExplainUpdate(change.Hazards.Last(), current));
+    }
+
+    /// <summary>Checks the deletion of a resource that a commit has removed. A running delay has passed the guard.</summary>
+    internal static BlockReason? CheckPruning(
+        Change deletion,
+        KubeObject live,
+        Revision revision,
+        Func<Change, AppliedPolicy?> findGuard
+    )
+    {
+        if (
+            deletion.Risk != RiskClass.DataLoss
+            || revision.AcknowledgedDeletions.Contains(deletion.Key)
+            || DeletionDelays.HasStarted(live)
+            || findGuard(deletion) is not { } policy
+        )
+            return null;
+
+        return Block(
+            policy,
+            "the deletion has the risk data loss; to acknowledge it, keep the manifest in Git and add this line to "
+                + $"metadata.annotations: {MetadataKeys.Delete}: {DeleteValue}"
+        );
+    }
+
+    /// <summary>Checks the deletion in a server that follows when another tool has deleted the resource.</summary>
+    internal static BlockReason? CheckPropagatedDeletion(
+        Change change,
+        KubeObject? live,
+        Func<Change, AppliedPolicy?> findGuard
+    ) =>
+        change is { Operation: ChangeOperation.Delete, Risk: RiskClass.DataLoss }
+        && live is not null
+        && PropagatedDeletions.IsPending(live)
+        && live.Annotation(MetadataKeys.AcknowledgeDataLoss) != AllowsDeletion
+        && findGuard(change) is { } policy
+            ? Block(policy, ExplainDeletion())
+            : null;
+
+    private static IEnumerable<Finding> CheckUpdate(Resource old, Resource updated, RuleInput input)
+    {
+        if (input.IsPlanned || IsFromGit(old) || IsFromGit(updated))
+            return [];
+
+        var policies = PoliciesFor(old, input.Related).ToList();
+        if (policies.Count == 0 || IsNew(AcknowledgementOf(updated), AcknowledgementOf(old)))
+            return [];
+
+        var loss = ManifestRisks
+            .Between(old, updated, input.Related)
+            .FirstOrDefault(hazard => hazard.Risk == RiskClass.DataLoss);
+        return loss is null ? [] : Require(policies, ExplainUpdate(loss, AcknowledgementOf(old)));
+    }
+
+    private static IEnumerable<Finding> Require(IEnumerable<AppliedPolicy> policies, string explanation) =>
+        policies.Select(policy => policy.Attribute(Finding.Required(AnnotationPath, explanation)));
+
+    private static BlockReason Block(AppliedPolicy policy, string explanation) =>
+        new(DataLossNotAcknowledged, policy.Explain(explanation));
+
+    private static string ExplainDeletion() =>
+        "the deletion has the risk data loss; to acknowledge it, run kubectl annotate --overwrite with "
+        + $"{MetadataKeys.AcknowledgeDataLoss}={AllowsDeletion}";
+
+    private static string ExplainUpdate(Hazard loss, string? current)
+    {
+        var cause = (loss.Cause ?? "this change").Replace("→", "to", StringComparison.Ordinal);
+        var suggestion = string.Concat(cause.Take(MaxSuggestionLength));
+        return $"the change has the risk {loss}; to acknowledge it, add this line to metadata.annotations: "
+            + $"{MetadataKeys.AcknowledgeDataLoss}: "
+            + Print.Value(suggestion == current ? $"{suggestion}, again" : suggestion);
+    }
+
+    private static bool IsNew(string? acknowledgement, string? previous) =>
+        !string.IsNullOrEmpty(acknowledgement) && acknowledgement != previous;
+
+    private static string? AcknowledgementOf(Resource resource) =>
+        resource.Metadata.Annotations.GetValueOrDefault(MetadataKeys.AcknowledgeDataLoss);
+
+    private static bool IsFromGit(Resource resource) => resource.Metadata.Labels.ContainsKey(MetadataKeys.Source);
+}

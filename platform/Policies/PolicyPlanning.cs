@@ -1,0 +1,78 @@
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Policies;
+
+/// <summary>Blocks the changes of a full plan that a policy does not allow. Pure.</summary>
+internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
+{
+    /// <summary>The policies that count are those that the commit gives a parent, if it contains that parent.</summary>
+    private readonly OverlaidResources _committed = new(
+        new LiveRelatedResources(observed),
+        new CommittedResources(revision)
+    );
+
+    /// <summary>Returns whether a change applies a manifest that no worker has applied before.</summary>
+    public static bool AppliesNewManifest(Change change, ObservedState observed) =>
+        change is { Operation: ChangeOperation.Create or ChangeOperation.Update, Desired: { } desired }
+        && ManifestRisks.FindApply(change) is not null
+        && PolicyChecks.IsNewManifest(desired, observed.Find(desired.Manifest.Key));
+
+    /// <summary>Returns the time at which the exceptions of a change must be valid, if the planner knows it.</summary>
+    public DateTimeOffset? TimeOf(Change change) => change.IsUnmanaged ? null : revision.Commit.Time;
+
+    public IRelatedResources Related => _committed;
+
+    public ObservedState Observed => observed;
+
+    /// <param name="changes">All changes of the plan, with their risks.</param>
+    public IEnumerable<Change> Apply(IEnumerable<Change> changes)
+    {
+        var planned = changes.Select(Check).ToList();
+        var blocks = ResourceKinds.All.SelectMany(kind => kind.CheckSharedLimits(planned, this)).ToDictionary();
+        return planned.Select(change =>
+            blocks.TryGetValue(change.Key, out var block) ? change with { Blocked = block } : change
+        );
+    }
+
+    private Change Check(Change change)
+    {
+        if (change.Blocked is not null)
+            return change;
+
+        var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
+        var block = AppliesNewManifest(change, observed)
+            ? PolicyChecks.CheckWrite(change.Desired!, live, _committed, TimeOf(change))
+                ?? DataLossGuard.CheckUpdate(change, live, FindGuard)
+            : DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard);
+        return block is null ? change : change with { Blocked = block };
+    }
+
+    /// <summary>Returns why a resource that a commit has removed must not be deleted, or null if it may be.</summary>
+    public BlockReason? CheckPruning(Change deletion) =>
+        DataLossGuard.CheckPruning(deletion, observed.Find(ResourceKinds.ObjectOf(deletion.Key))!, revision, FindGuard);
+
+    /// <summary>The live policies count too, so that one commit cannot both remove the guard and lose data.</summary>
+    private AppliedPolicy? FindGuard(Change change)
+    {
+        var live = new LiveRelatedResources(observed);
+        return new IRelatedResources[] { live, _committed }
+            .SelectMany(related =>
+                (related.Find(change.Key) ?? change.Desired?.Value) is { } resource
+                    ? DataLossGuard.PoliciesFor(resource, related)
+                    : []
+            )
+            .FirstOrDefault(policy => policy.Policy.Action == PolicyAction.Deny);
+    }
+
+    private sealed class CommittedResources(Revision revision) : IRelatedResources
+    {
+        public Resource? Find(ResourceKey key) => revision.Resources.GetValueOrDefault(key)?.Value;
+
+        public IEnumerable<Resource> OfKind(string kind, string @namespace) =>
+            from desired in revision.OfKind(kind)
+            where desired.Key.Namespace == @namespace
+            select desired.Value;
+    }
+}
