@@ -5,6 +5,7 @@ using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.ExternalServices;
+using GitOpsKafka.Controllers.Groups;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
@@ -34,6 +35,7 @@ public static class ControllerModules
             .AddExternalServiceModule()
             .AddTopicModule()
             .AddUserModule()
+            .AddGroupModule()
             .AddKarapaceModule()
             .AddSchemaModule()
             .AddConnectModule()
@@ -53,9 +55,11 @@ public static class ControllerModules
         services
             .AddKindObserver<TopicObserver>()
             .AddKindObserver<UserObserver>()
+            .AddKindObserver<GroupObserver>()
             .AddKindObserver<BrokerConfigObserver>()
             .AddKindObserver<ExternalTopicObserver>()
             .AddKindObserver<ExternalUserObserver>()
+            .AddKindObserver<ExternalGroupObserver>()
             .AddKindObserver<SchemaObserver>()
             .AddKindObserver<ExternalSubjectObserver>()
             .AddKindObserver<ConnectorObserver>()

@@ -40,6 +40,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly KafkaUsers _users;
     private readonly KafkaUserProbe _userProbe;
     private readonly KafkaGroups _groups;
+    private readonly KafkaGroupAdmin _groupAdmin;
     private readonly KafkaOffsets _offsets;
 
     /// <param name="timeout">The timeout of one request.</param>
@@ -80,6 +81,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
         _users = new KafkaUsers(_metadata, controller);
         _userProbe = new KafkaUserProbe(_metadata, calls);
+        _groupAdmin = new KafkaGroupAdmin(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _groups = new KafkaGroups(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _offsets = new KafkaOffsets(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _health = new KafkaHealth(
@@ -311,6 +313,36 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
 
     public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
         _users.SetQuotaAsync(entity, limits, cancellationToken);
+
+    public Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
+        string group,
+        CancellationToken cancellationToken
+    ) => _groupAdmin.DescribeConfigAsync(group, cancellationToken);
+
+    public Task AlterGroupConfigAsync(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) => _groupAdmin.AlterConfigAsync(group, changes, validateOnly: false, cancellationToken);
+
+    public Task ValidateGroupConfigAsync(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) => _groupAdmin.AlterConfigAsync(group, changes, validateOnly: true, cancellationToken);
+
+    public Task<GroupPosition> DescribeGroupPositionAsync(
+        string group,
+        bool isShareGroup,
+        CancellationToken cancellationToken
+    ) => _groupAdmin.DescribePositionAsync(group, isShareGroup, cancellationToken);
+
+    public Task<bool> TrySetGroupOffsetsAsync(
+        string group,
+        bool isShareGroup,
+        IReadOnlyDictionary<PartitionId, StoredOffset> offsets,
+        CancellationToken cancellationToken
+    ) => _groupAdmin.TrySetOffsetsAsync(group, isShareGroup, offsets, cancellationToken);
 
     public Task<ConsumerGroupsView> DescribeGroupsAsync(NameSelection groups, CancellationToken cancellationToken) =>
         _groups.DescribeAsync(groups, cancellationToken);

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Kinds.Mirrors;
@@ -26,6 +27,7 @@ internal static class BuiltInKinds
         ExternalClusterKind.Instance,
         TopicKind.Instance,
         UserKind.Instance,
+        GroupKind.Instance,
         RegistryKind.Instance,
         ExternalRegistryKind.Instance,
         SchemaKind.Instance,

@@ -351,6 +351,63 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
+    public virtual Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
+        string group,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "describe-group-config",
+            admin => admin.DescribeGroupConfigAsync(group, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task AlterGroupConfigAsync(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "alter-group-config",
+            group,
+            admin => admin.AlterGroupConfigAsync(group, changes, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task ValidateGroupConfigAsync(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "validate-group-config",
+            admin => WithResultAsync(admin.ValidateGroupConfigAsync(group, changes, cancellationToken)),
+            cancellationToken
+        );
+
+    public virtual Task<GroupPosition> DescribeGroupPositionAsync(
+        string group,
+        bool isShareGroup,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync(
+            "describe-group-position",
+            admin => admin.DescribeGroupPositionAsync(group, isShareGroup, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task<bool> TrySetGroupOffsetsAsync(
+        string group,
+        bool isShareGroup,
+        IReadOnlyDictionary<PartitionId, StoredOffset> offsets,
+        CancellationToken cancellationToken
+    ) =>
+        WriteAsync(
+            "set-group-offsets",
+            group,
+            admin => admin.TrySetGroupOffsetsAsync(group, isShareGroup, offsets, cancellationToken),
+            cancellationToken
+        );
+
     public virtual Task<ConsumerGroupsView> DescribeGroupsAsync(
         NameSelection groups,
         CancellationToken cancellationToken

@@ -15,7 +15,8 @@ public interface IKafkaAdmin
         IKafkaFeatures,
         IKafkaUsers,
         IKafkaQuotas,
-        IKafkaGroups
+        IKafkaGroups,
+        IKafkaGroupAdmin
 {
     Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken);
 

@@ -17,12 +17,55 @@ internal sealed class SimulatedGroups(SimulatedTopics topics, BrokerSet brokers)
     private readonly SortedDictionary<string, SimulatedGroup> _groups = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Traffic> _traffic = new(StringComparer.Ordinal);
 
+    /// <summary>The metadata of a stored offset, which counts until another offset replaces that one.</summary>
+    private readonly Dictionary<(string Group, PartitionId Partition), StoredOffset> _lastSet = [];
+
+    public SimulatedGroupConfigs Configs { get; } = new();
+
     public void SetTraffic(string topic, double recordsPerSecond, DateTimeOffset since) =>
         _traffic[topic] = new Traffic(recordsPerSecond, since);
 
     public void Set(SimulatedGroup group) => _groups[group.Id] = group;
 
     public void Delete(string id) => _groups.Remove(id);
+
+    public GroupPosition PositionOf(string id, DateTimeOffset now)
+    {
+        var offsets = new Dictionary<PartitionId, StoredOffset>();
+        if (
+            _groups.TryGetValue(id, out var group)
+            && ViewOf(group, now).Offsets is Observed<IReadOnlyDictionary<PartitionId, long>>.Known computed
+        )
+        {
+            foreach (var (partition, offset) in computed.Value)
+                offsets[partition] = new StoredOffset(offset, null);
+        }
+
+        foreach (
+            var (partition, offset) in StoredOffsets().Where(stored => stored.Key == id).SelectMany(stored => stored)
+        )
+        {
+            var set = _lastSet.GetValueOrDefault((id, partition));
+            offsets[partition] = set?.Offset == offset ? set : new StoredOffset(offset, null);
+        }
+        return new GroupPosition(group?.Members > 0, offsets);
+    }
+
+    /// <returns>False if the group has members.</returns>
+    public bool TrySetOffsets(string id, IReadOnlyDictionary<PartitionId, StoredOffset> offsets)
+    {
+        if (_groups.GetValueOrDefault(id)?.Members > 0)
+            return false;
+
+        _groups.Remove(id);
+        foreach (var (topic, partition) in topics.Partitions)
+        {
+            var key = new PartitionId(topic.Name, partition.Id);
+            if (offsets.TryGetValue(key, out var offset))
+                (partition.Records.Committed[id], _lastSet[(id, key)]) = (offset.Offset, offset);
+        }
+        return true;
+    }
 
     /// <summary>Lists the groups, except those whose coordinator does not respond.</summary>
     public ConsumerGroupsView Describe(NameSelection selection, DateTimeOffset now)

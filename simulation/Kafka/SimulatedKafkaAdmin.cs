@@ -321,6 +321,36 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
     public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
         cluster.RespondAsync(isWrite: true, () => cluster.Quotas.Set(entity, limits), cancellationToken);
 
+    public Task<ImmutableSortedDictionary<string, string>> DescribeGroupConfigAsync(
+        string group,
+        CancellationToken cancellationToken
+    ) => cluster.RespondAsync(isWrite: false, () => cluster.Groups.Configs.ConfigOf(group), cancellationToken);
+
+    public Task AlterGroupConfigAsync(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) => cluster.RespondAsync(isWrite: true, () => cluster.Groups.Configs.Configure(group, changes), cancellationToken);
+
+    public Task ValidateGroupConfigAsync(
+        string group,
+        IReadOnlyDictionary<string, string?> changes,
+        CancellationToken cancellationToken
+    ) => cluster.RespondAsync(isWrite: false, () => SimulatedGroupConfigs.Validate(changes), cancellationToken);
+
+    public Task<GroupPosition> DescribeGroupPositionAsync(
+        string group,
+        bool isShareGroup,
+        CancellationToken cancellationToken
+    ) => cluster.RespondAsync(isWrite: false, () => cluster.Groups.PositionOf(group, cluster.Now), cancellationToken);
+
+    public Task<bool> TrySetGroupOffsetsAsync(
+        string group,
+        bool isShareGroup,
+        IReadOnlyDictionary<PartitionId, StoredOffset> offsets,
+        CancellationToken cancellationToken
+    ) => cluster.RespondAsync(isWrite: true, () => cluster.Groups.TrySetOffsets(group, offsets), cancellationToken);
+
     public Task<ConsumerGroupsView> DescribeGroupsAsync(NameSelection groups, CancellationToken cancellationToken) =>
         cluster.RespondAsync(isWrite: false, () => cluster.Groups.Describe(groups, cluster.Now), cancellationToken);
 

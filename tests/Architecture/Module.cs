@@ -40,6 +40,11 @@ internal sealed record Module(string Name, params string[] Uses)
         new("ExternalServices", "Clusters", "ExternalClusters") { Parts = ["adapters/Http/ExternalServiceClients.cs"] },
         new("Users", "Clusters", "ExternalClusters"),
         new("Topics", "Clusters", "ExternalClusters", "Users") { Parts = ["queries/Groups/"] },
+        new("Groups", "Clusters", "ExternalClusters"),
+        new("SelfService", "Sources", "Clusters", "ExternalClusters", "Users", "Topics")
+        {
+            Parts = ["queries/Usage/", "cli/Create/", "cli/Report/", "ui/Pages/SelfService/"],
+        },
         new("Karapace", "Clusters", "Users", "Topics"),
         new("Schemas", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Karapace")
         {

@@ -67,13 +67,21 @@ public sealed record ExternalKafkaCluster : Resource, IClusterWithQuotas, IServe
             Provider = Spec.Provider,
             CheckedGeneration = Status?.ObservedGeneration,
             ExplainForeignName = (type, name) =>
-                type == DestructibleType.Topic ? ExplainTopic(name) : ExplainUser(name),
+                type is null ? ExplainGroup(name)
+                : type == DestructibleType.Topic ? ExplainTopic(name)
+                : ExplainUser(name),
             IsIndispensable = (type, name) => type == DestructibleType.Credential && this.IsOwnUser(name),
         };
 
         string? ExplainTopic(string name) =>
             Spec.Ownership?.HasTopic(name) == false
                 ? $"topic {Print.Value(name)} matches no prefix in spec.ownership.topicPrefixes"
+                : null;
+
+        // A group is the only object of a cluster that a resource cannot destroy.
+        string? ExplainGroup(string id) =>
+            Spec.Ownership?.HasGroup(id) == false
+                ? $"group {Print.Value(id)} matches no prefix in spec.ownership.groupPrefixes"
                 : null;
 
         string? ExplainUser(string name) =>

@@ -18,6 +18,12 @@ public sealed record OwnedNames
     )]
     public IReadOnlyList<string>? UserPrefixes { get; init; }
 
+    [MaxLength(MaxPrefixes)]
+    [Description("ID prefixes of the groups that can be managed. Omit it for all groups, or use [] for none.")]
+    public IReadOnlyList<string>? GroupPrefixes { get; init; }
+
+    public bool HasGroup(string id) => Matches(GroupPrefixes, id);
+
     public bool HasTopic(string name) => Matches(TopicPrefixes, name);
 
     public bool HasUser(string name) => Matches(UserPrefixes, name);

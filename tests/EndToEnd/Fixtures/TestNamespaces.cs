@@ -47,7 +47,7 @@ internal sealed class TestNamespaces(NodeCluster cluster)
                 await cluster.Kubectl.RunAsync(
                     None,
                     "delete",
-                    "gitsources,kafkarestores,kafkabackups,kafkamirrors,kafkaconnectors,schemas,restproxies,kafkaconnects,schemaregistries,kafkaclusters,kafkatopics,kafkausers",
+                    "gitsources,kafkarestores,kafkabackups,kafkamirrors,kafkagroups,kafkaconnectors,schemas,restproxies,kafkaconnects,schemaregistries,kafkaclusters,kafkatopics,kafkausers",
                     "--all",
                     "--namespace",
                     name,

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Kinds.Mirrors;
@@ -67,6 +68,7 @@ internal static class ResourceManifest
             ExternalSchemaRegistry external => external.Status,
             ExternalKafkaConnect external => external.Status,
             KafkaMirror mirror => mirror.Status,
+            KafkaGroup group => group.Status,
             GitSource source => source.Status,
             _ => ((KafkaCluster)resource).Status,
         };

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
+using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Kinds.Mirrors;
@@ -169,6 +170,7 @@ internal sealed class CelServer : IAsyncDisposable
             ExternalSchemaRegistry external => external.Spec,
             ExternalKafkaConnect external => external.Spec,
             KafkaMirror mirror => mirror.Spec,
+            KafkaGroup group => group.Spec,
             GitSource source => source.Spec,
             _ => ((KafkaCluster)resource).Spec,
         };

@@ -23,6 +23,7 @@ public sealed class DocumentedManifestTests
     {
         ["docs/guides/backup.md"] = ["KafkaBackup"],
         ["docs/guides/git-access.md"] = ["GitSource"],
+        ["docs/guides/groups.md"] = ["KafkaGroup"],
         ["docs/guides/kafka-connect.md"] = ["KafkaConnect", "KafkaConnector"],
         ["docs/guides/mirroring.md"] = ["KafkaMirror"],
         ["docs/guides/policies.md"] = ["KafkaCluster", "KafkaTopic"],

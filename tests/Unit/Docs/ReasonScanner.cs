@@ -70,6 +70,7 @@ internal static partial class ReasonScanner
         "KafkaCluster",
         "KafkaConnect",
         "KafkaConnector",
+        "KafkaGroup",
         "KafkaMirror",
         "KafkaRestore",
         "KafkaTopic",

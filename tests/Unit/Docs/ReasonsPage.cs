@@ -13,6 +13,7 @@ internal static class ReasonsPage
         ["AllWorkersReady", "All workers of the KafkaConnect are ready."],
         ["ConnectorReady", "The connector is in its desired state."],
         ["Deleting", "The resource is being deleted. The message names the current step or the error that delays it."],
+        ["GroupReady", "The group is configured, and its offset reset is applied."],
         [
             "NodesNotReady",
             "The generated objects are up to date, but some pods are not ready. If this persists, check the" + " pods.",
@@ -850,6 +851,7 @@ internal static class ReasonsPage
             HealthChecks,
             BackupReasonRows.All,
             MirrorReasonRows.All,
+            TeamReasonRows.All,
             KubernetesEvents,
         }.SelectMany(rows => rows.Select(row => row[0]));
 
@@ -905,6 +907,8 @@ internal static class ReasonsPage
         page.Add("## Mirrors");
         page.Add("These reasons appear in the conditions `Ready`, `CaughtUp` and `OffsetsSynced` of a KafkaMirror.");
         page.AddTable(header, MirrorReasonRows.All.Select(Row));
+        page.Add("## Policies and groups");
+        page.AddTable(header, TeamReasonRows.All.Select(Row));
         page.Add("## Kubernetes events");
         page.Add("`kubectl events` shows these reasons, and also those of the [health conditions](#cluster-health).");
         page.AddTable(header, KubernetesEvents.Select(Row));

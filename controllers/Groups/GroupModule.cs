@@ -1,0 +1,11 @@
+using GitOpsKafka.Controllers.Runner;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Groups;
+
+/// <summary>Registers the services that reconcile KafkaGroups.</summary>
+internal static class GroupModule
+{
+    public static IServiceCollection AddGroupModule(this IServiceCollection services) =>
+        services.AddKindController<GroupController>().AddSingleton<OffsetResetter>();
+}

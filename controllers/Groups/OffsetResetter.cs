@@ -1,0 +1,168 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Groups;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Groups;
+
+/// <summary>
+/// Applies the offset reset of a group at most once, and records it in the group's <see cref="ResetLedger"/>. Each call
+/// continues from the ledger and from Kafka, so the worker can stop at any point. Thread-safe. See decision 0077.
+/// </summary>
+internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvider kafka, TimeProvider time)
+{
+    /// <returns>Either the result of the step, or the result of the reset, or neither if there is no reset.</returns>
+    public async Task<(StepResult? Step, OffsetResetStatus? Result)> AdvanceAsync(
+        ChangeRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var group = (KafkaGroup)run.Desired.Value;
+        if (group.Spec.OffsetReset is not { } reset)
+            return default;
+
+        var key = ResetLedger.KeyOf(group);
+        var ledger = new ResetLedger(group, await kubernetes.GetAsync(key, cancellationToken));
+        var record = ledger.Find(reset.Id);
+        if (record is { State: not ResetState.Started })
+        {
+            Audit(run, record);
+            return (null, record.ToStatus());
+        }
+
+        if (GroupStatus.Read(run.Resource.Live)?.OffsetReset is { } reported && reported.Id == reset.Id)
+            return (null, reported);
+        if (ledger.Records is null)
+            return (
+                new StepResult.Requeue(
+                    "ResetLedgerUnreadable",
+                    $"{key} cannot be parsed, so it is unknown whether this reset was applied; restore it, or delete it to apply the reset"
+                ),
+                null
+            );
+
+        try
+        {
+            var step = record is null
+                ? await StartAsync(run, ledger, cancellationToken)
+                : await ResumeAsync(run, ledger, record, cancellationToken);
+            return (step, null);
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            // Another worker has written the ledger, so the next step decides from its record.
+            return (new StepResult.Replan(), null);
+        }
+    }
+
+    private async Task<StepResult> StartAsync(ChangeRun run, ResetLedger ledger, CancellationToken cancellationToken)
+    {
+        var group = ledger.Group;
+        var reset = group.Spec.OffsetReset!;
+        var started = new ResetRecord(reset.Id, ResetState.Started, time.GetUtcNow(), run.Request.ChangeId, [])
+        {
+            IsShareGroup = reset.ShareGroup,
+        };
+        if (reset.HasExpired(started.Time))
+            return await FinishAsync(run, ledger, started, ResetState.Expired, cancellationToken);
+
+        var admin = kafka.For(group.ClusterKey);
+        var position = await admin.DescribeGroupPositionAsync(group.GroupId, reset.ShareGroup, cancellationToken);
+        if (position.HasMembers)
+            return WaitForMembers(group);
+
+        var moves = (await ResetTargets.ResolveAsync(admin, reset, position, cancellationToken)).Moves;
+        var previous = moves
+            .Where(move => move.From is not null && !reset.ShareGroup)
+            .ToDictionary(
+                move => move.Id,
+                move => new StoredOffset(move.From!.Value, ResetEvidence.PreparedMark(reset.Id))
+            );
+        if (
+            previous.Count > 0
+            && !await admin.TrySetGroupOffsetsAsync(group.GroupId, isShareGroup: false, previous, cancellationToken)
+        )
+            return WaitForMembers(group);
+
+        started = started with { Moves = moves };
+        ledger = await WriteAsync(ledger, reset.Id, started, cancellationToken);
+        var targets = moves.ToDictionary(
+            move => move.Id,
+            move => new StoredOffset(move.To, ResetEvidence.AppliedMark(reset.Id))
+        );
+        if (await admin.TrySetGroupOffsetsAsync(group.GroupId, reset.ShareGroup, targets, cancellationToken))
+            return await FinishAsync(run, ledger, started, ResetState.Applied, cancellationToken);
+
+        await WriteAsync(ledger, reset.Id, record: null, cancellationToken);
+        return WaitForMembers(group);
+    }
+
+    private async Task<StepResult> ResumeAsync(
+        ChangeRun run,
+        ResetLedger ledger,
+        ResetRecord started,
+        CancellationToken cancellationToken
+    )
+    {
+        var position = await kafka
+            .For(ledger.Group.ClusterKey)
+            .DescribeGroupPositionAsync(ledger.Group.GroupId, started.IsShareGroup, cancellationToken);
+        if (ResetEvidence.Of(started, position) is { } state)
+            return await FinishAsync(run, ledger, started, state, cancellationToken);
+
+        await WriteAsync(ledger, started.Id, record: null, cancellationToken);
+        return new StepResult.Replan();
+    }
+
+    private async Task<StepResult> FinishAsync(
+        ChangeRun run,
+        ResetLedger ledger,
+        ResetRecord started,
+        ResetState state,
+        CancellationToken cancellationToken
+    )
+    {
+        var finished = started with { State = state, Time = time.GetUtcNow(), Change = run.Request.ChangeId };
+        await WriteAsync(ledger, started.Id, finished, cancellationToken);
+
+        // A newer change can supersede this one before its next step.
+        Audit(run, finished);
+        return new StepResult.Replan();
+    }
+
+    private async Task<ResetLedger> WriteAsync(
+        ResetLedger ledger,
+        string id,
+        ResetRecord? record,
+        CancellationToken cancellationToken
+    )
+    {
+        var desired = Preconditions.Require(ledger.With(id, record), ledger.Live);
+        return new ResetLedger(
+            ledger.Group,
+            await kubernetes.ApplyAsync(desired, ObjectWriter.Options, cancellationToken)
+        );
+    }
+
+    /// <summary>A change that is delivered again reports its reset again, because its outcome was not published.</summary>
+    private static void Audit(ChangeRun run, ResetRecord record)
+    {
+        if (record.Change != run.Request.ChangeId)
+            return;
+
+        var group = (KafkaGroup)run.Desired.Value;
+        if (record.State == ResetState.Applied)
+            run.RecordOnce(new GroupEffect.ResetGroupOffsets(group.GroupId, group.Spec.OffsetReset!));
+
+        var prefix = record.State == ResetState.Applied ? "" : "unconfirmed ";
+        run.CompletedSteps.AddRange([
+            .. record.DescribeMoves(group.GroupId).Select(line => prefix + line).Except(run.CompletedSteps),
+        ]);
+    }
+
+    private static StepResult.Requeue WaitForMembers(KafkaGroup group) =>
+        new(
+            "GroupActive",
+            $"waiting for the members of group {group.GroupId} to leave; stop its consumers until the reset is applied"
+        );
+}

@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Rules.General;
+using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Platform.Tenancy;
+
+namespace GitOpsKafka.Platform.Kinds.Groups;
+
+/// <summary>The definition of <see cref="KafkaGroup"/>. See decision 0077.</summary>
+public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfiledKind
+{
+    private GroupKind()
+        : base("kafkagroups") { }
+
+    public static GroupKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkg"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Cluster", "string", ".spec.clusterRef.name"),
+        new("Reset", "string", ".status.offsetReset.state"),
+        .. PrinterColumn.Common,
+    ];
+
+    public override ReferenceField? Parent { get; } =
+        ReferenceField
+            .Of<KafkaGroup>("clusterRef", KafkaCluster.KindName, group => group.Spec.ClusterRef)
+            .OrKind(ExternalKafkaCluster.KindName)
+            .InAnyNamespace();
+
+    public override ImmutableArray<ReferenceField> OtherReferences => [];
+
+    public override ScalePaths? Scale => null;
+
+    public override KindCategory Category => KindCategory.ServerObject;
+
+    public override DeletionPolicy Deletion { get; } = new(RiskClass.Safe, ProtectionRule.None, NeedsTeardown: false);
+
+    public override ImmutableArray<ResourceType> GeneratedTypes => [];
+
+    /// <summary>The type of the <see cref="ResetLedger"/>.</summary>
+    public override ImmutableArray<ResourceType> WatchedTypes { get; } = [ResourceType.ConfigMaps];
+
+    public override ImmutableArray<string> AllowedAnnotations => [];
+
+    internal override IEnumerable<Rule> Rules =>
+        [
+            .. GroupRules.All,
+            ExternalClusterRules.Ownership<KafkaGroup>("KG-06", "group"),
+            ExceptionRules.For<KafkaGroup>(),
+        ];
+
+    public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
+
+    public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) => null;
+
+    public IReadOnlyList<RuleException>? ExceptionsOf(Resource resource) => ((KafkaGroup)resource).Spec.Exceptions;
+
+    IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>
+        GroupRules.CheckName((KafkaGroup)resource, grant);
+
+    IEnumerable<Finding> ITenantKind.CheckLimits(Resource resource, TenantGrant grant, IRelatedResources related) =>
+        GroupRules.CheckTopics((KafkaGroup)resource, grant);
+
+    IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related) =>
+        GroupRules.FindWithSameId((KafkaGroup)resource, related);
+
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        ParentOf(live) is { } cluster && observed.ViewsOf<GroupConfigsView>().ContainsKey(cluster);
+
+    internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
+        ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
+
+    /// <summary>Only Kafka knows the topics and offsets of a reset, and the ranges of the configuration.</summary>
+    internal override bool NeedsValidation(Change change) =>
+        change.Desired is not null && change.Effects.OfType<GroupEffect>().Any();
+
+    protected override bool IsDeletionProtected(KafkaGroup resource) => false;
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        KafkaGroup resource,
+        ObservedState observed
+    ) => GroupPlanning.Plan(difference, resource, observed);
+
+    protected override IEnumerable<Effect> PlanDeletion(KafkaGroup resource, ObservedState observed) =>
+        [GroupPlanning.PlanDeletion(resource, observed)];
+
+    protected override string? GuardedNameOf(KafkaGroup resource) => resource.GroupId;
+}

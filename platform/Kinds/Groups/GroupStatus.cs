@@ -1,0 +1,62 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Platform.Kinds.Groups;
+
+/// <summary>Computes the status of a KafkaGroup. Pure.</summary>
+public static class GroupStatus
+{
+    private const string ResetExpired = nameof(ResetExpired);
+    private const string ResetUnconfirmed = nameof(ResetUnconfirmed);
+
+    /// <summary>Returns the previous status with another health.</summary>
+    public static KafkaGroupStatus Of(KubeObject live, Health health, DateTimeOffset now)
+    {
+        var previous = Read(live) ?? new KafkaGroupStatus();
+        return previous with
+        {
+            ObservedGeneration = live.Generation,
+            Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now),
+            Commit = live.Annotation(MetadataKeys.Commit),
+        };
+    }
+
+    /// <summary>Returns the status of a group whose configuration is up to date and whose reset has a result.</summary>
+    /// <param name="reset">Null if the manifest has no reset.</param>
+    public static KafkaGroupStatus Settled(
+        KubeObject live,
+        KafkaGroup group,
+        OffsetResetStatus? reset,
+        DateTimeOffset now
+    )
+    {
+        Health health = reset?.State switch
+        {
+            ResetState.Expired => new Health.Stalled(
+                ResetExpired,
+                $"reset {reset.Id} was not applied by its last day; remove it, or give it a new id and a later date"
+            ),
+            ResetState.Unconfirmed => new Health.Stalled(
+                ResetUnconfirmed,
+                $"reset {reset.Id} was interrupted, and the offsets no longer show whether it was applied; "
+                    + "check the position of the group, and remove the reset or give it a new id"
+            ),
+            _ => new Health.Ready("GroupReady", $"group {group.GroupId} is up to date"),
+        };
+        return Of(live, health, now) with
+        {
+            ConfigKeys =
+                group.Spec.Config.Count == 0 ? null : [.. group.Spec.Config.Keys.Order(StringComparer.Ordinal)],
+            OffsetReset = reset,
+        };
+    }
+
+    /// <returns>Null if the resource does not exist, has no status or cannot be parsed.</returns>
+    public static KafkaGroupStatus? Read(KubeObject? live) =>
+        live is null ? null : (LiveRelatedResources.Read(live) as KafkaGroup)?.Status;
+
+    /// <summary>Returns whether a reason of Stalled is final until the manifest changes.</summary>
+    internal static bool IsResultOfReset(string? reason) => reason is ResetExpired or ResetUnconfirmed;
+}

@@ -1,0 +1,46 @@
+using System.Text;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Platform.Kinds.Groups;
+
+/// <summary>
+/// Finds out from a group's offsets whether an interrupted reset reached Kafka. The numbers alone do not show that,
+/// because a group that was moved back returns to its previous offsets. The worker therefore marks the previous offsets
+/// in their metadata first, and any later commit replaces the mark. Pure. See decision 0077.
+/// </summary>
+public static class ResetEvidence
+{
+    /// <summary>Returns the metadata of the previous offsets.</summary>
+    public static string PreparedMark(string id) => Mark("prepared", id);
+
+    /// <summary>Returns the metadata of the new offsets.</summary>
+    public static string AppliedMark(string id) => Mark("applied", id);
+
+    /// <returns>
+    /// Applied if Kafka has or had the new offsets; Unconfirmed if clients have replaced all evidence; null if the
+    /// reset has not reached Kafka and can start again.
+    /// </returns>
+    public static ResetState? Of(ResetRecord started, GroupPosition position)
+    {
+        var offsets = started.Moves.Select(move => (Move: move, Stored: position.Offsets.GetValueOrDefault(move.Id)));
+
+        // The offsets of a share group have no metadata.
+        if (started.IsShareGroup)
+            return offsets.All(entry => entry.Stored?.Offset == entry.Move.To)
+                ? ResetState.Applied
+                : ResetState.Unconfirmed;
+
+        // Kafka stores the offsets of one commit in one batch.
+        if (offsets.Any(entry => entry.Stored?.Metadata == AppliedMark(started.Id)))
+            return ResetState.Applied;
+
+        var isUntouched = offsets.Any(entry =>
+            entry.Stored is null ? entry.Move.From is null : entry.Stored.Metadata == PreparedMark(started.Id)
+        );
+        return isUntouched ? null : ResetState.Unconfirmed;
+    }
+
+    /// <summary>Kafka Streams decodes the metadata as Base64, and ignores a version that it does not know.</summary>
+    private static string Mark(string phase, string id) =>
+        Convert.ToBase64String(Encoding.UTF8.GetBytes($"gitopskafka:{phase}:{id}"));
+}

@@ -1,0 +1,50 @@
+namespace GitOpsKafka.Tests.Unit.Docs;
+
+/// <summary>The rows of the reasons page for policies and groups.</summary>
+internal static class TeamReasonRows
+{
+    public static string[][] All { get; } =
+    [
+        [
+            "DataLossNotAcknowledged",
+            "A policy requires that this change with the risk data loss is acknowledged.",
+            "Add the [line](../guides/policies.md#guard-against-data-loss) that the message gives, or revert the "
+                + "change.",
+        ],
+        [
+            "GroupActive",
+            "An offset reset waits for the members of the group to leave.",
+            "Stop the consumers until the reset is applied.",
+        ],
+        [
+            "InvalidReset",
+            "An offset reset names a topic, a partition or an offset that Kafka does not have.",
+            "Correct `spec.offsetReset`. You can keep its ID.",
+        ],
+        [
+            "PolicyViolated",
+            "The manifest violates a [policy](../guides/policies.md), or exceeds a storage budget.",
+            "Correct the field that the message names, or add an exception.",
+        ],
+        [
+            "ResetExpired",
+            "An offset reset did not start by its last day.",
+            "Remove it, or give it a new ID and a later date.",
+        ],
+        [
+            "ResetLedgerUnreadable",
+            "The ConfigMap that records the resets of a group was edited.",
+            "Restore it, or delete it to apply the reset.",
+        ],
+        [
+            "ResetUnconfirmed",
+            "A reset was [interrupted](../guides/groups.md#how-a-reset-runs-once), and its result is unknown.",
+            "Check the offsets. Then remove the reset, or give it a new ID.",
+        ],
+        [
+            "StorageBudgetBusy",
+            "Another worker is checking a topic against the cluster's storage budgets.",
+            "Wait. If that worker has stopped, its lock expires after a minute.",
+        ],
+    ];
+}
