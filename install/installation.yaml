@@ -146,6 +146,7 @@ rules:
   - externalkafkaclusters
   - kafkatopics
   - kafkausers
+  - kafkagroups
   - schemaregistries
   - externalschemaregistries
   - schemas
@@ -250,6 +251,7 @@ rules:
   - externalkafkaclusters
   - kafkatopics
   - kafkausers
+  - kafkagroups
   - schemaregistries
   - externalschemaregistries
   - schemas
@@ -278,6 +280,7 @@ rules:
   - externalkafkaclusters
   - kafkatopics
   - kafkausers
+  - kafkagroups
   - schemaregistries
   - externalschemaregistries
   - schemas
@@ -336,6 +339,7 @@ rules:
   - externalkafkaclusters
   - kafkatopics
   - kafkausers
+  - kafkagroups
   - schemaregistries
   - externalschemaregistries
   - schemas
@@ -360,6 +364,7 @@ rules:
   - externalkafkaclusters/status
   - kafkatopics/status
   - kafkausers/status
+  - kafkagroups/status
   - schemaregistries/status
   - externalschemaregistries/status
   - schemas/status
@@ -1222,6 +1227,7 @@ webhooks:
     - externalkafkaclusters
     - kafkatopics
     - kafkausers
+    - kafkagroups
     - schemaregistries
     - externalschemaregistries
     - schemas

@@ -29,6 +29,7 @@ data:
   resource.customizations.health.gitopskafka.io_ExternalKafkaCluster: *health
   resource.customizations.health.gitopskafka.io_KafkaTopic: *health
   resource.customizations.health.gitopskafka.io_KafkaUser: *health
+  resource.customizations.health.gitopskafka.io_KafkaGroup: *health
   resource.customizations.health.gitopskafka.io_SchemaRegistry: *health
   resource.customizations.health.gitopskafka.io_ExternalSchemaRegistry: *health
   resource.customizations.health.gitopskafka.io_Schema: *health

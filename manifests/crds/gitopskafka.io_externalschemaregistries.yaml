@@ -206,6 +206,92 @@ spec:
                     x-kubernetes-list-type: atomic
                 required:
                 - prefixes
+              policies:
+                description: Standards for the resources that use this one. An existing violation is only a warning.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    acknowledgeDataLoss:
+                      description: If true, a change with the risk data loss must be acknowledged explicitly.
+                      default: false
+                      type: boolean
+                    action:
+                      description: Either Deny, which rejects a violation, or Warn, which reports it.
+                      default: Deny
+                      type: string
+                      enum:
+                      - Deny
+                      - Warn
+                    allowExceptions:
+                      description: If false, the spec.exceptions of a resource do not waive this policy.
+                      default: true
+                      type: boolean
+                    link:
+                      description: URL to add to each violation.
+                      type: string
+                      maxLength: 256
+                      pattern: ^https?://[!-~]+$
+                    message:
+                      description: Text to add to each violation.
+                      type: string
+                      minLength: 1
+                      maxLength: 256
+                    name:
+                      description: Unique name of the policy.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                    requiredLabels:
+                      description: Labels that each topic, user, group and schema must have.
+                      type: array
+                      items:
+                        type: string
+                      maxItems: 16
+                      x-kubernetes-list-type: atomic
+                    schemas:
+                      description: Requirements for schemas.
+                      type: object
+                      properties:
+                        compatibility:
+                          description: The compatibility levels that a subject can have.
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - NONE
+                            - BACKWARD
+                            - BACKWARD_TRANSITIVE
+                            - FORWARD
+                            - FORWARD_TRANSITIVE
+                            - FULL
+                            - FULL_TRANSITIVE
+                          minItems: 1
+                          maxItems: 7
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - compatibility
+                    scope:
+                      description: Either All, for all namespaces, or Tenant, for each tenant separately.
+                      default: All
+                      type: string
+                      enum:
+                      - All
+                      - Tenant
+                    tenants:
+                      description: With the scope Tenant, limits the policy to the tenants that have one of these namespaces.
+                      type: array
+                      items:
+                        type: string
+                      minItems: 1
+                      maxItems: 256
+                      x-kubernetes-list-type: atomic
+                  required:
+                  - name
+                maxItems: 64
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - name
               tenants:
                 description: Other namespaces whose Schemas can reference this registry, and their subject prefixes.
                 type: array

@@ -225,6 +225,41 @@ spec:
                 description: If true, the user cannot be deleted.
                 default: false
                 type: boolean
+              exceptions:
+                description: Temporary exceptions from the rules of policies for this user.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    owner:
+                      description: Person or team that is responsible for the exception.
+                      type: string
+                      minLength: 1
+                      maxLength: 128
+                    reason:
+                      description: Why the exception is needed.
+                      type: string
+                      minLength: 1
+                      maxLength: 1024
+                    rule:
+                      description: ID of the rule, such as KC-016. Must be unique in the list.
+                      type: string
+                      minLength: 1
+                      maxLength: 16
+                    until:
+                      description: Last day (UTC) on which the exception applies, such as 2027-03-31.
+                      type: string
+                      maxLength: 10
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}$
+                  required:
+                  - owner
+                  - reason
+                  - rule
+                  - until
+                maxItems: 16
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - rule
               principal:
                 description: A principal whose credentials are managed elsewhere, such as User:CN=orders,O=Example. Only its ACLs and quotas are managed. Cannot be combined with userName or authentication. Immutable.
                 type: string

@@ -11,7 +11,7 @@ metadata:
 rules:
   # BEGIN generated: reconciler-rules
   - apiGroups: [gitopskafka.io]
-    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
     verbs: [list, watch]
   - apiGroups: [gitopskafka.io]
     resources: [gitsources/status]

@@ -11,10 +11,10 @@ metadata:
 rules:
   # BEGIN generated: worker-rules
   - apiGroups: [gitopskafka.io]
-    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [gitopskafka.io]
-    resources: [kafkaclusters/status, externalkafkaclusters/status, kafkatopics/status, kafkausers/status, schemaregistries/status, externalschemaregistries/status, schemas/status, kafkaconnects/status, externalkafkaconnects/status, kafkaconnectors/status, restproxies/status, kafkabackups/status, kafkarestores/status, kafkamirrors/status]
+    resources: [kafkaclusters/status, externalkafkaclusters/status, kafkatopics/status, kafkausers/status, kafkagroups/status, schemaregistries/status, externalschemaregistries/status, schemas/status, kafkaconnects/status, externalkafkaconnects/status, kafkaconnectors/status, restproxies/status, kafkabackups/status, kafkarestores/status, kafkamirrors/status]
     verbs: [patch]
   - apiGroups: [""]
     resources: [configmaps, serviceaccounts, services]

@@ -6,7 +6,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.view" }}
 # BEGIN generated: view-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
   verbs: [get, list, watch]
 # END generated
 {{- end }}
@@ -14,7 +14,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.reconciler" }}
 # BEGIN generated: reconciler-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
   verbs: [list, watch]
 - apiGroups: [gitopskafka.io]
   resources: [gitsources/status]
@@ -64,10 +64,10 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.worker" }}
 # BEGIN generated: worker-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
   verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [gitopskafka.io]
-  resources: [kafkaclusters/status, externalkafkaclusters/status, kafkatopics/status, kafkausers/status, schemaregistries/status, externalschemaregistries/status, schemas/status, kafkaconnects/status, externalkafkaconnects/status, kafkaconnectors/status, restproxies/status, kafkabackups/status, kafkarestores/status, kafkamirrors/status]
+  resources: [kafkaclusters/status, externalkafkaclusters/status, kafkatopics/status, kafkausers/status, kafkagroups/status, schemaregistries/status, externalschemaregistries/status, schemas/status, kafkaconnects/status, externalkafkaconnects/status, kafkaconnectors/status, restproxies/status, kafkabackups/status, kafkarestores/status, kafkamirrors/status]
   verbs: [patch]
 - apiGroups: [""]
   resources: [configmaps, serviceaccounts, services]
@@ -112,7 +112,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.webhook" }}
 # BEGIN generated: webhook-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
   verbs: [list, watch]
 # END generated
 - {apiGroups: [apps], resources: [statefulsets], verbs: [list, watch]}
@@ -139,7 +139,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- define "gitopskafka.rules.console" }}
 # BEGIN generated: console-rules
 - apiGroups: [gitopskafka.io]
-  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
   verbs: [list, watch]
 - apiGroups: [""]
   resources: [configmaps, pods]
@@ -198,7 +198,7 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 # BEGIN generated: validating-rules
 - apiGroups: [gitopskafka.io]
   apiVersions: [v1alpha1]
-  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
   operations: [CREATE, UPDATE, DELETE]
   scope: Namespaced
 - apiGroups: [gitopskafka.io]

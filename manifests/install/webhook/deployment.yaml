@@ -15,7 +15,7 @@ rules:
   # Validation rules compare a resource with related resources.
   # BEGIN generated: webhook-rules
   - apiGroups: [gitopskafka.io]
-    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+    resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
     verbs: [list, watch]
   # END generated
   # Warnings list the pods that an update will restart.

@@ -25,7 +25,7 @@ webhooks:
       # BEGIN generated: validating-rules
       - apiGroups: [gitopskafka.io]
         apiVersions: [v1alpha1]
-        resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+        resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
         operations: [CREATE, UPDATE, DELETE]
         scope: Namespaced
       - apiGroups: [gitopskafka.io]

@@ -333,6 +333,13 @@ spec:
                 description: Limits the topics and users that resources can manage. If omitted, they can manage any name.
                 type: object
                 properties:
+                  groupPrefixes:
+                    description: ID prefixes of the groups that can be managed. Omit it for all groups, or use [] for none.
+                    type: array
+                    items:
+                      type: string
+                    maxItems: 256
+                    x-kubernetes-list-type: atomic
                   topicPrefixes:
                     description: Name prefixes of the topics that can be managed. Omit it for all topics, or use [] for none.
                     type: array
@@ -347,6 +354,281 @@ spec:
                       type: string
                     maxItems: 256
                     x-kubernetes-list-type: atomic
+              policies:
+                description: Standards for the resources that use this one. An existing violation is only a warning.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    acknowledgeDataLoss:
+                      description: If true, a change with the risk data loss must be acknowledged explicitly.
+                      default: false
+                      type: boolean
+                    action:
+                      description: Either Deny, which rejects a violation, or Warn, which reports it.
+                      default: Deny
+                      type: string
+                      enum:
+                      - Deny
+                      - Warn
+                    allowExceptions:
+                      description: If false, the spec.exceptions of a resource do not waive this policy.
+                      default: true
+                      type: boolean
+                    link:
+                      description: URL to add to each violation.
+                      type: string
+                      maxLength: 256
+                      pattern: ^https?://[!-~]+$
+                    message:
+                      description: Text to add to each violation.
+                      type: string
+                      minLength: 1
+                      maxLength: 256
+                    name:
+                      description: Unique name of the policy.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                    requiredLabels:
+                      description: Labels that each topic, user, group and schema must have.
+                      type: array
+                      items:
+                        type: string
+                      maxItems: 16
+                      x-kubernetes-list-type: atomic
+                    schemas:
+                      description: Requirements for schemas.
+                      type: object
+                      properties:
+                        compatibility:
+                          description: The compatibility levels that a subject can have.
+                          type: array
+                          items:
+                            type: string
+                            enum:
+                            - NONE
+                            - BACKWARD
+                            - BACKWARD_TRANSITIVE
+                            - FORWARD
+                            - FORWARD_TRANSITIVE
+                            - FULL
+                            - FULL_TRANSITIVE
+                          minItems: 1
+                          maxItems: 7
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - compatibility
+                    scope:
+                      description: Either All, for all namespaces, or Tenant, for each tenant separately.
+                      default: All
+                      type: string
+                      enum:
+                      - All
+                      - Tenant
+                    tenants:
+                      description: With the scope Tenant, limits the policy to the tenants that have one of these namespaces.
+                      type: array
+                      items:
+                        type: string
+                      minItems: 1
+                      maxItems: 256
+                      x-kubernetes-list-type: atomic
+                    topics:
+                      description: Requirements for topics.
+                      type: object
+                      properties:
+                        config:
+                          description: Allowed effective values by topic configuration key.
+                          type: object
+                          additionalProperties:
+                            type: object
+                            properties:
+                              max:
+                                description: The maximum, such as 48 or 30d.
+                                maxItems: 0
+                                maxProperties: 0
+                                x-kubernetes-preserve-unknown-fields: true
+                              min:
+                                description: The minimum, such as 3, 1h or 10Gi.
+                                maxItems: 0
+                                maxProperties: 0
+                                x-kubernetes-preserve-unknown-fields: true
+                              values:
+                                description: The only allowed values.
+                                type: array
+                                items:
+                                  maxItems: 0
+                                  maxProperties: 0
+                                  x-kubernetes-preserve-unknown-fields: true
+                                minItems: 1
+                                maxItems: 64
+                                x-kubernetes-list-type: atomic
+                        namePattern:
+                          description: Regular expression that the whole name of a topic must match.
+                          type: string
+                          minLength: 1
+                          maxLength: 512
+                        partitions:
+                          description: Allowed numbers of partitions.
+                          type: object
+                          properties:
+                            max:
+                              description: The maximum, such as 48 or 30d.
+                              maxItems: 0
+                              maxProperties: 0
+                              x-kubernetes-preserve-unknown-fields: true
+                            min:
+                              description: The minimum, such as 3, 1h or 10Gi.
+                              maxItems: 0
+                              maxProperties: 0
+                              x-kubernetes-preserve-unknown-fields: true
+                            values:
+                              description: The only allowed values.
+                              type: array
+                              items:
+                                maxItems: 0
+                                maxProperties: 0
+                                x-kubernetes-preserve-unknown-fields: true
+                              minItems: 1
+                              maxItems: 64
+                              x-kubernetes-list-type: atomic
+                        replicationFactor:
+                          description: Allowed replication factors.
+                          type: object
+                          properties:
+                            max:
+                              description: The maximum, such as 48 or 30d.
+                              maxItems: 0
+                              maxProperties: 0
+                              x-kubernetes-preserve-unknown-fields: true
+                            min:
+                              description: The minimum, such as 3, 1h or 10Gi.
+                              maxItems: 0
+                              maxProperties: 0
+                              x-kubernetes-preserve-unknown-fields: true
+                            values:
+                              description: The only allowed values.
+                              type: array
+                              items:
+                                maxItems: 0
+                                maxProperties: 0
+                                x-kubernetes-preserve-unknown-fields: true
+                              minItems: 1
+                              maxItems: 64
+                              x-kubernetes-list-type: atomic
+                        requireBackup:
+                          description: If true, a KafkaBackup that is not suspended must select each topic.
+                          default: false
+                          type: boolean
+                        select:
+                          description: The topics that these requirements apply to. Defaults to all topics.
+                          type: object
+                          properties:
+                            exclude:
+                              description: Names to exclude, even if they are included. An asterisk (*) matches any text.
+                              type: array
+                              items:
+                                type: string
+                              maxItems: 256
+                              x-kubernetes-list-type: atomic
+                            include:
+                              description: Names to include. An asterisk (*) matches any text. If omitted, all names are included.
+                              type: array
+                              items:
+                                type: string
+                              maxItems: 256
+                              x-kubernetes-list-type: atomic
+                        storageBudget:
+                          description: Maximum total of retention.bytes and segment.bytes over all replicas, such as 500Gi.
+                          maxItems: 0
+                          maxProperties: 0
+                          x-kubernetes-preserve-unknown-fields: true
+                    users:
+                      description: Requirements for users.
+                      type: object
+                      properties:
+                        forbiddenAcls:
+                          description: Permissions that the ACLs of a user must not allow.
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              operations:
+                                description: The forbidden operations. Defaults to all operations.
+                                type: array
+                                items:
+                                  type: string
+                                  enum:
+                                  - All
+                                  - Read
+                                  - Write
+                                  - Create
+                                  - Delete
+                                  - Alter
+                                  - Describe
+                                  - ClusterAction
+                                  - DescribeConfigs
+                                  - AlterConfigs
+                                  - IdempotentWrite
+                                  - CreateTokens
+                                  - DescribeTokens
+                                  - TwoPhaseCommit
+                                minItems: 1
+                                maxItems: 16
+                                x-kubernetes-list-type: atomic
+                              prefix:
+                                description: "Forbids only ACLs that can match a name with this prefix. With *, only ACLs on all names."
+                                type: string
+                                minLength: 1
+                                maxLength: 249
+                              type:
+                                description: The resource type. Defaults to every type.
+                                type: string
+                                enum:
+                                - topic
+                                - group
+                                - cluster
+                                - transactionalId
+                                - delegationToken
+                                - user
+                          maxItems: 64
+                          x-kubernetes-list-type: atomic
+                        maxQuotas:
+                          description: The highest effective quotas of a user.
+                          type: object
+                          properties:
+                            consumerByteRate:
+                              description: Highest consumerByteRate, such as 20Mi.
+                              maxItems: 0
+                              maxProperties: 0
+                              x-kubernetes-preserve-unknown-fields: true
+                            controllerMutationRate:
+                              description: Highest controllerMutationRate.
+                              type: number
+                              minimum: 0
+                              maximum: 1000000
+                            producerByteRate:
+                              description: Highest producerByteRate, such as 10Mi.
+                              maxItems: 0
+                              maxProperties: 0
+                              x-kubernetes-preserve-unknown-fields: true
+                            requestPercentage:
+                              description: Highest requestPercentage.
+                              type: number
+                              minimum: 0
+                              maximum: 1000000
+                        namePattern:
+                          description: Regular expression that the whole name of a user must match.
+                          type: string
+                          minLength: 1
+                          maxLength: 512
+                  required:
+                  - name
+                maxItems: 64
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys:
+                - name
               principal:
                 description: The principal that the brokers assign to GitOpsKafka, whose permissions it never removes. Set it if status.principals does not list that principal.
                 type: string
