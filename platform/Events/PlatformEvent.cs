@@ -98,6 +98,12 @@ public abstract record PlatformEvent
         public bool IsParentRemoved { get; init; }
 
         /// <summary>
+        /// The file of the manifest, if its repository is on a Git host. Absent from the JSON when null.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? File { get; init; }
+
+        /// <summary>
         /// The warnings of the rules for an update from Git, as <c>plan</c> and the webhook report them. Absent if
         /// there are none.
         /// </summary>

@@ -33,6 +33,9 @@ public sealed record DesiredResource(Resource Value, KubeObject Manifest, string
     /// <summary>The SHA of the commit that last changed the manifest; null if it is the active commit.</summary>
     public string? ChangedIn { get; init; }
 
+    /// <summary>The file that the request for a worker names; null if it names none.</summary>
+    public string? File { get; init; }
+
     /// <summary>
     /// The manifest with the fields that GitOpsKafka adds. The live resource is compared with this object.
     /// </summary>

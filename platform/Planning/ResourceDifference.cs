@@ -193,6 +193,8 @@ internal sealed record ResourceDifference(
         annotations[MetadataKeys.Change] = changeId;
         if (ChangedIn is { } sha && sha != Commit.Sha)
             annotations[MetadataKeys.ChangedIn] = sha;
+        if (Desired.File is { } file)
+            annotations[MetadataKeys.File] = new ManifestOrigin(Commit.Repository, Commit.Branch, file).ToString();
         if (TakenFrom is { } previousOwner)
             annotations[MetadataKeys.TakenFrom] = previousOwner;
         return KubeObject.Of(Desired.Applied.Key.Type, json);

@@ -38,6 +38,15 @@ public sealed record ResourceSummary(
     /// <summary>The last applied commit. For a source, the active commit.</summary>
     public string? Commit { get; init; }
 
+    /// <summary>The file of the last applied manifest; null if it is unknown.</summary>
+    public string? File { get; init; }
+
+    /// <summary>The page of that file on the Git host.</summary>
+    public string? FileUrl { get; init; }
+
+    /// <summary>The editor of the Git host for that file; null if the kind of host is unknown.</summary>
+    public string? EditUrl { get; init; }
+
     public DateTimeOffset? CreatedAt { get; init; }
 
     /// <summary>The resources that this one references, starting with its parent.</summary>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Access;
@@ -48,6 +49,7 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
     private ResourceSummary Summarize(Viewer viewer, ResourceEntry entry)
     {
         var source = FindSource(viewer, entry);
+        var origin = ManifestOrigin.Of(entry.Live);
         var findings = ResourceFindings.Of(entry.Live);
         AddReferenceFindings(viewer, entry, findings, [entry.Key]);
         if (source is not null && source.Key != entry.Key)
@@ -63,6 +65,9 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
             IsManagedByGit = entry.SourceLabel is not null,
             Source = source?.Key,
             Commit = entry.Commit,
+            File = origin?.Path,
+            FileUrl = origin?.ViewUrl(entry.Live.Annotation(MetadataKeys.Commit) ?? origin.Branch),
+            EditUrl = origin?.EditUrl(),
             CreatedAt = entry.CreatedAt,
             References = [.. ReferencesOf(entry)],
             Children = [.. CountChildren(viewer, entry.Key).Where(kind => kind.Count > 0)],

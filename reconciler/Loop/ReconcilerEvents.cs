@@ -68,6 +68,7 @@ internal static class ReconcilerEvents
                 Hold = change.Hold,
                 EarlierRequests = attempt.EarlierRequests,
                 IsParentRemoved = change.IsParentRemoved,
+                File = change.Desired is { } desired ? ManifestOrigin.FileOf(desired, cause.Commit) : null,
                 Warnings = MessagesOf(attempt, Severity.Warn),
                 Denials = MessagesOf(attempt, Severity.Deny),
             };

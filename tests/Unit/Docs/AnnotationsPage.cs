@@ -185,6 +185,11 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka.io/change", "Resource", "The id of the last applied change."],
         [
+            "gitopskafka.io/file",
+            "Resource",
+            "The repository, branch and file of the last applied manifest, separated by spaces.",
+        ],
+        [
             "gitopskafka.io/changed-in",
             "Resource",
             "The commit that last changed the manifest, if it is not the last applied commit.",

@@ -1,0 +1,96 @@
+using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>The file from which a resource was last applied, and its pages on the Git host. Immutable.</summary>
+/// <param name="Repository">The clone URL without credentials.</param>
+/// <param name="Path">The path from the repository root. For a rendered resource, its kustomization or chart.</param>
+public sealed partial record ManifestOrigin(string Repository, string Branch, string Path)
+{
+    /// <summary>The folder of the file, with a trailing slash. Empty for the root.</summary>
+    public string Folder => Path[..(Path.LastIndexOf('/') + 1)];
+
+    /// <returns>Null if the resource does not record its file.</returns>
+    public static ManifestOrigin? Of(KubeObject live) =>
+        live.Label(MetadataKeys.Source) is not null
+        && live.Annotation(MetadataKeys.File)?.Split(' ', 3) is [var repository, var branch, var path]
+            ? new ManifestOrigin(repository, branch, path)
+            : null;
+
+    /// <summary>Returns the file in a <see cref="DesiredResource.Location"/>; null for a repository without a host.</summary>
+    public static string? FileOf(DesiredResource desired, Commit commit) =>
+        desired.Location.LastIndexOf(':') is > 0 and var colon && WebUrlOf(commit.Repository) is not null
+            ? desired.Location[..colon]
+            : null;
+
+    /// <summary>Returns the page of the file at a commit. GitLab and Gitea redirect the path that GitHub uses.</summary>
+    /// <returns>Null if the repository has no host.</returns>
+    public string? ViewUrl(string sha) =>
+        WebUrlOf(Repository) switch
+        {
+            null => null,
+            var url when HostHas(url, "bitbucket") => $"{url}/src/{Escape(sha)}/{Escape(Path)}",
+            var url when HostHas(url, "dev.azure.com") => $"{url}?version=GC{Escape(sha)}&path=/{Escape(Path)}",
+            var url => $"{url}/blob/{Escape(sha)}/{Escape(Path)}",
+        };
+
+    /// <summary>Returns the editor for the file on the branch, or null if the kind of Git host is unknown.</summary>
+    public string? EditUrl() => EditorUrl("edit", Path);
+
+    /// <summary>Returns the editor with a new file next to this one, or null if the kind of Git host is unknown.</summary>
+    public string? NewFileUrl(string name, string content)
+    {
+        var (nameParameter, contentParameter) = HostHas(WebUrlOf(Repository), "gitlab")
+            ? ("file_name", "content")
+            : ("filename", "value");
+        return EditorUrl("new", Folder.TrimEnd('/')) is { } url
+            ? $"{url}?{nameParameter}={Uri.EscapeDataString(name)}&{contentParameter}={Uri.EscapeDataString(content)}"
+            : null;
+    }
+
+    /// <summary>Returns the value of <see cref="MetadataKeys.File"/>. Only the path can contain spaces.</summary>
+    public override string ToString() => $"{Repository} {Branch} {Path}";
+
+    /// <summary>An SSH URL has another port than the web interface, which is assumed to use HTTPS.</summary>
+    private static string? WebUrlOf(string repository)
+    {
+        var match = CloneUrlRegex().Match(repository);
+        if (!match.Success)
+            return null;
+
+        var (host, path) = (match.Groups["host"].Value, match.Groups["path"].Value);
+        return match.Groups["scheme"].Success
+            ? $"{match.Groups["scheme"]}://{host}{match.Groups["port"]}/{path}"
+            : $"https://{host}/{path}";
+    }
+
+    private static bool HostHas(string? url, string word) =>
+        url?.Split('/')[2].Contains(word, StringComparison.OrdinalIgnoreCase) == true;
+
+    private static string Escape(string path) => string.Join('/', path.Split('/').Select(Uri.EscapeDataString));
+
+    private string? EditorUrl(string action, string path)
+    {
+        var url = WebUrlOf(Repository);
+        var prefix =
+            HostHas(url, "github") || HostHas(url, ".ghe.com") ? ""
+            : HostHas(url, "gitlab") ? "-/"
+            : HostHas(url, "gitea") || HostHas(url, "forgejo") || HostHas(url, "codeberg") ? "_"
+            : null;
+        return prefix is null ? null : $"{url}/{prefix}{action}/{Escape(Branch)}/{Escape(path)}";
+    }
+
+    [GeneratedRegex(
+        """
+            \A(?:
+                (?<scheme>https?)://(?:[^/@]+@)?(?<host>[\w.-]+)(?<port>:[0-9]+)?/
+                | ssh://(?:[^/@]+@)?(?<host>[\w.-]+)(?::[0-9]+)?/
+                | [\w.-]+@(?<host>[\w.-]+):/?
+            )(?<path>[\w./~%+-]+?)(?:\.git)?/?\z
+            """,
+        RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex CloneUrlRegex();
+}
