@@ -1,0 +1,211 @@
+using System.CommandLine;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Topics.Templates;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Cli.Create;
+
+/// <summary><c>gitopskafka create</c> writes and edits the manifests of topics and users.</summary>
+internal static class CreateCommand
+{
+    private const string ExitCodes = """
+        0  The file was written, or needed no change
+        1  The manifest violates a rule, the grant or a policy, so nothing was written
+        2  Invalid usage, or a file could not be read or edited
+        """;
+
+    public static Command Create(CliServices services) =>
+        new("create", "Write or edit the manifest of a topic, a user or its access.")
+        {
+            CreateTopic(services),
+            CreateUser(services),
+            CreateAccess(services),
+        };
+
+    private static DocumentedCommand CreateTopic(CliServices services)
+    {
+        const string Examples = """
+            # Add a topic to the namespace of a team
+            gitopskafka create topic shop.orders -n shop --cluster streaming/shared --partitions 6 --label owner=shop
+
+            # Change the retention in the existing manifest
+            gitopskafka create topic shop.orders --retention 14d
+            """;
+        var name = new Argument<string>("NAME") { Description = "The name of the topic in Kafka." };
+        var partitions = new Option<int?>("--partitions") { Description = "The number of partitions.", HelpName = "N" };
+        var factor = new Option<int?>("--replication-factor")
+        {
+            Description = "The number of replicas.",
+            HelpName = "N",
+        };
+        var retention = CommonOptions.Text("--retention", "The value of retention.ms, such as 7d.", "DURATION");
+        var retentionBytes = CommonOptions.Text(
+            "--retention-bytes",
+            "The value of retention.bytes, such as 10Gi.",
+            "SIZE"
+        );
+        var config = ManifestOptions.Repeated(
+            "--config",
+            "Topic configuration. Milliseconds and bytes can have a unit.",
+            "KEY=VALUE"
+        );
+        var common = new ManifestOptions();
+        var command = new DocumentedCommand(
+            "topic",
+            "Write the manifest of a topic, or change the given values in it.",
+            new(Examples, ExitCodes)
+        )
+        {
+            name,
+            partitions,
+            factor,
+            retention,
+            retentionBytes,
+            config,
+        };
+        common.AddTo(command);
+        command.SetAction(
+            (parsed, cancellationToken) =>
+            {
+                var settings = ManifestOptions.ReadPairs(parsed, config);
+                if (parsed.GetValue(retention) is { } time)
+                    settings["retention.ms"] = time;
+                if (parsed.GetValue(retentionBytes) is { } bytes)
+                    settings["retention.bytes"] = bytes;
+
+                var topic = new TopicTemplate(parsed.GetRequiredValue(name))
+                {
+                    Partitions = parsed.GetValue(partitions),
+                    ReplicationFactor = parsed.GetValue(factor),
+                    Config = settings,
+                };
+                var edit = new ManifestEdit(KafkaTopic.KindName, topic.Name, topic.ToManifest, (_, _) =>
+                    new(topic.ToSpec(), [])
+                );
+                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+            }
+        );
+        return command;
+    }
+
+    private static DocumentedCommand CreateUser(CliServices services)
+    {
+        const string Examples = """
+            # Add a user without ACLs
+            gitopskafka create user shop-web --label owner=shop
+
+            # Add a user with a client certificate that writes a topic
+            gitopskafka create user shop-web --authentication mtls --role producer --topic shop.orders
+            """;
+        var name = new Argument<string>("NAME") { Description = "The name of the user in Kafka." };
+        var authentication = new Option<string?>("--authentication")
+        {
+            Description = "The type of credential. Defaults to a type that a listener of the cluster accepts.",
+            HelpName = "scram-sha-512|mtls",
+        }.AcceptOnlyFromAmong("scram-sha-512", "mtls");
+        var role = new RoleOptions();
+        var common = new ManifestOptions();
+        var command = new DocumentedCommand(
+            "user",
+            "Write the manifest of a user, or add a role to it.",
+            new(Examples, ExitCodes)
+        )
+        {
+            name,
+            authentication,
+        };
+        role.AddTo(command);
+        common.AddTo(command);
+        command.SetAction(
+            (parsed, cancellationToken) =>
+            {
+                var type = parsed.GetValue(authentication);
+                var user = new UserTemplate(parsed.GetRequiredValue(name))
+                {
+                    Authentication =
+                        type is null ? null
+                        : type == "mtls" ? ListenerAuthenticationType.Mtls
+                        : ListenerAuthenticationType.ScramSha512,
+                    Access = role.Read(parsed),
+                };
+                var edit = new ManifestEdit(KafkaUser.KindName, user.Name, user.ToManifest, (existing, cluster) =>
+                    PatchUser(existing, cluster, user.Access, type)
+                );
+                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+            }
+        );
+        return command;
+    }
+
+    private static DocumentedCommand CreateAccess(CliServices services)
+    {
+        const string Examples = """
+            # Let a user consume a topic
+            gitopskafka create access shop-web --role consumer --topic shop.orders --group shop.web
+
+            # Let a user run a Kafka Streams application
+            gitopskafka create access shop-sums --role streams --group shop.sums --topic shop.in --output-topic shop.out
+            """;
+        var name = new Argument<string>("USER") { Description = "The name of a user whose manifest exists." };
+        var role = new RoleOptions();
+        var common = new ManifestOptions();
+        var command = new DocumentedCommand(
+            "access",
+            "Add the ACLs of a role to the manifest of a user.",
+            new(Examples, ExitCodes)
+        )
+        {
+            name,
+        };
+        role.AddTo(command);
+        common.AddTo(command);
+        command.SetAction(
+            (parsed, cancellationToken) =>
+            {
+                var access = role.Read(parsed)
+                    ?? throw new CommandException("--role is required: producer, consumer or streams");
+                var edit = new ManifestEdit(
+                    KafkaUser.KindName,
+                    parsed.GetRequiredValue(name),
+                    null,
+                    (existing, cluster) => PatchUser(existing, cluster, access, null)
+                );
+                return new CreateHandler(services, common.Read(parsed, services)).RunAsync(edit, cancellationToken);
+            }
+        );
+        return command;
+    }
+
+    private static Draft<JsonObject> PatchUser(
+        Resource existing,
+        Resource? cluster,
+        AccessTemplate? access,
+        string? authentication
+    )
+    {
+        var spec = new JsonObject();
+        if (authentication is not null)
+            spec["authentication"] = new JsonObject { ["type"] = authentication };
+
+        var acls = access?.ToAcls((KafkaUser)existing, cluster);
+        if (acls is not null)
+            spec["acls"] = acls.Json;
+        return new(spec, acls?.Notes ?? []);
+    }
+}
+
+/// <summary>What one <c>create</c> command does to a new or to an existing manifest.</summary>
+/// <param name="Name">The name in Kafka.</param>
+/// <param name="Create">Returns a new manifest; null if the manifest must exist.</param>
+/// <param name="Patch">
+/// Takes the existing resource and its cluster, and returns the fields to merge into its spec.
+/// </param>
+internal sealed record ManifestEdit(
+    string Kind,
+    string Name,
+    Func<DraftTarget, Draft<JsonObject>>? Create,
+    Func<Resource, Resource?, Draft<JsonObject>> Patch
+);

@@ -1,0 +1,271 @@
+using System.Collections.Immutable;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Desired;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Topics.Templates;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Reconciler.Files;
+using GitOpsKafka.Reconciler.Rendering;
+
+namespace GitOpsKafka.Cli.Create;
+
+/// <summary>Runs a <c>create</c> command. It writes a file only after the new content has passed validation.</summary>
+internal sealed class CreateHandler(CliServices services, CreateRequest request)
+{
+    private string Root => Path.TrimEndingDirectorySeparator(services.FullPath(request.Directory));
+
+    public async Task<int> RunAsync(ManifestEdit edit, CancellationToken cancellationToken)
+    {
+        var own = await ReadResourcesAsync(request.Directory, cancellationToken);
+        var known = own.Concat(request.Among is null ? [] : await ReadResourcesAsync(request.Among, cancellationToken))
+            .ToList();
+        var existing = FindExisting(edit, own);
+        var @namespace = request.Namespace ?? existing?.Namespace ?? FindNamespace(own, existing);
+        var old = existing is null
+            ? null
+            : Parse(
+                existing.Path,
+                SourceFiles.Read(existing.Path),
+                edit.Kind,
+                existing.ResourceName!,
+                @namespace
+            ).Value;
+
+        using var lookup = new ClusterLookup(services, request, known);
+        var candidates = old is null ? lookup.CandidatesFor(@namespace) : [ResourceKinds.Of(old).ParentOf(old)!];
+        var cluster = await lookup.FindAsync(candidates, cancellationToken);
+        var target = new DraftTarget(@namespace, cluster?.Key ?? candidates[0], cluster)
+        {
+            Labels = request.Labels,
+            Annotations = request.Annotations,
+        };
+        var (path, text, notes) = old is null ? Add(edit, target, own) : Edit(existing!, edit.Patch(old, cluster));
+        var desired = Parse(
+            path,
+            text,
+            edit.Kind,
+            old?.Metadata.Name ?? DraftTarget.ResourceNameOf(edit.Name),
+            @namespace
+        );
+
+        foreach (var note in notes)
+            services.Console.Note($"note: {note}");
+        if (!await ValidateAsync(lookup, known, cluster, old, desired, cancellationToken))
+            return ExitCode.Findings;
+
+        if (request.IsDryRun)
+            services.Console.WriteData(text);
+        else
+            Save(path, text);
+        return ExitCode.Success;
+    }
+
+    private static bool HasName(Resource resource, ManifestEdit edit) =>
+        resource.Kind == edit.Kind
+        && ((resource as KafkaTopic)?.TopicName ?? (resource as KafkaUser)?.UserName) == edit.Name;
+
+    private static string FindNamespace(List<Resource> own, SourceDocument? existing)
+    {
+        var namespaces = own.Where(resource =>
+                resource is KafkaTopic or KafkaUser
+                && (existing is null || resource.Metadata.Name == existing.ResourceName)
+            )
+            .Select(resource => resource.Metadata.Namespace)
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
+        return namespaces is [var only]
+            ? only
+            : throw new CommandException(
+                $"--namespace is required, because the manifests use {Print.Count(namespaces.Count, "namespace")}"
+            );
+    }
+
+    private async Task<List<Resource>> ReadResourcesAsync(string directory, CancellationToken cancellationToken)
+    {
+        if (!Directory.Exists(services.FullPath(directory)))
+            throw new CommandException($"{directory}: no such directory");
+
+        var input = await new ManifestFiles(services, new ReadSettings(request.Namespace, new HelmOptions())).ReadAsync(
+            [directory],
+            cancellationToken
+        );
+        if (!input.Problems.IsEmpty || input.Files.Any(file => !file.Errors.IsEmpty))
+            services.Console.Warn(
+                $"some manifests in {directory} are invalid and were ignored; run gitopskafka validate"
+            );
+        return [.. input.Files.SelectMany(file => file.Resources).Select(desired => desired.Value)];
+    }
+
+    private SourceDocument? FindExisting(ManifestEdit edit, List<Resource> own)
+    {
+        var found = SourceFiles
+            .Find(request.File is null ? Root : services.FullPath(request.File), edit.Kind)
+            .Where(document =>
+                document.Name == edit.Name
+                && (document.Namespace ?? request.Namespace) == (request.Namespace ?? document.Namespace)
+            )
+            .ToList();
+        if (found.Count > 1)
+            throw new CommandException(
+                $"{edit.Name} is declared in {string.Join(" and ", found.Select(document => Display(document.Path)))}; select one with --file or --namespace"
+            );
+        if (
+            found.Count == 0
+            && own.Exists(resource =>
+                HasName(resource, edit)
+                && (request.Namespace ?? resource.Metadata.Namespace) == resource.Metadata.Namespace
+            )
+        )
+            throw new CommandException(
+                $"{edit.Name} is declared in a template, a list or another file than --file; edit it there"
+            );
+        if (found.Count == 0 && edit.Create is null)
+            throw new CommandException(
+                $"no manifest in {request.Directory} declares {edit.Name}; run gitopskafka create user first"
+            );
+        return found.FirstOrDefault();
+    }
+
+    private (string Path, string Text, ImmutableArray<string> Notes) Add(
+        ManifestEdit edit,
+        DraftTarget target,
+        List<Resource> own
+    )
+    {
+        var name = DraftTarget.ResourceNameOf(edit.Name);
+        if (
+            name.Length == 0
+            || own.Exists(resource =>
+                resource.Kind == edit.Kind
+                && resource.Metadata.Namespace == target.Namespace
+                && resource.Metadata.Name == name
+            )
+        )
+            throw new CommandException(
+                $"{edit.Name}: the resource name \"{name}\" is empty or taken; write this manifest yourself"
+            );
+
+        var draft = edit.Create!(target);
+        var yaml = YamlText.Write(JsonSerializer.SerializeToElement(draft.Json));
+        var sibling = SourceFiles
+            .Find(Root, edit.Kind)
+            .FirstOrDefault(document => (document.Namespace ?? target.Namespace) == target.Namespace);
+        var folder = Path.GetDirectoryName(sibling?.Path)
+            ?? Path.Join(Root, edit.Kind == KafkaTopic.KindName ? "topics" : "users");
+        var path = request.File is null ? Path.Join(folder, $"{name}.yaml") : services.FullPath(request.File);
+        if (!ManifestTree.IsYaml(path))
+            throw new CommandException($"--file {request.File}: a new manifest needs a .yaml or .yml file");
+        if (!File.Exists(path))
+            return (path, yaml, draft.Notes);
+
+        var text = SourceFiles.Read(path);
+        var added = $"{(text is "" or [.., '\n'] ? "" : "\n")}---\n{yaml}";
+        return (
+            path,
+            text + (text.Contains("\r\n", StringComparison.Ordinal) ? added.ReplaceLineEndings("\r\n") : added),
+            draft.Notes
+        );
+    }
+
+    private (string Path, string Text, ImmutableArray<string> Notes) Edit(
+        SourceDocument document,
+        Draft<JsonObject> spec
+    )
+    {
+        var patch = new JsonObject
+        {
+            ["metadata"] = new JsonObject
+            {
+                ["labels"] = JsonSerializer.SerializeToNode(request.Labels),
+                ["annotations"] = JsonSerializer.SerializeToNode(request.Annotations),
+            },
+            ["spec"] = spec.Json,
+        };
+        var text = YamlEditor.Merge(SourceFiles.Read(document.Path), document.Index, patch)
+            ?? throw new CommandException(
+                $"{Display(document.Path)} cannot be edited safely, for example because of an alias; add this to the spec yourself: {spec.Json.ToJsonString()}"
+            );
+        return (document.Path, text, spec.Notes);
+    }
+
+    /// <exception cref="CommandException">The file has an error in its text or its structure.</exception>
+    private DesiredResource Parse(string path, string text, string kind, string name, string @namespace)
+    {
+        var file = ManifestParser.Parse(Display(path), Encoding.UTF8.GetBytes(text), CliLimits.Manifests(@namespace));
+        return
+            file.Errors.IsEmpty
+            && file.Resources.FirstOrDefault(desired => desired.Key == ResourceKey.TryOf(kind, @namespace, name))
+                is { } found
+            ? found
+            : throw new CommandException(
+                $"nothing was written: {(file.Errors.IsEmpty ? $"{Display(path)} lacks {name}" : string.Join("; ", file.Errors))}"
+            );
+    }
+
+    /// <returns>False if the manifest is denied.</returns>
+    private async Task<bool> ValidateAsync(
+        ClusterLookup lookup,
+        List<Resource> known,
+        Resource? cluster,
+        Resource? old,
+        DesiredResource desired,
+        CancellationToken cancellationToken
+    )
+    {
+        var isDeclared = cluster is not null && known.Exists(resource => ReferenceEquals(resource, cluster));
+        var related = new RelatedResourceSet(cluster is null ? known : known.Append(cluster), isComplete: isDeclared);
+        var result = RuleSet.Validate(new RuleInput(old, desired.Value, related) { Time = services.Time.GetUtcNow() });
+        foreach (var warning in result.Warnings)
+            services.Console.Warn(warning.ToString());
+
+        List<string> denials = [.. result.Denials.Select(denial => denial.ToString())];
+        if (denials.Count == 0 && !isDeclared)
+        {
+            if (await lookup.FindDenialAsync(desired.Manifest, cancellationToken) is { } denial)
+                denials.Add(denial);
+            else if (lookup.Failure is not null)
+                services.Console.Warn(
+                    $"{(cluster is null ? "the grant and the policies" : "shared budgets and backups")} were not checked; "
+                        + $"pass the directory with the cluster's manifest to --among ({lookup.Failure})"
+                );
+        }
+
+        denials.ForEach(services.Console.NoteError);
+        return denials.Count == 0;
+    }
+
+    private void Save(string path, string text)
+    {
+        var isNew = !File.Exists(path);
+        var isChanged = isNew || SourceFiles.Read(path) != text;
+        if (isChanged)
+            SourceFiles.Write(path, text);
+        services.Console.Write(
+            StyledLine.Plain($"{(isNew ? "created" : isChanged ? "updated" : "unchanged")} {Display(path)}")
+        );
+        if (!isNew || SourceFiles.FindKustomization(path, Root) is not { } kustomization)
+            return;
+
+        // Kustomize ignores a file that its kustomization does not list.
+        var entry = Path.GetRelativePath(Path.GetDirectoryName(kustomization)!, path).Replace('\\', '/');
+        var patch = new JsonObject { ["resources"] = new JsonArray(entry) };
+        if (YamlEditor.Merge(SourceFiles.Read(kustomization), 0, patch) is not { } listed)
+        {
+            services.Console.Warn($"add {entry} to the resources in {Display(kustomization)}");
+            return;
+        }
+
+        SourceFiles.Write(kustomization, listed);
+        services.Console.Write(StyledLine.Plain($"updated {Display(kustomization)}"));
+    }
+
+    private string Display(string path) => Path.GetRelativePath(services.WorkingDirectory, path);
+}

@@ -1,0 +1,121 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Observed;
+
+namespace GitOpsKafka.Cli.Create;
+
+/// <summary>The flags that all <c>create</c> commands have.</summary>
+internal sealed class ManifestOptions
+{
+    private readonly Option<string?> _namespace = CommonOptions.Namespace(
+        "The namespace of the resource. Defaults to the only namespace that the topics and users in the directory have."
+    );
+
+    private readonly Option<string?> _cluster = CommonOptions.Text(
+        "--cluster",
+        "The cluster, with its namespace if that differs. Defaults to the only cluster that the namespace uses. "
+            + "For an external cluster that is not found, use ExternalKafkaCluster/NAMESPACE/NAME.",
+        "[NAMESPACE/]NAME"
+    );
+
+    private readonly Option<string?> _directory = CommonOptions.Text(
+        "--directory",
+        "The directory with your manifests. Defaults to the current directory.",
+        "DIR",
+        "-C"
+    );
+    private readonly Option<string?> _file = CommonOptions.Text(
+        "--file",
+        "The file to edit or to add the manifest to. Defaults to the file that has the resource, or to a new one.",
+        "FILE",
+        "-f"
+    );
+    private readonly Option<string?> _among = CommonOptions.Text(
+        "--among",
+        "A directory with the manifest of the cluster, such as the platform's repository.",
+        "DIR"
+    );
+    private readonly Option<string[]> _labels = Repeated("--label", "A label of the resource.", "KEY=VALUE");
+    private readonly Option<string[]> _annotations = Repeated(
+        "--annotation",
+        "An annotation of the resource.",
+        "KEY=VALUE"
+    );
+    private readonly Option<bool> _offline = CommonOptions.Flag(
+        "--offline",
+        "Do not query Kubernetes if no manifest has the cluster."
+    );
+    private readonly Option<bool> _dryRun = CommonOptions.Flag(
+        "--dry-run",
+        "Print the new content of the file instead of writing it."
+    );
+    private readonly KubernetesOptions _kubernetes = new();
+
+    public static Option<string[]> Repeated(string name, string description, string helpName) =>
+        new(name) { Description = $"{description} Can be repeated.", HelpName = helpName };
+
+    /// <exception cref="CommandException">An item has no key.</exception>
+    public static Dictionary<string, string> ReadPairs(ParseResult parsed, Option<string[]> option)
+    {
+        var pairs = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var item in parsed.GetValue(option) ?? [])
+        {
+            if (item.Split('=', 2) is not [{ Length: > 0 } key, var value])
+                throw new CommandException($"{option.Name} {item}: expected KEY=VALUE");
+            pairs[key] = value;
+        }
+        return pairs;
+    }
+
+    public void AddTo(Command command)
+    {
+        foreach (
+            var option in new Option[]
+            {
+                _namespace,
+                _cluster,
+                _labels,
+                _annotations,
+                _directory,
+                _file,
+                _among,
+                _offline,
+                _dryRun,
+            }
+        )
+            command.Add(option);
+        _kubernetes.AddTo(command);
+    }
+
+    public CreateRequest Read(ParseResult parsed, CliServices services) =>
+        new(parsed.GetValue(_directory) ?? ".", ReadPairs(parsed, _labels), ReadPairs(parsed, _annotations))
+        {
+            Namespace = parsed.GetValue(_namespace),
+            Cluster = parsed.GetValue(_cluster),
+            File = parsed.GetValue(_file),
+            Among = parsed.GetValue(_among),
+            Kubernetes = parsed.GetValue(_offline) ? null : _kubernetes.Read(parsed, services),
+            IsDryRun = parsed.GetValue(_dryRun),
+        };
+}
+
+/// <summary>The arguments that all <c>create</c> commands have. Null selects the default. Immutable.</summary>
+internal sealed record CreateRequest(
+    string Directory,
+    IReadOnlyDictionary<string, string> Labels,
+    IReadOnlyDictionary<string, string> Annotations
+)
+{
+    public string? Namespace { get; init; }
+
+    public string? Cluster { get; init; }
+
+    public string? File { get; init; }
+
+    public string? Among { get; init; }
+
+    /// <summary>Null if Kubernetes must not be queried.</summary>
+    public KubernetesTarget? Kubernetes { get; init; }
+
+    public bool IsDryRun { get; init; }
+}

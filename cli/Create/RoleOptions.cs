@@ -1,0 +1,67 @@
+using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Kinds.Topics.Templates;
+
+namespace GitOpsKafka.Cli.Create;
+
+/// <summary>The flags that describe the role of a user.</summary>
+internal sealed class RoleOptions
+{
+    private readonly Option<string?> _role = new Option<string?>("--role")
+    {
+        Description = "What the user does. The role streams is for a Kafka Streams application.",
+        HelpName = "producer|consumer|streams",
+    }.AcceptOnlyFromAmong("producer", "consumer", "streams");
+
+    private readonly Option<string[]> _topics = ManifestOptions.Repeated(
+        "--topic",
+        "A topic that a producer writes, or that another role reads. A final * makes it a prefix.",
+        "NAME"
+    );
+    private readonly Option<string?> _group = CommonOptions.Text(
+        "--group",
+        "The group of a consumer, or the application.id of a Streams application.",
+        "ID"
+    );
+    private readonly Option<string[]> _outputs = ManifestOptions.Repeated(
+        "--output-topic",
+        "A topic that a Streams application writes.",
+        "NAME"
+    );
+    private readonly Option<string?> _transactionalId = CommonOptions.Text(
+        "--transactional-id",
+        "The transactional.id of a producer.",
+        "ID"
+    );
+
+    public void AddTo(Command command)
+    {
+        foreach (var option in new Option[] { _role, _topics, _group, _outputs, _transactionalId })
+            command.Add(option);
+    }
+
+    /// <returns>Null if none of the flags is set.</returns>
+    /// <exception cref="CommandException">The flags do not fit the role.</exception>
+    public AccessTemplate? Read(ParseResult parsed)
+    {
+        var role = parsed.GetValue(_role);
+        var access = new AccessTemplate(
+            Enum.Parse<AccessRole>(role ?? "producer", ignoreCase: true),
+            parsed.GetValue(_topics) ?? []
+        )
+        {
+            Group = parsed.GetValue(_group),
+            TransactionalId = parsed.GetValue(_transactionalId),
+            OutputTopics = parsed.GetValue(_outputs) ?? [],
+        };
+        if (role is null)
+            return access is { Topics.Count: 0, Group: null, TransactionalId: null, OutputTopics.Count: 0 }
+                ? null
+                : throw new CommandException(
+                    "--role is required with --topic, --group, --output-topic and --transactional-id"
+                );
+        return access.FindProblem() is { } problem
+            ? throw new CommandException($"--role {role}: {problem}; see --help")
+            : access;
+    }
+}
