@@ -26,6 +26,18 @@ internal sealed class AuditFilterOptions
         "Show only entries for this commit. A prefix of the SHA is enough.",
         "SHA"
     );
+    private readonly Option<string?> _author = CommonOptions.Text(
+        "--author",
+        "Show only changes by this commit author or field manager. A part of the name or address is enough.",
+        "NAME"
+    );
+
+    private readonly Option<string?> _field = CommonOptions.Text(
+        "--field",
+        "Show only changes of a field whose path contains this text, such as retention.ms.",
+        "FIELD"
+    );
+
     private readonly Option<string?> _namespace = CommonOptions.Namespace(
         "Show only entries for resources in this namespace. Defaults to all namespaces."
     );
@@ -36,6 +48,8 @@ internal sealed class AuditFilterOptions
         command.Add(_since);
         command.Add(_resource);
         command.Add(_commit);
+        command.Add(_author);
+        command.Add(_field);
         command.Add(_namespace);
         command.Add(_allNamespaces);
     }
@@ -49,6 +63,8 @@ internal sealed class AuditFilterOptions
         return new AuditLogFilter(since, resource, parsed.GetValue(_commit))
         {
             Namespace = resource is null ? @namespace : null,
+            Author = parsed.GetValue(_author),
+            Field = parsed.GetValue(_field),
         };
     }
 

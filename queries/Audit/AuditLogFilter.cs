@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Queries.Audit;
@@ -9,17 +12,46 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
     /// <summary>The namespace of the resources, or null for all namespaces.</summary>
     public string? Namespace { get; init; }
 
+    /// <summary>A part of the author of a commit or of a field manager, in any case; null for everyone.</summary>
+    public string? Author { get; init; }
+
+    /// <summary>A part of the path of a changed field, in any case; null for all changes.</summary>
+    public string? Field { get; init; }
+
     public bool Matches(ChangeSummary change) =>
         MatchesResource(change.History.Resource)
+        && MatchesAuthor(change.Cause)
+        && MatchesField(change.Deltas)
         && MatchesCommit(
             change.Cause is { IsHandApplied: false, IsCommitUnknown: false } cause ? cause.Commit.Sha : null
         );
 
     public bool Matches(AuditLogEntry entry) =>
-        MatchesResource(entry.Envelope.Subject) && MatchesCommit(EventText.CommitOf(entry.Envelope.Data)?.Sha);
+        MatchesResource(entry.Envelope.Subject)
+        && MatchesAuthor((entry.Envelope.Data as PlatformEvent.ChangeRequested)?.Cause)
+        && MatchesField((entry.Envelope.Data as PlatformEvent.ChangeRequested)?.Deltas ?? [])
+        && MatchesCommit(EventText.CommitOf(entry.Envelope.Data)?.Sha);
 
     private bool MatchesResource(ResourceKey key) =>
         (Resource is null || Resource == key) && (Namespace is null || Namespace == key.Namespace);
+
+    /// <summary>Drift and manual changes also name the active commit, whose author did not make them.</summary>
+    private bool MatchesAuthor(CauseData? cause)
+    {
+        if (Author is null)
+            return true;
+
+        IEnumerable<string?> authors = cause switch
+        {
+            null => [],
+            { Kind: "commit", IsHandApplied: false } => cause.IsCausedByCommit ? [cause.Commit.Author] : [],
+            _ => cause.Managers,
+        };
+        return authors.Any(author => author?.Contains(Author, StringComparison.OrdinalIgnoreCase) == true);
+    }
+
+    private bool MatchesField(ImmutableArray<FieldDelta> deltas) =>
+        Field is null || deltas.Any(delta => delta?.Path?.Contains(Field, StringComparison.OrdinalIgnoreCase) == true);
 
     private bool MatchesCommit(string? sha) =>
         Commit is null || sha?.StartsWith(Commit, StringComparison.OrdinalIgnoreCase) == true;

@@ -16,6 +16,9 @@ public sealed record ChangeFilter
     /// <summary>A prefix of the SHA of the commit that caused the change.</summary>
     public string? Commit { get; init; }
 
+    /// <summary>A part of the path of a changed field, in any case.</summary>
+    public string? Field { get; init; }
+
     /// <summary>A prefix of the change id.</summary>
     public string? Id { get; init; }
 

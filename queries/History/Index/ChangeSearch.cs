@@ -46,7 +46,12 @@ internal sealed class ChangeSearch(AuditStore store, Viewer viewer)
         var visible = store.VisibleResources(viewer);
         var resources = SearchMasks.Narrow(_table, visible, filter.Resource, filter.Namespace, filter.Text);
         var commits = filter.Commit is { } sha ? SearchMasks.Commits(_table, sha) : null;
-        var origins = filter.Cause is { } cause ? _table.Origins.Mask(origin => origin.Cause == cause) : null;
+        var origins = (filter.Cause ?? filter.Field) is null
+            ? null
+            : _table.Origins.Mask(origin =>
+                (filter.Cause ?? origin.Cause) == origin.Cause
+                && origin.Fields.Contains(filter.Field ?? "", StringComparison.OrdinalIgnoreCase)
+            );
         var states = filter.States.IsEmpty ? -1 : filter.States.Aggregate(0, (bits, state) => bits | 1 << (int)state);
         // The numbers of the changes are in the order of arrival, which depends on the partitions.
         for (var i = _table.EventsByTime.Count - 1; i >= 0; i--)

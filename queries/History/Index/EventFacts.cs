@@ -40,13 +40,18 @@ internal sealed record CommitFacts(ResourceKey Source, string Sha, string Author
 
 /// <summary>The searchable fields of a change, which its request or its block provides. Immutable.</summary>
 /// <param name="Cause"><c>commit</c>, <c>kubectl</c>, <c>drift</c> or <c>automatic</c>.</param>
-internal sealed record ChangeOrigin(ChangeOperation Operation, RiskClass Risk, string Cause);
+internal sealed record ChangeOrigin(ChangeOperation Operation, RiskClass Risk, string Cause)
+{
+    /// <summary>The paths of the first changed fields, one per line. Most changes share a few such lists.</summary>
+    public string Fields { get; init; } = "";
+}
 
 /// <summary>The fields of a record that the index keeps in memory. Text is truncated. Immutable.</summary>
 /// <param name="Resource">Null for a record that is not an event.</param>
 internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, ResourceKey? Resource)
 {
     private const int MaxTextLength = 200;
+    private const int MaxFieldsLength = 1_000;
 
     /// <summary>A Kubernetes name has at most 253 characters.</summary>
     private const int MaxKeyLength = 500;
@@ -112,7 +117,9 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
         {
             PlatformEvent.RevisionObserved revision => facts.CausedBy(revision.Commit),
             PlatformEvent.RevisionRejected revision => facts.CausedBy(revision.Commit),
-            PlatformEvent.ChangeRequested change => facts.Originating(change.Operation, change.Cause, change.Effects),
+            PlatformEvent.ChangeRequested change => facts
+                .Originating(change.Operation, change.Cause, change.Effects)
+                .Editing(change.Deltas),
             PlatformEvent.ChangeBlocked change => facts.Originating(change.Operation, change.Cause, change.Effects),
             PlatformEvent.DriftDetected { IsUndeclared: true } => facts with { ChangeId = null },
             PlatformEvent.DriftDetected drift => facts with { Person = Join(drift.Managers) },
@@ -151,6 +158,15 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
         {
             Person = author.Length == 0 ? null : author,
             Commit = new CommitFacts(commit.Source, Truncate(commit.Sha), author, subject),
+        };
+    }
+
+    private EventFacts Editing(ImmutableArray<FieldDelta> deltas)
+    {
+        var fields = string.Join('\n', deltas.Select(delta => delta?.Path));
+        return this with
+        {
+            Origin = Origin! with { Fields = fields.Length > MaxFieldsLength ? fields[..MaxFieldsLength] : fields },
         };
     }
 

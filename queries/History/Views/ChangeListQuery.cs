@@ -26,7 +26,14 @@ public sealed class ChangeListQuery(AuditIndex index)
     /// <summary>The values of the cause filter.</summary>
     public static ImmutableArray<string> Causes { get; } = ["commit", "kubectl", "drift", "automatic"];
 
-    public ChangeListView Run(Viewer viewer, ListRequest list, string? resource, string? state, string? cause)
+    public ChangeListView Run(
+        Viewer viewer,
+        ListRequest list,
+        string? resource,
+        string? state,
+        string? cause,
+        string? field = null
+    )
     {
         if (cause is not null && !Causes.Contains(cause, StringComparer.Ordinal))
             throw QueryParameters.NotOneOf(nameof(cause), cause, Causes);
@@ -38,6 +45,7 @@ public sealed class ChangeListQuery(AuditIndex index)
             Resource = QueryParameters.ParseResource(nameof(resource), resource),
             States = ParseStates(state),
             Cause = cause,
+            Field = field,
         };
         var changes = QueryParameters.PageOf(list, (skip, take) => index.Changes(viewer, filter, skip, take));
         return new ChangeListView(changes, filter.Resource, index.NamespacesFor(viewer), status);

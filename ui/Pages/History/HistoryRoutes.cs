@@ -36,7 +36,8 @@ internal static class HistoryRoutes
                 request.List,
                 request.Query("resource"),
                 request.Query("state"),
-                request.Query("cause")
+                request.Query("cause"),
+                request.Query("field")
             )
         );
         routes.MapView<ChangePage, ChangeQuery, ChangeView>("/changes/{id}", (query, request) =>
