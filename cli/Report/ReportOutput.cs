@@ -1,0 +1,137 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Queries.Usage;
+
+namespace GitOpsKafka.Cli.Report;
+
+/// <summary>Formats usage reports as tables or as CSV. Pure.</summary>
+internal static class ReportOutput
+{
+    private const string Unknown = "unknown";
+    private const string NotSet = "-";
+
+    public static string TeamsAsCsv(IEnumerable<ClusterUsage> clusters) =>
+        Csv.Write(
+            [
+                "cluster",
+                "team",
+                "topics",
+                "partitions",
+                "maxPartitions",
+                "bytes",
+                "reservedBytes",
+                "budgetBytes",
+                "recordsPerSecond",
+                "unusedTopics",
+            ],
+            from usage in clusters
+            from team in usage.Teams
+            select new object?[]
+            {
+                usage.Cluster,
+                team.Team,
+                team.Topics,
+                team.Partitions,
+                team.MaxPartitions,
+                team.Bytes,
+                team.ReservedBytes,
+                team.BudgetBytes,
+                team.RecordsPerSecond,
+                team.UnusedTopics,
+            }
+        );
+
+    public static string TopicsAsCsv(IEnumerable<ClusterUsage> clusters) =>
+        Csv.Write(
+            ["cluster", "topic", "team", "owner", "type", "activity", "partitions", "bytes", "recordsPerSecond"],
+            from usage in clusters
+            from topic in usage.Topics
+            select new object?[]
+            {
+                usage.Cluster,
+                topic.Topic,
+                topic.Team,
+                topic.Owner,
+                topic.Type,
+                topic.Activity,
+                topic.Partitions,
+                topic.Bytes,
+                topic.RecordsPerSecond,
+            }
+        );
+
+    /// <param name="listsAllTopics">Whether to list every topic instead of only the unused ones.</param>
+    public static IEnumerable<StyledLine> Tables(ClusterUsage usage, bool listsAllTopics)
+    {
+        var teams = usage.Teams.Select(team =>
+            Row(
+                team.Team,
+                Count(team.Topics),
+                Count(team.Partitions),
+                Count(team.MaxPartitions, NotSet),
+                Bytes(team.Bytes),
+                Bytes(team.ReservedBytes, NotSet),
+                Bytes(team.BudgetBytes, NotSet),
+                Rate(team.RecordsPerSecond),
+                Count(team.UnusedTopics)
+            )
+        );
+        var shared = usage
+            .Budgets.Where(budget => budget.Team is null)
+            .Select(budget =>
+                StyledLine.Plain(
+                    $"policy {budget.Policy}: all teams reserve {Bytes(budget.ReservedBytes)} of "
+                        + $"{Bytes(budget.BudgetBytes)}"
+                )
+            );
+        var topics = usage
+            .Topics.Where(topic => listsAllTopics || topic.Activity == TopicUsage.Unused)
+            .Select(topic =>
+                Row(
+                    topic.Topic,
+                    topic.Team,
+                    topic.Owner ?? NotSet,
+                    topic.Type,
+                    topic.Activity,
+                    Count(topic.Partitions),
+                    Bytes(topic.Bytes),
+                    Rate(topic.RecordsPerSecond)
+                )
+            )
+            .ToList();
+        return
+        [
+            StyledLine.Of((usage.Cluster.ToString(), Tone.Strong)),
+            .. new TextTable(
+                "team",
+                "topics",
+                "partitions",
+                "limit",
+                "storage",
+                "reserved",
+                "budget",
+                "records/s",
+                "unused"
+            ).Lines([.. teams]),
+            .. shared,
+            .. topics.Count == 0
+                ? []
+                : new TextTable("topic", "team", "owner", "type", "activity", "partitions", "storage", "records/s")
+                    .Lines(topics)
+                    .Prepend(StyledLine.Empty),
+        ];
+    }
+
+    private static ImmutableArray<StyledText> Row(params string[] cells) =>
+        [.. cells.Select(cell => new StyledText(cell, Tone.Plain))];
+
+    private static string Count(int? count, string absent = Unknown) =>
+        count?.ToString(CultureInfo.InvariantCulture) ?? absent;
+
+    private static string Bytes(long? bytes, string absent = Unknown) =>
+        bytes is null ? absent : GitOpsKafka.Ui.Format.Bytes(bytes);
+
+    private static string Rate(double? rate) =>
+        rate is > 0 and < 0.01 ? "<0.01" : rate?.ToString("0.##", CultureInfo.InvariantCulture) ?? Unknown;
+}
