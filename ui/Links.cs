@@ -13,6 +13,7 @@ public static class Links
     public const string Overview = "/";
     public const string Attention = "/attention";
     public const string Search = "/search";
+    public const string Clusters = "/clusters";
     public const string Topics = "/topics";
     public const string Users = "/users";
     public const string Groups = "/groups";
@@ -20,6 +21,9 @@ public static class Links
     public const string Schemas = "/schemas";
     public const string Backups = "/backups";
     public const string Restores = "/restores";
+    public const string Usage = "/usage";
+    public const string NewTopic = "/new/topic";
+    public const string Access = "/new/access";
     public const string Commits = "/commits";
     public const string Changes = "/changes";
     public const string Audit = "/audit";
@@ -29,7 +33,7 @@ public static class Links
     public static string Resource(ResourceKey key) =>
         key.Kind switch
         {
-            "KafkaCluster" or "ExternalKafkaCluster" => Path("/clusters", key.Namespace, key.Name),
+            "KafkaCluster" or "ExternalKafkaCluster" => Path(Clusters, key.Namespace, key.Name),
             "KafkaTopic" => Path(Topics, key.Namespace, key.Name),
             "KafkaUser" => Path(Users, key.Namespace, key.Name),
             "KafkaConnector" => Path(Connectors, key.Namespace, key.Name),
@@ -63,6 +67,10 @@ public static class Links
     /// <summary>Returns the page of a consumer group. The id is a parameter, because it can be any text.</summary>
     public static string Group(ResourceKey cluster, string group) =>
         With(Path(Groups, cluster.Namespace, cluster.Name), ("group", group));
+
+    /// <summary>Returns the form for access to a topic.</summary>
+    public static string NewAccess(ResourceKey topic, string? name) =>
+        With(Access, ("target", topic.Namespace), ("topics", name));
 
     public static string Commit(string sha) => Path(Commits, sha);
 

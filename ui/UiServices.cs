@@ -4,6 +4,7 @@ using GitOpsKafka.Ui.Live;
 using GitOpsKafka.Ui.Pages.History;
 using GitOpsKafka.Ui.Pages.Overview;
 using GitOpsKafka.Ui.Pages.Resources;
+using GitOpsKafka.Ui.Pages.SelfService;
 using GitOpsKafka.Ui.Views;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
@@ -29,6 +30,7 @@ public static class UiServices
         services.AddSingleton<ViewResponder>();
         services.AddOverviewPages();
         services.AddResourcePages();
+        services.AddSelfServicePages();
         services.AddHistoryPages();
         return services;
     }
@@ -42,6 +44,7 @@ public static class UiServices
         views.MapGet(Links.Live, routes.ServiceProvider.GetRequiredService<LiveStream>().RunAsync);
         views.MapOverviewPages();
         views.MapResourcePages();
+        views.MapSelfServicePages();
         views.MapHistoryPages();
         views.MapNotFound();
         return views;

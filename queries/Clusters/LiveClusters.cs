@@ -1,6 +1,8 @@
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Live;
 using GitOpsKafka.Queries.Resources;
 
 namespace GitOpsKafka.Queries.Clusters;
@@ -24,4 +26,22 @@ public static class LiveClusters
             .FirstOrDefault(entry => entry is not null)
             ?.Key
         ?? key;
+
+    /// <summary>Reports new data from Kafka to the viewers of a cluster and to those of its tenants.</summary>
+    public static void PublishCluster(this LiveUpdates updates, ResourceEntry cluster)
+    {
+        updates.Publish(cluster.Key.Kind, cluster.Key.Namespace);
+        if (cluster.Resource is not { } resource)
+            return;
+
+        var tenants = ((IMultiTenantKind)ResourceKinds.Of(resource)).TenantsOf(resource) ?? [];
+        var kinds = ResourceKinds.All.Where(kind =>
+            kind.Parent is { AcceptsNamespace: true } parent && parent.Kinds.Contains(cluster.Key.Kind)
+        );
+        foreach (var kind in kinds)
+        {
+            foreach (var @namespace in tenants.SelectMany(tenant => tenant.Namespaces))
+                updates.Publish(kind.Name, @namespace);
+        }
+    }
 }

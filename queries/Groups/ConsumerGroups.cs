@@ -9,12 +9,13 @@ using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Queries.Groups;
 
 /// <summary>
 /// Runs the lag poller for the console, and keeps the recent lag of each group. The groups of a cluster are visible to
-/// the viewers who may read its resource. Thread-safe, but only one <see cref="RunAsync"/> may run at a time.
+/// the viewers who may read its resource, and to its tenants within their grants. Thread-safe, but only one <see cref="RunAsync"/> may run at a time.
 /// </summary>
 public sealed class ConsumerGroups(
     LiveResources resources,
@@ -31,15 +32,21 @@ public sealed class ConsumerGroups(
     private volatile Dictionary<ResourceKey, LagSettings> _settings = [];
 
     /// <returns>Null if the cluster has not been polled, or the viewer may not read it.</returns>
-    public LagSnapshot? SnapshotOf(Viewer viewer, ResourceKey cluster) =>
-        viewer.CanRead(cluster) && _clusters.TryGetValue(cluster, out var polled) ? polled.Snapshot : null;
+    public LagSnapshot? SnapshotOf(Viewer viewer, ResourceKey cluster)
+    {
+        if (!_clusters.TryGetValue(cluster, out var polled))
+            return null;
+        return viewer.CanRead(cluster)
+            ? polled.Snapshot
+            : ClusterScope.Of(resources, viewer, cluster)?.Narrow(polled.Snapshot);
+    }
 
     /// <summary>Like the other overload, but also null if the lag in the topic is not measured.</summary>
     public LagSnapshot? SnapshotOf(Viewer viewer, ResourceKey cluster, string topic) =>
-        viewer.CanRead(cluster)
+        (viewer.CanRead(cluster) || ClusterScope.Of(resources, viewer, cluster)?.HasTopic(topic) == true)
         && _clusters.TryGetValue(cluster, out var polled)
         && polled.Settings.Topics.Matches(topic)
-            ? polled.Snapshot
+            ? SnapshotOf(viewer, cluster)
             : null;
 
     /// <summary>Returns why the groups of a cluster are missing or outdated, or null if they are current.</summary>
@@ -47,7 +54,8 @@ public sealed class ConsumerGroups(
     {
         const string Subject = "Consumer groups";
         var source = $"{Subject} of {cluster.Namespace}/{cluster.Name}";
-        if (resources.Find(viewer, cluster)?.Resource is IMonitoredCluster live && live.ConsumerLag() is null)
+        var scope = ClusterScope.Of(resources, viewer, cluster);
+        if (scope?.Cluster.Resource is IMonitoredCluster live && live.ConsumerLag() is null)
         {
             return new DataSourceProblem(source, "Consumer lag is not measured for this cluster.")
             {
@@ -58,9 +66,10 @@ public sealed class ConsumerGroups(
         var snapshot = SnapshotOf(viewer, cluster);
         if (snapshot is { IsStale: false, Problem: { } problem })
             return new DataSourceProblem(source, $"The list may be incomplete: {problem.TrimEnd('.')}.");
-        var error = snapshot is null ? kafka.StateOf(viewer, cluster).Layout.Error : snapshot.Problem;
+        var error = snapshot is null ? kafka.StateOf(Viewer.Unrestricted, cluster).Layout.Error : snapshot.Problem;
         var polled = new Polled<LagSnapshot>(snapshot, snapshot?.ObservedAt, error);
-        return kafka.ProblemOf(viewer, cluster, Subject, polled) ?? DescribeSelection(cluster, source);
+        return kafka.ProblemOf(viewer, cluster, Subject, polled, isGranted: scope is not null)
+            ?? DescribeSelection(cluster, snapshot, source);
     }
 
     /// <summary>Polls until it is canceled.</summary>
@@ -77,8 +86,12 @@ public sealed class ConsumerGroups(
         }
     }
 
+    /// <summary>Returns the history of all groups. Read only those that <see cref="SnapshotOf(Viewer, ResourceKey)"/> has.</summary>
     internal LagHistory HistoryOf(Viewer viewer, ResourceKey cluster) =>
-        viewer.CanRead(cluster) && _clusters.TryGetValue(cluster, out var polled) ? polled.History : LagHistory.Empty;
+        (viewer.CanRead(cluster) || ClusterScope.Of(resources, viewer, cluster) is not null)
+        && _clusters.TryGetValue(cluster, out var polled)
+            ? polled.History
+            : LagHistory.Empty;
 
     internal void Record(ResourceKey cluster, LagSnapshot snapshot, LagSettings settings)
     {
@@ -112,14 +125,15 @@ public sealed class ConsumerGroups(
             Record(cluster, snapshot, settings);
         else
             _clusters.TryRemove(cluster, out _);
-        updates.Publish(cluster.Kind, cluster.Namespace);
+        if (resources.Find(Viewer.Unrestricted, cluster) is { } entry)
+            updates.PublishCluster(entry);
     }
 
-    private DataSourceProblem? DescribeSelection(ResourceKey cluster, string source)
+    private DataSourceProblem? DescribeSelection(ResourceKey cluster, LagSnapshot? visible, string source)
     {
         if (!_clusters.TryGetValue(cluster, out var polled))
             return null;
-        if (!polled.Snapshot.Denied.IsEmpty)
+        if (visible is { Denied.IsEmpty: false })
         {
             return new DataSourceProblem(source, "Kafka denies access to some groups, so other consumers may exist.")
             {

@@ -4,10 +4,11 @@ using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Queries.Groups;
 
-/// <summary>Lists the consumer groups of the clusters that a viewer may read. Thread-safe.</summary>
+/// <summary>Lists the consumer groups that a viewer may see. Thread-safe.</summary>
 public sealed class GroupListQuery(LiveResources resources, ConsumerGroups groups)
 {
     private static readonly SortOrder DefaultOrder = new("lag", IsDescending: true);
@@ -29,7 +30,7 @@ public sealed class GroupListQuery(LiveResources resources, ConsumerGroups group
     /// <exception cref="InvalidQueryException">The list has no such column.</exception>
     public GroupList Run(Viewer viewer, ListRequest request, ResourceFilter filter)
     {
-        var clusters = resources.ListClusters(viewer).Select(entry => entry.Key).ToList();
+        var clusters = resources.ScopesOf(viewer).Select(scope => scope.Cluster.Key).ToList();
         var selected = clusters.FindAll(cluster =>
             request.MatchesNamespace(cluster.Namespace) && (filter.Parent is null || filter.Parent == cluster.Name)
         );

@@ -6,6 +6,7 @@ using GitOpsKafka.Queries.Charts;
 using GitOpsKafka.Queries.Clusters;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Queries.Groups;
 
@@ -23,7 +24,7 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
     };
 
     /// <param name="partitions">The order and the page of the partitions.</param>
-    /// <returns>Null if the group does not exist, or the viewer may not read its cluster.</returns>
+    /// <returns>Null if the group does not exist, or the viewer may not see it.</returns>
     /// <exception cref="InvalidQueryException">The partitions have no such column.</exception>
     public GroupView? Run(
         Viewer viewer,
@@ -34,13 +35,17 @@ public sealed class GroupQuery(LiveResources resources, ConsumerGroups groups)
         int memberPage = 1
     )
     {
-        cluster = resources.ResolveCluster(viewer, cluster);
-        if (!viewer.CanRead(cluster))
-            return null;
-        if (resources.Find(viewer, cluster) is null)
-            return resources.ProblemOf(LiveClusters.KindNames) is { } unknown
+        var scope = LiveClusters
+            .KindNames.Select(kind =>
+                ClusterScope.Of(resources, viewer, ResourceKey.Of(kind, cluster.Namespace, cluster.Name))
+            )
+            .FirstOrDefault(found => found?.HasGroup(id) == true);
+        if (scope is null)
+            return viewer.CanRead(cluster) && resources.ProblemOf(LiveClusters.KindNames) is { } unknown
                 ? new(cluster, id, [unknown], null)
                 : null;
+
+        cluster = scope.Cluster.Key;
         var problem = groups.ProblemOf(viewer, cluster);
         var snapshot = groups.SnapshotOf(viewer, cluster);
         if (snapshot?.Groups.GetValueOrDefault(id) is not { } lag)

@@ -46,15 +46,29 @@ public sealed class KafkaStatePoller(
 
     /// <summary>Returns why a part of a cluster's state is missing or outdated, or null if it is current.</summary>
     /// <param name="subject">The part, such as <c>Partitions</c>.</param>
-    public DataSourceProblem? ProblemOf<T>(Viewer viewer, ResourceKey cluster, string subject, Polled<T> part)
+    /// <param name="isGranted">Whether the viewer may see the part as a tenant of the cluster.</param>
+    public DataSourceProblem? ProblemOf<T>(
+        Viewer viewer,
+        ResourceKey cluster,
+        string subject,
+        Polled<T> part,
+        bool isGranted = false
+    )
         where T : class
     {
         var source = $"{subject} of {cluster.Namespace}/{cluster.Name}";
-        if (!viewer.CanRead(cluster))
+        if (!viewer.CanRead(cluster) && !isGranted)
         {
-            var denial = $"Data from Kafka requires permission to read the {cluster.Kind}.";
+            var denial = $"Data from Kafka requires permission to read the {cluster.Kind}, or a grant for this name.";
             return new DataSourceProblem(source, denial) { Level = StatusLevel.Neutral };
         }
+        // The text of a failure can name the topics and users of other tenants.
+        if (part.Error is not null && !viewer.CanRead(cluster))
+            return new DataSourceProblem(source, "The console cannot read them from Kafka.")
+            {
+                LastUpdatedAt = part.ObservedAt,
+            };
+
         if (part.Error is { } error)
         {
             return new DataSourceProblem(source, $"The console cannot read them from Kafka: {error.TrimEnd('.')}.")
@@ -67,7 +81,7 @@ public sealed class KafkaStatePoller(
         }
         if (part.Value is not null)
             return null;
-        var isPolled = resources.Find(viewer, cluster) is not null;
+        var isPolled = isGranted || resources.Find(viewer, cluster) is not null;
         var message = isPolled ? "Waiting for the first response from Kafka." : $"The {cluster.Kind} was not found.";
         return new DataSourceProblem(source, message) { Level = StatusLevel.Neutral };
     }
@@ -128,7 +142,7 @@ public sealed class KafkaStatePoller(
         {
             // After an unexpected failure, the cluster backs off too, so that it does not keep the others from running.
             polled.Finish(state, startedAt, time.GetUtcNow());
-            updates.Publish(entry.Key.Kind, entry.Key.Namespace);
+            updates.PublishCluster(entry);
         }
     }
 }

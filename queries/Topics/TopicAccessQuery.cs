@@ -21,18 +21,22 @@ public sealed class TopicAccessQuery(LiveResources resources, KafkaStatePoller k
 
     public TopicAccess Run(Viewer viewer, ResourceKey clusterKey, string topic, int page = 1)
     {
-        var cluster = resources.Find(viewer, clusterKey)?.Resource as KafkaCluster;
+        var scope = ClusterScope.Of(resources, viewer, clusterKey) is { } found && found.HasTopic(topic) ? found : null;
+        var cluster = scope?.Cluster.Resource as KafkaCluster;
         var users = resources.ChildrenOf<KafkaUser>(viewer, clusterKey).ToList();
-        var live = kafka.StateOf(viewer, clusterKey).Users;
+        var live = kafka.StateOf(scope is null ? viewer : Viewer.Unrestricted, clusterKey).Users;
         var authorizer = new TopicAuthorizer(topic, live.Value is null ? AclsOf(users) : AclsOf(live.Value));
         var source = live.Value is null ? AclSource.Manifests : AclSource.Kafka;
         var mode = ModeOf(cluster, authorizer, source);
-        var omitsUsers = !viewer.CanRead(KafkaUser.KindName, clusterKey.Namespace);
-        var superUsers = cluster?.Spec.Authorization?.SuperUsers ?? [];
+        var isTenant = scope is { IsWhole: false };
+        var omitsUsers = isTenant || !viewer.CanRead(KafkaUser.KindName, clusterKey.Namespace);
+        var superUsers = isTenant ? [] : cluster?.Spec.Authorization?.SuperUsers ?? [];
         List<string> names =
         [
             .. authorizer
-                .Principals.Where(name => !omitsUsers || name == AclBinding.Wildcard)
+                .Principals.Where(name =>
+                    !omitsUsers || name == AclBinding.Wildcard || (isTenant && scope!.HasUser(name))
+                )
                 .Union(superUsers, StringComparer.Ordinal)
                 .OrderBy(name => name != AclBinding.Wildcard)
                 .ThenBy(name => name, StringComparer.Ordinal),

@@ -20,7 +20,11 @@ public sealed record TopicDetails(
     ImmutableArray<ConfigEntry> Config,
     bool HasLiveConfig,
     ImmutableArray<ResourceKey>? Backups
-);
+)
+{
+    /// <summary>The settings of a client; null if the viewer may see nothing of the cluster.</summary>
+    public ConnectView? Connect { get; init; }
+}
 
 /// <param name="Leader">Null while the partition has no leader.</param>
 /// <param name="Bytes">The size of the largest replica; null if it is unknown.</param>
@@ -36,4 +40,7 @@ public sealed record PartitionRow(
 
 /// <summary>Selects the rows of the lists on the page of a topic.</summary>
 /// <param name="Groups">The order and the page of the consumer groups.</param>
-public sealed record TopicRequest(ListRequest Groups, int PartitionPage = 1, int AccessPage = 1);
+public sealed record TopicRequest(ListRequest Groups, int PartitionPage = 1, int AccessPage = 1)
+{
+    public ClientChoice Client { get; init; } = new();
+}

@@ -11,6 +11,8 @@ namespace GitOpsKafka.Queries.Topics;
 public sealed class TopicListQuery(LiveResources resources, KafkaStatePoller kafka, ConsumerGroups groups)
     : ResourceListQuery<KafkaTopic, TopicColumns>(resources, KafkaTopic.KindName)
 {
+    private readonly LiveResources _resources = resources;
+
     protected override IReadOnlyDictionary<string, Func<TopicColumns, IComparable?>> SortKeys { get; } =
         new Dictionary<string, Func<TopicColumns, IComparable?>>
         {
@@ -26,7 +28,7 @@ public sealed class TopicListQuery(LiveResources resources, KafkaStatePoller kaf
         entry.Parent is { } cluster
             ? TopicColumns.Of(
                 resource,
-                kafka.StateOf(viewer, cluster),
+                kafka.StateOf(ReaderOf(viewer, cluster, resource.TopicName), cluster),
                 groups.SnapshotOf(viewer, cluster, resource.TopicName)
             )
             : TopicColumns.Of(resource, ClusterState.Unknown, null);
@@ -35,6 +37,13 @@ public sealed class TopicListQuery(LiveResources resources, KafkaStatePoller kaf
 
     protected override IEnumerable<DataSourceProblem?> ProblemsOf(Viewer viewer, IEnumerable<ResourceKey> parents) =>
         from cluster in parents
-        select kafka.ProblemOf(viewer, cluster, "Topic sizes", kafka.StateOf(viewer, cluster).Disks)
-            ?? groups.ProblemOf(viewer, cluster);
+        let isGranted = ClusterScope.Of(_resources, viewer, cluster) is not null
+        let disks = kafka.StateOf(isGranted ? Viewer.Unrestricted : viewer, cluster).Disks
+        select kafka.ProblemOf(viewer, cluster, "Topic sizes", disks, isGranted) ?? groups.ProblemOf(viewer, cluster);
+
+    /// <summary>A row has only the figures of its own topic, so a grant for that topic is enough.</summary>
+    private Viewer ReaderOf(Viewer viewer, ResourceKey cluster, string topic) =>
+        !viewer.CanRead(cluster) && ClusterScope.Of(_resources, viewer, cluster)?.HasTopic(topic) == true
+            ? Viewer.Unrestricted
+            : viewer;
 }

@@ -68,32 +68,42 @@ public sealed class TopicQuery(
     {
         var cluster = topic.ClusterKey;
         var name = topic.TopicName;
-        var state = kafka.Watch(viewer, cluster, name);
+        var scope = ClusterScope.Of(resources, viewer, cluster);
+        var isGranted = scope?.HasTopic(name) == true;
+
+        // The page shows only the parts of the state that belong to this topic.
+        var state = kafka.Watch(isGranted ? Viewer.Unrestricted : viewer, cluster, name);
         var liveConfig = state.ViewedTopics.Value?.GetValueOrDefault(name)?.Config;
         return new TopicDetails(
             TopicColumns.Of(topic, state, groups.SnapshotOf(viewer, cluster, name)),
-            [.. ProblemsOf(viewer, cluster, state).OfType<DataSourceProblem>()],
+            [.. ProblemsOf(viewer, cluster, state, isGranted).OfType<DataSourceProblem>()],
             _access.Run(viewer, cluster, name, request.AccessPage),
             _groups.OfTopic(viewer, cluster, name, request.Groups with { PageSize = PageSize }),
             PartitionsOf(name, state, request.PartitionPage),
             ConfigEntry.Of(topic.Spec.Config, liveConfig),
             HasLiveConfig: liveConfig is not null,
             BackupsOf(viewer, topic)
-        );
+        )
+        {
+            Connect = ConnectQuery.ForTopic(resources, viewer, topic, request.Client),
+        };
     }
 
     /// <summary>If Kafka is unavailable, one problem stands for all parts.</summary>
-    private DataSourceProblem?[] ProblemsOf(Viewer viewer, ResourceKey cluster, ClusterState state)
+    private DataSourceProblem?[] ProblemsOf(Viewer viewer, ResourceKey cluster, ClusterState state, bool isGranted)
     {
-        if (kafka.ProblemOf(viewer, cluster, "Partitions, ACLs and consumer groups", state.Layout) is { } unavailable)
+        if (
+            kafka.ProblemOf(viewer, cluster, "Partitions, ACLs and consumer groups", state.Layout, isGranted) is
+            { } unavailable
+        )
             return [unavailable];
         return
         [
-            kafka.ProblemOf(viewer, cluster, "Topic sizes", state.Disks),
-            kafka.ProblemOf(viewer, cluster, "ACLs", state.Users),
+            kafka.ProblemOf(viewer, cluster, "Topic sizes", state.Disks, isGranted),
+            kafka.ProblemOf(viewer, cluster, "ACLs", state.Users, isGranted),
             state.ViewedTopics.Error is null
                 ? null
-                : kafka.ProblemOf(viewer, cluster, "Topic settings", state.ViewedTopics),
+                : kafka.ProblemOf(viewer, cluster, "Topic settings", state.ViewedTopics, isGranted),
             groups.ProblemOf(viewer, cluster),
         ];
     }

@@ -8,6 +8,7 @@ using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Queries.Users;
 
@@ -15,8 +16,8 @@ namespace GitOpsKafka.Queries.Users;
 public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, KafkaStatePoller kafka)
 {
     /// <returns>Null if the user does not exist or the viewer may not read it.</returns>
-    public ResourceView<UserDetails>? Run(Viewer viewer, ResourceKey key, int aclPage = 1) =>
-        views.Run<KafkaUser, UserDetails>(viewer, key, (user, _) => Describe(viewer, user, aclPage));
+    public ResourceView<UserDetails>? Run(Viewer viewer, ResourceKey key, int aclPage = 1, string? listener = null) =>
+        views.Run<KafkaUser, UserDetails>(viewer, key, (user, _) => Describe(viewer, user, aclPage, listener));
 
     /// <param name="live">Null if the ACLs in Kafka are unknown.</param>
     private static List<AclRow> Compare(KafkaUser user, ImmutableHashSet<AclBinding>? live)
@@ -37,16 +38,20 @@ public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, 
         ];
     }
 
-    private UserDetails Describe(Viewer viewer, KafkaUser user, int aclPage)
+    private UserDetails Describe(Viewer viewer, KafkaUser user, int aclPage, string? listener)
     {
-        var cluster = resources.Find(viewer, user.ClusterKey)?.Resource as KafkaCluster;
-        var polled = kafka.Watch(viewer, user.ClusterKey).Users;
         var activeName = RotationNames.Active(user, user.Status?.Credentials);
+        var scope =
+            ClusterScope.Of(resources, viewer, user.ClusterKey) is { } found && found.HasUser(activeName)
+                ? found
+                : null;
+        var cluster = scope?.Cluster.Resource as KafkaCluster;
+        var polled = kafka.Watch(scope is null ? viewer : Viewer.Unrestricted, user.ClusterKey).Users;
         var live = polled.Value?.GetValueOrDefault(activeName, UserView.None).Acls;
         var quotas = user.Spec.Quotas;
         return new UserDetails(
             UserColumns.Of(user),
-            kafka.ProblemOf(viewer, user.ClusterKey, "ACLs", polled),
+            kafka.ProblemOf(viewer, user.ClusterKey, "ACLs", polled, isGranted: scope is not null),
             new ListRequest { Page = aclPage }.PageOf(Compare(user, live)),
             new QuotaLimits
             {
@@ -57,10 +62,13 @@ public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, 
             }
         )
         {
+            Connect = scope is null ? null : ConnectQuery.ForUser(scope, user, listener),
             SecretName = user.Status?.Secret,
             Credentials = user.Status?.Credentials,
             HasAuthorizer = cluster is null ? null : cluster.Spec.Authorization is not null,
-            IsSuperUser = cluster?.Spec.Authorization?.SuperUsers.Contains(user.UserName, StringComparer.Ordinal),
+            IsSuperUser = scope is { IsWhole: false }
+                ? null
+                : cluster?.Spec.Authorization?.SuperUsers.Contains(user.UserName, StringComparer.Ordinal),
         };
     }
 }
@@ -73,6 +81,9 @@ public sealed record UserDetails(
     QuotaLimits Quotas
 )
 {
+    /// <summary>The settings of a client; null if the viewer may see nothing of the cluster.</summary>
+    public ConnectView? Connect { get; init; }
+
     /// <summary>The name of the Secret that holds the credential.</summary>
     public string? SecretName { get; init; }
 

@@ -5,7 +5,7 @@
 function enableInstantFilters(page) {
   let timer = 0;
   document.addEventListener("input", ({ target }) => {
-    if (!(target instanceof Element) || !target.matches('select, input[type="search"]')) return;
+    if (!(target instanceof Element) || !target.matches('select, input[type="search"], [data-instant] input')) return;
     const form = target.closest("form[data-filter]");
     if (!(form instanceof HTMLFormElement)) return;
     clearTimeout(timer);

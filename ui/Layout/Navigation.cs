@@ -10,7 +10,8 @@ internal static class Navigation
         new(
             "Platform",
             [
-                new("Overview", Links.Overview, IconName.Overview, 'o', "/clusters", "/sources"),
+                new("Overview", Links.Overview, IconName.Overview, 'o', "/sources"),
+                new("Clusters", Links.Clusters, IconName.Cluster, 'l'),
                 new("Needs attention", Links.Attention, IconName.Warning, 'n'),
             ]
         ),
@@ -23,6 +24,14 @@ internal static class Navigation
                 new("Connectors", Links.Connectors, IconName.Connector, 'k'),
                 new("Schemas", Links.Schemas, IconName.Schema, 's'),
                 new("Backups", Links.Backups, IconName.Backup, 'b', Links.Restores),
+            ]
+        ),
+        new(
+            "Teams",
+            [
+                new("Usage", Links.Usage, IconName.Progress, 'e'),
+                new("New topic", Links.NewTopic, IconName.Topic, 'w'),
+                new("New access", Links.Access, IconName.User, 'x'),
             ]
         ),
         new(

@@ -27,4 +27,11 @@ public static class ExternalClientAccess
         };
         return new ClientAccess([listener], trust, ClientsCaSecret: null);
     }
+
+    /// <summary>Returns whether the connection authenticates with a password, as <see cref="Of"/> requires.</summary>
+    public static bool HasPasswords(KafkaConnectionSpec connection) =>
+        connection.Authentication?.Type
+            is KafkaAuthenticationType.Plain
+                or KafkaAuthenticationType.ScramSha256
+                or KafkaAuthenticationType.ScramSha512;
 }

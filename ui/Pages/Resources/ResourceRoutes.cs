@@ -99,7 +99,12 @@ internal static class ResourceRoutes
         routes.MapView<TopicPage, TopicQuery, ResourceView<TopicDetails>>("/topics/{ns}/{name}", Topic);
         routes.MapView<GroupPage, GroupQuery, GroupView>("/groups/{ns}/{name}", Group);
         routes.MapView<UserPage, UserQuery, ResourceView<UserDetails>>("/users/{ns}/{name}", (query, request) =>
-            query.Run(request.Viewer, request.Resource(KafkaUser.KindName), request.PageNumber("page"))
+            query.Run(
+                request.Viewer,
+                request.Resource(KafkaUser.KindName),
+                request.PageNumber("page"),
+                request.Query("listener")
+            )
         );
         routes.MapView<ConnectorPage, ConnectorQuery, ResourceView<ConnectorDetails>>(
             "/connectors/{ns}/{name}",
@@ -139,7 +144,10 @@ internal static class ResourceRoutes
             request.List,
             request.PageNumber("partitionPage"),
             request.PageNumber("accessPage")
-        );
+        )
+        {
+            Client = new ClientChoice(request.Query("user"), request.Query("listener")),
+        };
         return query.Run(request.Viewer, request.Resource(KafkaTopic.KindName), lists);
     }
 

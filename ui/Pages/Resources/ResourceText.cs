@@ -27,6 +27,7 @@ public static class ResourceText
             "KafkaBackup" => "Backups",
             "KafkaRestore" => "Restores",
             "KafkaMirror" => "Mirrors",
+            "KafkaGroup" => "Group resources",
             _ => $"{kind}s",
         };
 

@@ -22,7 +22,7 @@ public static class UserSecrets
 
     public const string UsernameFile = "username";
 
-    private const string TrustFile = "ca.crt";
+    public const string TrustFile = "ca.crt";
 
     public static ObjectKey KeyOf(KafkaUser user) => KeyOf(user, user.Spec.Secret.Name ?? user.Metadata.Name);
 

@@ -1,0 +1,109 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Resources;
+
+namespace GitOpsKafka.Queries.Topics;
+
+/// <summary>Selects the user and the listener of a "Connect" card. Null selects the first.</summary>
+public sealed record ClientChoice(string? User = null, string? Listener = null);
+
+/// <summary>The settings with which a client connects. They contain no secret. Immutable.</summary>
+/// <param name="Listeners">The listeners that the client can use. Empty if there is none.</param>
+/// <param name="Snippets">Empty without a listener.</param>
+public sealed record ConnectView(
+    ImmutableArray<string> Listeners,
+    string? Listener,
+    ImmutableArray<ClientSnippet> Snippets
+)
+{
+    /// <summary>The user whose Secret the settings read; null if the listener needs no credential.</summary>
+    public ResourceKey? User { get; init; }
+
+    public string? Secret { get; init; }
+
+    /// <summary>For a topic, the names of the visible users that may read or write it.</summary>
+    public ImmutableArray<string> Users { get; init; } = [];
+
+    /// <summary>What the client needs besides these settings; null if nothing.</summary>
+    public string? Remark { get; init; }
+}
+
+/// <summary>Builds the "Connect" cards. A tenant learns only the addresses that its Secrets contain too.</summary>
+internal static class ConnectQuery
+{
+    private const int MaxUsers = 20;
+
+    public static ConnectView ForUser(ClusterScope scope, KafkaUser user, string? listener) =>
+        Describe(scope, user, listener, topic: null);
+
+    /// <returns>Null if the viewer may not see the topic in Kafka.</returns>
+    public static ConnectView? ForTopic(LiveResources resources, Viewer viewer, KafkaTopic topic, ClientChoice choice)
+    {
+        if (ClusterScope.Of(resources, viewer, topic.ClusterKey) is not { } scope || !scope.HasTopic(topic.TopicName))
+            return null;
+
+        var users = resources
+            .ChildrenOf<KafkaUser>(viewer, topic.ClusterKey)
+            .Where(user => user.Spec.Authentication is not null && MayUse(scope, user, topic.TopicName))
+            .OrderBy(user => user.Metadata.Namespace != topic.Metadata.Namespace)
+            .ToList();
+        var chosen = users.Find(user => user.UserName == choice.User) ?? users.FirstOrDefault();
+        return Describe(scope, chosen, choice.Listener, topic.TopicName) with
+        {
+            Users = [.. users.Take(MaxUsers).Select(user => user.UserName)],
+        };
+    }
+
+    private static bool MayUse(ClusterScope scope, KafkaUser user, string topic)
+    {
+        if (scope.Cluster.Resource is KafkaCluster { Spec.Authorization: null })
+            return true;
+
+        var authorizer = new TopicAuthorizer(topic, AclBinding.Of(user).Select(acl => (user.UserName, acl)));
+        return authorizer.AclsOf(user.UserName).Any(acl => acl.Permission == AclPermission.Allow);
+    }
+
+    private static ConnectView Describe(ClusterScope scope, KafkaUser? user, string? listener, string? topic)
+    {
+        var cluster = scope.Cluster.Resource;
+        var endpoints = (cluster is null ? [] : ClientSnippets.EndpointsOf(cluster))
+            .Where(endpoint =>
+                endpoint.Authentication is null
+                    ? topic is not null
+                    : endpoint.Authentication == user?.Spec.Authentication?.Type
+            )
+            .OrderBy(endpoint => endpoint.Authentication is null)
+            .ToList();
+        if ((endpoints.Find(endpoint => endpoint.Name == listener) ?? endpoints.FirstOrDefault()) is not { } chosen)
+            return new ConnectView([], null, []);
+
+        var hasCredential = chosen.Authentication is not null;
+        return new ConnectView(
+            [.. endpoints.Select(endpoint => endpoint.Name)],
+            chosen.Name,
+            ClientSnippets.For(chosen, topic)
+        )
+        {
+            User = hasCredential ? user!.Key : null,
+            Secret = hasCredential ? UserSecrets.KeyOf(user!).Name : null,
+            Remark = RemarkOn(chosen, cluster as KafkaCluster),
+        };
+    }
+
+    private static string? RemarkOn(ClientEndpoint endpoint, KafkaCluster? cluster)
+    {
+        if (endpoint is { IsTls: true, HasCa: false })
+            return "The client must trust the CA of the brokers. Ask the owner of the cluster if it is not a public one.";
+
+        var listener = cluster?.Spec.Listeners.FirstOrDefault(candidate => candidate.Name == endpoint.Name);
+        return listener?.External?.CertificateAndKey is null
+            ? null
+            : "This listener has its own certificate. If a public CA issued it, remove ssl.ca.location.";
+    }
+}
