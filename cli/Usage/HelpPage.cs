@@ -20,7 +20,10 @@ internal static class HelpPage
             output.WriteLine(line);
         WriteSection(output, "Usage:", Indent(UsageOf(command)));
         WriteSection(output, "Aliases:", Indent(string.Join(", ", command.Aliases)));
-        WriteSection(output, "Commands:", HelpText.Table([.. command.Subcommands.Select(CommandRow)], width));
+        foreach (
+            var (title, commands) in (command as ProgramCommand)?.Groups ?? [("Commands", [.. command.Subcommands])]
+        )
+            WriteSection(output, $"{title}:", HelpText.Table([.. commands.Select(CommandRow)], width));
         WriteSection(output, "Arguments:", HelpText.Table([.. command.Arguments.Select(ArgumentRow)], width));
         WriteSection(output, "Options:", HelpText.Table([.. OptionRows(command)], width));
         if (command is DocumentedCommand documented)

@@ -9,6 +9,9 @@ internal sealed partial class ProgramCommand(string programName, string descript
 {
     public const string StandaloneName = "gitopskafka";
 
+    /// <summary>The commands by the heading under which the help lists them.</summary>
+    public List<(string Title, Command[] Commands)> Groups { get; } = [];
+
     /// <summary>
     /// Returns the words that start the executable. kubectl runs a plugin from a file named <c>kubectl-NAME</c>. Source:
     /// https://kubernetes.io/docs/tasks/extend-kubectl/kubectl-plugins/.
@@ -22,6 +25,13 @@ internal sealed partial class ProgramCommand(string programName, string descript
 
     /// <summary>Returns the root of the tree that contains the command.</summary>
     public static ProgramCommand Of(Command command) => (ProgramCommand)CommandPath.SelfAndAncestors(command).Last();
+
+    public void AddGroup(string title, params Command[] commands)
+    {
+        Groups.Add((title, commands));
+        foreach (var command in commands)
+            Add(command);
+    }
 
     /// <summary>
     /// Replaces <c>gitopskafka</c> with the name of this program wherever it starts a shell command. Arguments, such as
