@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
@@ -11,7 +12,7 @@ namespace GitOpsKafka.Controllers.Runner;
 /// policies come from the caches: a change that passes just before a stricter policy is one that already exists.
 /// Thread-safe.
 /// </summary>
-internal sealed class PolicyGuard(WatchCaches caches, TimeProvider time)
+internal sealed class PolicyGuard(WatchCaches caches, TenantGuard tenants, TimeProvider time)
 {
     /// <summary>Checks a change before each step. It waits, because the same commit may relax the policy.</summary>
     /// <returns>The result of the step; null if the change may proceed.</returns>
@@ -24,13 +25,34 @@ internal sealed class PolicyGuard(WatchCaches caches, TimeProvider time)
         )
             return null;
 
-        await caches.WaitForSyncAsync(cancellationToken);
-        var observed = new ObservedState(caches.Observe());
+        // A change whose parent has no policies does not depend on the caches.
+        var parent = ResourceKinds.ParentOf(run.Desired.Manifest)!;
+        var observed = caches.IsSynced ? new ObservedState(caches.Observe()) : null;
+        if (observed?.Find(ResourceKinds.ObjectOf(parent)) is null)
+        {
+            var uncached = await tenants.ReadClusterAsync(parent, cancellationToken);
+            return uncached is null || AppliedPolicy.PoliciesOf(uncached).Count == 0
+                ? null
+                : new StepResult.Requeue("Progressing", $"waiting to observe the policies of {parent}");
+        }
+
         var live = run.Resource.Live ?? observed.Find(run.Resource.Key);
         return
-            PolicyChecks.CheckWrite(run.Desired, live, new LiveRelatedResources(observed), time.GetUtcNow())
+            PolicyChecks.CheckWrite(run.Desired, live, observed, new LiveRelatedResources(observed), time.GetUtcNow())
                 is { } block
             ? new StepResult.Requeue(block.Code, block.Explanation)
             : null;
     }
+
+    /// <inheritdoc cref="DataLossGuard.CheckAdoption"/>
+    public BlockReason? CheckAdoption(ChangeRun run, ImmutableArray<Effect> effects, ObservedState observed) =>
+        effects.IsEmpty || !caches.IsSynced
+            ? null
+            : DataLossGuard.CheckAdoption(
+                run.Desired.Value,
+                run.Resource.Live,
+                effects,
+                observed,
+                new LiveRelatedResources(new ObservedState(caches.Observe()))
+            );
 }

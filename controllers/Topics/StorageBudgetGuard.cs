@@ -30,7 +30,11 @@ internal sealed class StorageBudgetGuard(
     private static readonly StepResult Busy = new StepResult.Requeue(
         "StorageBudgetBusy",
         "waiting for another topic of the cluster to be checked against the storage budgets"
-    );
+    )
+    {
+        Progress = "lock",
+        IsQueued = true,
+    };
 
     /// <summary>The changes of one worker queue here instead of conflicting at the API server.</summary>
     private readonly Dictionary<ResourceKey, Task> _lastTurns = [];
@@ -41,7 +45,8 @@ internal sealed class StorageBudgetGuard(
         var topic = (KafkaTopic)run.Desired.Value;
         if (
             run.Request.Operation == ChangeOperation.Restore
-            || !PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live)
+            || !caches.IsSynced
+            || !(PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live) || PrecedesCluster(run))
             || ObserveLive().Find(topic.ClusterKey) is not { } cluster
             || StorageBudgets.Of(cluster) is not { } budgets
             || !budgets.Limit(topic)
@@ -76,7 +81,10 @@ internal sealed class StorageBudgetGuard(
             return Busy;
 
         run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
-        var live = run.Resource.Live is { } found ? ResourceJson.TryRead<KafkaTopic>(found.Json) : null;
+        var live =
+            run.Resource.Live is { } found && !PrecedesCluster(run)
+                ? ResourceJson.TryRead<KafkaTopic>(found.Json)
+                : null;
         var topic = (KafkaTopic)run.Desired.Value;
         if (StorageUsage.CheckWrite(topic, live, budgets, ObserveLive(), time.GetUtcNow()) is { } block)
         {
@@ -152,6 +160,9 @@ internal sealed class StorageBudgetGuard(
             return null;
         }
     }
+
+    private bool PrecedesCluster(ChangeRun run) =>
+        PolicyChecks.PrecedesParent(run.Resource.Live, new ObservedState(caches.Observe()));
 
     private LiveRelatedResources ObserveLive() => new(new ObservedState(caches.Observe()));
 }

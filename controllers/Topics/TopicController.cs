@@ -23,6 +23,7 @@ internal sealed class TopicController(
     TopicReplicator replicator,
     TenantPartitionGuard partitionLimit,
     StorageBudgetGuard budgets,
+    PolicyGuard adoptions,
     PolicyReader policies,
     VerifiedWriter verified,
     StatusWriter status
@@ -98,6 +99,18 @@ internal sealed class TopicController(
             var stalled = new Health.Stalled(blocked.Code, blocked.Explanation);
             await WriteStatusAsync(run, isOwned ? ViewOf(topic, observed) : null, stalled, cancellationToken);
             return new StepResult.Failed(blocked);
+        }
+
+        if (adoptions.CheckAdoption(run, effects, observed) is { } unacknowledged)
+        {
+            // Without a partition count, the next attempt is still an adoption.
+            var health = new Health.Stalled(unacknowledged.Code, unacknowledged.Explanation);
+            await status.WriteAsync(
+                run.Resource,
+                live => TopicStatus.Of(live, view: null, health, status.Now) with { Partitions = null },
+                cancellationToken
+            );
+            return new StepResult.Failed(unacknowledged);
         }
 
         if (policy.IsReadOnly)

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -36,13 +37,41 @@ public static class DataLossGuard
     internal static Rule DeletionRule<T>(Func<T, bool> losesData)
         where T : Resource =>
         Rule.Delete<T>("PO-14", Severity.Deny, Title, Why, (resource, input) =>
-            input.IsPlanned
-            || IsFromGit(resource)
-            || !losesData(resource)
-            || AcknowledgementOf(resource) == AllowsDeletion
+            input.IsPlanned || !losesData(resource) || AcknowledgementOf(resource) == AllowsDeletion
                 ? []
                 : Require(PoliciesFor(resource, input.Related), ExplainDeletion())
         );
+
+    /// <summary>
+    /// Checks the first writes to an object that already exists in a server. The planner may not have seen that object,
+    /// and it plans no writes in the mode Observe, so only the worker can rate them.
+    /// </summary>
+    /// <param name="observed">Contains the view of the server.</param>
+    /// <param name="related">The live resources.</param>
+    /// <returns>Why the effects must not be applied, or null if they may be.</returns>
+    public static BlockReason? CheckAdoption(
+        Resource resource,
+        KubeObject? live,
+        IEnumerable<Effect> effects,
+        ObservedState observed,
+        IRelatedResources related
+    )
+    {
+        if (
+            live is null
+            || LiveRelatedResources.Read(live) is not IServerObject { AdoptedName: null }
+            || !string.IsNullOrEmpty(live.Annotation(MetadataKeys.AcknowledgeDataLoss))
+            || PoliciesFor(resource, related).FirstOrDefault(found => found.Policy.Action == PolicyAction.Deny)
+                is not { } policy
+        )
+            return null;
+
+        var context = new RiskContext(observed, Revision: null) { Related = related };
+        var hazards = effects.SelectMany(effect => ResourceKinds.Of(resource).RateEffect(effect, resource, context));
+        return Hazard.Combine(hazards).LastOrDefault() is { Risk: RiskClass.DataLoss } loss
+            ? Block(policy, ExplainUpdate(loss, current: null))
+            : null;
+    }
 
     /// <summary>Returns the policies that guard a resource, including those that it declares itself.</summary>
     internal static IEnumerable<AppliedPolicy> PoliciesFor(Resource resource, IRelatedResources related) =>
@@ -69,7 +98,9 @@ public static class DataLossGuard
         return isAcknowledged ? null : Block(policy, ExplainUpdate(change.Hazards.Last(), current));
     }
 
-    /// <summary>Checks the deletion of a resource that a commit has removed. A running delay has passed the guard.</summary>
+    /// <summary>
+    /// Checks the deletion of a resource that a commit has removed. A running delay has passed the guard.
+    /// </summary>
     internal static BlockReason? CheckPruning(
         Change deletion,
         KubeObject live,
@@ -80,7 +111,7 @@ public static class DataLossGuard
         if (
             deletion.Risk != RiskClass.DataLoss
             || revision.AcknowledgedDeletions.Contains(deletion.Key)
-            || DeletionDelays.HasStarted(live)
+            || (DeletionDelays.HasStarted(live) && ReportedBlock.Of(live)!.Reason.Code != DataLossNotAcknowledged)
             || findGuard(deletion) is not { } policy
         )
             return null;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -18,22 +19,25 @@ public static class PolicyChecks
 
     /// <summary>Returns why a new manifest must not be applied, or null if it may be. Budgets are not added up.</summary>
     /// <param name="live">The live resource; null if it does not exist.</param>
+    /// <param name="observed">Must contain the kind of the resource's parent.</param>
     /// <param name="time">The time at which exceptions must be valid; null if none counts as expired.</param>
     public static BlockReason? CheckWrite(
         DesiredResource desired,
         KubeObject? live,
+        ObservedState observed,
         IRelatedResources related,
         DateTimeOffset? time
     )
     {
-        if (!IsNewManifest(desired, live))
+        var isUnchecked = PrecedesParent(live, observed);
+        if (!isUnchecked && !IsNewManifest(desired, live))
             return null;
 
         var violations = Evaluate(WithLiveMetadata(desired.Value), related, time);
         if (!violations.Exists(IsDenial))
             return null;
 
-        var applied = live is null ? null : LiveRatchet.LastApplied(live);
+        var applied = live is null || isUnchecked ? null : LiveRatchet.LastApplied(live);
         var existing = applied is null ? [] : Evaluate(WithLiveMetadata(applied), related, time);
         return ToBlock(Ratchet.DowngradeExisting(violations, existing));
 
@@ -50,6 +54,23 @@ public static class PolicyChecks
     /// <summary>Returns whether no worker has applied this manifest to the live resource yet.</summary>
     public static bool IsNewManifest(DesiredResource desired, KubeObject? live) =>
         live?.Annotation(MetadataKeys.DesiredHash) != desired.Hash;
+
+    /// <summary>
+    /// Returns whether a resource was applied before its parent existed, and has not reached its server since. No
+    /// policy was known when it was applied, so its violations do not count as existing.
+    /// </summary>
+    public static bool PrecedesParent(KubeObject? live, ObservedState observed)
+    {
+        if (live is null || LiveRelatedResources.Read(live) is not IServerObject { AdoptedName: null })
+            return false;
+
+        return ResourceKinds.ParentOf(live) is { } key
+            && observed.FindIfObserved(ResourceKinds.ObjectOf(key)) is { } parent
+            && CreationTimeOf(parent) >= CreationTimeOf(live);
+
+        static DateTimeOffset? CreationTimeOf(KubeObject found) =>
+            found.At("metadata", "creationTimestamp")?.GetDateTimeOffset();
+    }
 
     /// <summary>Returns whether a violation is one that <see cref="CheckWrite"/> reports.</summary>
     internal static bool IsDenial(Violation violation) =>

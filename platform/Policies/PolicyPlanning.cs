@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -43,8 +45,8 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
 
         var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
         var block = AppliesNewManifest(change, observed)
-            ? PolicyChecks.CheckWrite(change.Desired!, live, _committed, TimeOf(change))
-                ?? DataLossGuard.CheckUpdate(change, live, FindGuard)
+            ? PolicyChecks.CheckWrite(change.Desired!, live, observed, _committed, TimeOf(change))
+                ?? DataLossGuard.CheckUpdate(change, live ?? FindPredecessor(change), FindGuard)
             : DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard);
         return block is null ? change : change with { Blocked = block };
     }
@@ -52,6 +54,13 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     /// <summary>Returns why a resource that a commit has removed must not be deleted, or null if it may be.</summary>
     public BlockReason? CheckPruning(Change deletion) =>
         DataLossGuard.CheckPruning(deletion, observed.Find(ResourceKinds.ObjectOf(deletion.Key))!, revision, FindGuard);
+
+    /// <summary>A renamed manifest keeps the acknowledgement of an earlier change.</summary>
+    private KubeObject? FindPredecessor(Change change) =>
+        change.Risk == RiskClass.DataLoss
+        && Declarations.FindOthers(change.Desired!.Value, observed).FirstOrDefault() is { } other
+            ? observed.Find(ResourceKinds.ObjectOf(other.Key))
+            : null;
 
     /// <summary>The live policies count too, so that one commit cannot both remove the guard and lose data.</summary>
     private AppliedPolicy? FindGuard(Change change)

@@ -24,7 +24,9 @@ internal static class PolicyRule
     public static ImmutableArray<string> Ids { get; } =
     [Labels, Names, Size, Config, Backup, Budget, Quotas, Acls, Compatibility];
 
-    /// <summary>Creates a rule whose check runs once for each policy, which sets the severity of its findings.</summary>
+    /// <summary>
+    /// Creates a rule whose check runs once for each policy, which sets the severity of its findings.
+    /// </summary>
     public static Rule For<T>(
         string id,
         string title,
@@ -35,7 +37,8 @@ internal static class PolicyRule
         Rule.State<T>(id, Severity.Deny, title, why, (resource, input) =>
             from policy in AppliedPolicy.For(resource, input.Related)
             from finding in check(resource, policy, input)
-            select Attribute(finding, policy, HasException(resource, id, input.Time))
+            from attributed in Attribute(finding, policy, HasException(resource, id, input.Time))
+            select attributed
         );
 
     /// <summary>Creates the rule for the names of one kind.</summary>
@@ -66,8 +69,15 @@ internal static class PolicyRule
             .Select(entry => entry.Exception)
             .FirstOrDefault(exception => exception.Rule == id && exception.LastDay is not null);
 
-    private static Finding Attribute(Finding finding, AppliedPolicy policy, bool hasException) =>
-        hasException && !policy.Policy.AllowExceptions
-            ? policy.Attribute(finding with { Detail = $"{finding.Detail}; the policy allows no exceptions" })
-            : policy.Attribute(finding, hasException);
+    /// <summary>
+    /// The remark is separate, so that an existing violation stays the same with and without the exception.
+    /// </summary>
+    private static IEnumerable<Finding> Attribute(Finding finding, AppliedPolicy policy, bool hasException)
+    {
+        yield return policy.Attribute(finding, hasException && policy.Policy.AllowExceptions);
+        if (hasException && !policy.Policy.AllowExceptions)
+            yield return Finding
+                .Remark(finding.Path, $"policy {Print.Value(policy.Policy.Name)} allows no exceptions")
+                .AsWarning();
+    }
 }

@@ -19,7 +19,8 @@ public sealed record KafkaGroup : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
-    string? IServerObject.AdoptedName => Status?.ConfigKeys is null ? null : GroupId;
+    string? IServerObject.AdoptedName =>
+        Status is { ConfigKeys: not null } or { OffsetReset: not null } ? GroupId : null;
 
     /// <summary>The ID in Kafka: <c>spec.groupId</c>, or <c>metadata.name</c> by default.</summary>
     public string GroupId => Spec.GroupId ?? Metadata.Name;

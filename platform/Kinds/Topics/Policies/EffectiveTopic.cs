@@ -35,14 +35,17 @@ public sealed class EffectiveTopic(KafkaTopic topic, Resource cluster)
 
     /// <summary>
     /// Returns the most bytes that the topic can occupy, or null if nothing limits them. Kafka deletes a segment only
-    /// if <c>retention.bytes</c> remain afterward, so a replica can exceed that limit by one segment.
+    /// if <c>retention.bytes</c> remain afterward, so a replica can exceed that limit by one segment. The default size
+    /// does not count, because a manifest that omits the size can adopt a larger topic.
     /// </summary>
-    /// <param name="status">The size of the existing topic, which counts if the manifest omits it; null if none.</param>
+    /// <param name="status">
+    /// The size of the existing topic, which counts if the manifest omits it; null if none.
+    /// </param>
     public Int128? ReservedBytes(KafkaTopicStatus? status)
     {
         var policies = Config(CleanupPolicy.Key)?.Split(',', StringSplitOptions.TrimEntries);
-        var partitions = topic.Spec.Partitions ?? status?.Partitions ?? Partitions;
-        var replicas = topic.Spec.ReplicationFactor ?? status?.ReplicationFactor ?? ReplicationFactor;
+        var partitions = topic.Spec.Partitions ?? status?.Partitions;
+        var replicas = topic.Spec.ReplicationFactor ?? status?.ReplicationFactor;
         if (policies?.Contains("delete") != true || Number("retention.bytes") is not (>= 0 and { } retention))
             return null;
 

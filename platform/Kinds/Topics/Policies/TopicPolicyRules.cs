@@ -134,13 +134,12 @@ internal static class TopicPolicyRules
         var status = (input.Old as KafkaTopic)?.Status ?? topic.Status;
         if (effective.ReservedBytes(status) is not { } bytes)
         {
-            var external =
-                policy.Owner is KafkaCluster ? "" : ", and also segment.bytes, partitions and replicationFactor";
+            var external = policy.Owner is KafkaCluster ? "" : ", and also segment.bytes";
             yield return Finding
                 .Required(
                     Settings.Path("retention.bytes"),
-                    "a storage budget needs a limited size; set retention.bytes and a cleanup.policy that includes "
-                        + $"delete{external}"
+                    "a storage budget needs a limited size; set partitions, replicationFactor, retention.bytes and a "
+                        + $"cleanup.policy that includes delete{external}"
                 )
                 .WithHiddenValue($"{topic.Spec.Partitions}/{topic.Spec.ReplicationFactor}");
         }

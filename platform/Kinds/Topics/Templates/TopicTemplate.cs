@@ -48,7 +48,8 @@ public sealed record TopicTemplate(string Name)
             && ResourceJson.TryRead<KafkaTopic>(JsonSerializer.SerializeToElement(Render(target))) is { } topic
         )
         {
-            foreach (var policy in target.PoliciesFor(topic))
+            // The ranges come first, because a budget only fills in the defaults.
+            foreach (var policy in target.PoliciesFor(topic).OrderBy(found => found.Topics?.StorageBudget is not null))
             {
                 if (TopicPolicyRules.For(topic, policy) is { } requirements)
                     template = template.Complete(
@@ -112,12 +113,17 @@ public sealed record TopicTemplate(string Name)
                 config[key] = value;
         }
 
+        // A storage budget counts only a size that the manifest states.
+        var isBudgeted = policy.StorageBudget is not null;
         return this with
         {
             Config = config,
-            Partitions = Partitions ?? ChooseCount("partitions", policy.Partitions, defaults.Partitions),
+            Partitions = Partitions
+                ?? ChooseCount("partitions", policy.Partitions, defaults.Partitions)
+                ?? (isBudgeted ? (int?)defaults.Partitions : null),
             ReplicationFactor = ReplicationFactor
-                ?? ChooseCount("replicationFactor", policy.ReplicationFactor, defaults.ReplicationFactor),
+                ?? ChooseCount("replicationFactor", policy.ReplicationFactor, defaults.ReplicationFactor)
+                ?? (isBudgeted ? (int?)defaults.ReplicationFactor : null),
         };
 
         int? ChooseCount(string field, ValueRange? range, long? fallback) =>

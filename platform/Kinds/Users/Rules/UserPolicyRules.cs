@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 
@@ -83,6 +84,10 @@ internal static class UserPolicyRules
                 return PolicyValues.ParseBytes(declared) > limit
                     ? Finding.Invalid(path, Print.Value(declared), $"must be at most {ceiling}")
                     : null;
+
+            // An external cluster keeps a quota that the manifest omits.
+            if (policy.Owner is IExternalServer)
+                return Finding.Required(path, $"must be set to at most {ceiling}");
 
             // A default for each client ID takes precedence, and a client can use any number of IDs.
             var inherited = defaults.Where(quota => read(quota) is not null).ToList();
