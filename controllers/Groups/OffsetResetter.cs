@@ -11,6 +11,12 @@ namespace GitOpsKafka.Controllers.Groups;
 /// </summary>
 internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvider kafka, TimeProvider time)
 {
+    private const int CoordinatorLoading = 14;
+    private const int GroupAuthorizationFailed = 30;
+
+    /// <summary>After this time, a waiting change frees its slot in the worker, and the reconciler requests it again.</summary>
+    private const int MaxWaitMinutes = 30;
+
     /// <returns>Either the result of the step, or the result of the reset, or neither if there is no reset.</returns>
     public async Task<(StepResult? Step, OffsetResetStatus? Result)> AdvanceAsync(
         ChangeRun run,
@@ -43,9 +49,10 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
 
         try
         {
-            var step = record is null
-                ? await StartAsync(run, ledger, cancellationToken)
-                : await ResumeAsync(run, ledger, record, cancellationToken);
+            // An interrupted reset gets its result first, even if the manifest has another one by now.
+            var step = ledger.Records.Value.FirstOrDefault(other => other.State == ResetState.Started) is { } started
+                ? await ResumeAsync(run, ledger, started, cancellationToken)
+                : await StartAsync(run, ledger, cancellationToken);
             return (step, null);
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
@@ -69,7 +76,7 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
         var admin = kafka.For(group.ClusterKey);
         var position = await admin.DescribeGroupPositionAsync(group.GroupId, reset.ShareGroup, cancellationToken);
         if (position.HasMembers)
-            return WaitForMembers(group);
+            return WaitForMembers(run, group);
 
         var moves = (await ResetTargets.ResolveAsync(admin, reset, position, cancellationToken)).Moves;
         var previous = moves
@@ -82,7 +89,7 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
             previous.Count > 0
             && !await admin.TrySetGroupOffsetsAsync(group.GroupId, isShareGroup: false, previous, cancellationToken)
         )
-            return WaitForMembers(group);
+            return WaitForMembers(run, group);
 
         started = started with { Moves = moves };
         ledger = await WriteAsync(ledger, reset.Id, started, cancellationToken);
@@ -90,11 +97,21 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
             move => move.Id,
             move => new StoredOffset(move.To, ResetEvidence.AppliedMark(reset.Id))
         );
-        if (await admin.TrySetGroupOffsetsAsync(group.GroupId, reset.ShareGroup, targets, cancellationToken))
-            return await FinishAsync(run, ledger, started, ResetState.Applied, cancellationToken);
+        try
+        {
+            if (await admin.TrySetGroupOffsetsAsync(group.GroupId, reset.ShareGroup, targets, cancellationToken))
+                return await FinishAsync(run, ledger, started, ResetState.Applied, cancellationToken);
+        }
+        catch (ServerApiException failure)
+            when (reset.ShareGroup && failure.Code is CoordinatorLoading or GroupAuthorizationFailed)
+        {
+            // These errors precede any write, which the offsets of a share group could not show later.
+            await WriteAsync(ledger, reset.Id, record: null, cancellationToken);
+            throw;
+        }
 
         await WriteAsync(ledger, reset.Id, record: null, cancellationToken);
-        return WaitForMembers(group);
+        return WaitForMembers(run, group);
     }
 
     private async Task<StepResult> ResumeAsync(
@@ -144,25 +161,36 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
         );
     }
 
-    /// <summary>A change that is delivered again reports its reset again, because its outcome was not published.</summary>
+    /// <summary>
+    /// A change that is delivered again reports its reset again, because its outcome was not published. If a newer
+    /// change has replaced that one, it reports the offsets, which the status does not have yet.
+    /// </summary>
     private static void Audit(ChangeRun run, ResetRecord record)
     {
-        if (record.Change != run.Request.ChangeId)
+        var isOwn = record.Change == run.Request.ChangeId;
+        if (!isOwn && GroupStatus.Read(run.Resource.Live)?.OffsetReset?.Id == record.Id)
             return;
 
         var group = (KafkaGroup)run.Desired.Value;
-        if (record.State == ResetState.Applied)
+        var isCurrent = isOwn && record.Id == group.Spec.OffsetReset!.Id;
+        if (isCurrent && record.State == ResetState.Applied)
             run.RecordOnce(new GroupEffect.ResetGroupOffsets(group.GroupId, group.Spec.OffsetReset!));
 
-        var prefix = record.State == ResetState.Applied ? "" : "unconfirmed ";
+        var prefix =
+            (isCurrent ? "" : $"earlier reset {record.Id}: ")
+            + (record.State == ResetState.Applied ? "" : "unconfirmed ");
         run.CompletedSteps.AddRange([
             .. record.DescribeMoves(group.GroupId).Select(line => prefix + line).Except(run.CompletedSteps),
         ]);
     }
 
-    private static StepResult.Requeue WaitForMembers(KafkaGroup group) =>
+    private StepResult.Requeue WaitForMembers(ChangeRun run, KafkaGroup group) =>
         new(
             "GroupActive",
             $"waiting for the members of group {group.GroupId} to leave; stop its consumers until the reset is applied"
-        );
+        )
+        {
+            Progress = $"{Math.Min((int)(time.GetUtcNow() - run.StartedAt).TotalMinutes, MaxWaitMinutes)}",
+            IsQueued = true,
+        };
 }

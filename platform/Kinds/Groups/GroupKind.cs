@@ -20,7 +20,7 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
 
     public static GroupKind Instance { get; } = new();
 
-    public override ImmutableArray<string> ShortNames { get; } = ["gkg"];
+    public override ImmutableArray<string> ShortNames { get; } = ["gkgr"];
 
     public override ImmutableArray<PrinterColumn> Columns { get; } =
     [

@@ -121,7 +121,8 @@ public sealed class GetCommandTests : IDisposable
         Assert.Equal(
             "error: unknown kind deployments; valid kinds are gitsources (gkg), kafkaclusters (gkc), "
                 + "externalkafkaclusters (gkek), kafkatopics "
-                + "(gkt), kafkausers (gku), schemaregistries (gksr), externalschemaregistries (gkesr), "
+                + "(gkt), kafkausers (gku), "
+                + "kafkagroups (gkgr), schemaregistries (gksr), externalschemaregistries (gkesr), "
                 + "schemas (gks), kafkaconnects (gkco), externalkafkaconnects (gkec), "
                 + "kafkaconnectors (gkcr), restproxies (gkrp), kafkabackups (gkbk), kafkarestores (gkrs), "
                 + "kafkamirrors (gkmi)\n",

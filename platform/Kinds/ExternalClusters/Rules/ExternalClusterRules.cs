@@ -37,7 +37,8 @@ internal static class ExternalClusterRules
 
     private static IEnumerable<Finding> CheckPrefixes(ExternalKafkaCluster cluster, RuleInput input) =>
         CheckPrefixes("topicPrefixes", cluster.Spec.Ownership?.TopicPrefixes)
-            .Concat(CheckPrefixes("userPrefixes", cluster.Spec.Ownership?.UserPrefixes));
+            .Concat(CheckPrefixes("userPrefixes", cluster.Spec.Ownership?.UserPrefixes))
+            .Concat(CheckPrefixes("groupPrefixes", cluster.Spec.Ownership?.GroupPrefixes));
 
     /// <summary>Checks a list of prefixes in <c>spec.ownership</c>.</summary>
     internal static IEnumerable<Finding> CheckPrefixes(string field, IReadOnlyList<string>? prefixes)

@@ -36,6 +36,7 @@ public sealed class WatchCachesTests
                 "KafkaCluster",
                 "KafkaConnect",
                 "KafkaConnector",
+                "KafkaGroup",
                 "KafkaMirror",
                 "KafkaRestore",
                 "KafkaTopic",

@@ -109,7 +109,7 @@ public sealed class ManifestParserTests
     public void All_errors_of_a_file_are_reported_with_their_lines() =>
         Assert.Equal(
             [
-                """topics.yaml:2:1: kind: Unsupported value: "KafkaTopc": must be one of GitSource, KafkaCluster, ExternalKafkaCluster, KafkaTopic, KafkaUser, SchemaRegistry, ExternalSchemaRegistry, Schema, KafkaConnect, ExternalKafkaConnect, KafkaConnector, RestProxy, KafkaBackup, KafkaRestore, KafkaMirror; did you mean "KafkaTopic"? [SCHEMA-04]""",
+                """topics.yaml:2:1: kind: Unsupported value: "KafkaTopc": must be one of GitSource, KafkaCluster, ExternalKafkaCluster, KafkaTopic, KafkaUser, KafkaGroup, SchemaRegistry, ExternalSchemaRegistry, Schema, KafkaConnect, ExternalKafkaConnect, KafkaConnector, RestProxy, KafkaBackup, KafkaRestore, KafkaMirror; did you mean "KafkaTopic"? [SCHEMA-04]""",
                 """topics.yaml:14:3: spec.partitions: Invalid value: "twelve": must be an integer from 1 to 10000 [SCHEMA-02]""",
                 """topics.yaml:16:3: spec.replicas: Forbidden: unknown field "replicas"; known fields are clusterRef, topicName, partitions, replicationFactor, config, deletionProtection, deletionPolicy, exceptions [SCHEMA-01]""",
                 "topics.yaml:21:10: invalid YAML: while scanning a plain scalar value, found invalid mapping [YAML-01]",
@@ -138,7 +138,8 @@ public sealed class ManifestParserTests
     [InlineData(
         "apiVersion: gitopskafka.io/v1alpha1\nmetadata: {name: a, namespace: b}",
         "topics.yaml:1:1: kind: Required value: set it to one of GitSource, KafkaCluster, ExternalKafkaCluster, KafkaTopic, "
-            + "KafkaUser, SchemaRegistry, ExternalSchemaRegistry, Schema, KafkaConnect, ExternalKafkaConnect, "
+            + "KafkaUser, KafkaGroup, SchemaRegistry, ExternalSchemaRegistry, Schema, KafkaConnect, "
+            + "ExternalKafkaConnect, "
             + "KafkaConnector, RestProxy, KafkaBackup, KafkaRestore, KafkaMirror [SCHEMA-03]"
     )]
     [InlineData(

@@ -32,6 +32,8 @@ internal static class RuleCases
         .. ExternalServiceCases.All,
         .. CommonRuleCases.All,
         .. TenantCases.All,
+        .. PolicyCases.All,
+        .. GroupCases.All,
         .. SchemaRegistryCases.All,
         .. ConnectCases.All,
         .. ConnectorCases.All,
