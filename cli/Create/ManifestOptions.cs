@@ -32,7 +32,8 @@ internal sealed class ManifestOptions
     );
     private readonly Option<string?> _among = CommonOptions.Text(
         "--among",
-        "A directory with the manifest of the cluster, such as the platform's repository.",
+        "Validate the files in the context of all manifests in this directory. "
+            + "Use it for the platform's repository, which has the cluster.",
         "DIR"
     );
     private readonly Option<string[]> _labels = Repeated("--label", "A label of the resource.", "KEY=VALUE");
@@ -47,7 +48,7 @@ internal sealed class ManifestOptions
     );
     private readonly Option<bool> _dryRun = CommonOptions.Flag(
         "--dry-run",
-        "Print the new content of the file instead of writing it."
+        "Print what would change, and change nothing. The output is the new content of the file."
     );
     private readonly KubernetesOptions _kubernetes = new();
 

@@ -22,10 +22,10 @@ internal static class ReportCommand
         gitopskafka report -n streaming
 
         # Group the topics by their owner label, for a spreadsheet
-        gitopskafka report shared -n streaming --label owner -o csv
+        gitopskafka report shared -n streaming --by-label owner -o csv
 
         # List every topic, and find those that were unused for 90 days
-        gitopskafka report -A --topics --unused-for 90d
+        gitopskafka report -A --all-topics --unused-for 90d
         """,
         """
         0  Success
@@ -45,13 +45,13 @@ internal static class ReportCommand
             "The namespace of the clusters. Defaults to the namespace of the current context."
         );
         var allNamespaces = CommonOptions.AllNamespaces();
-        var label = CommonOptions.Text("--label", "Group the topics by this label instead of by tenant.", "KEY");
+        var label = CommonOptions.Text("--by-label", "Group the topics by this label instead of by tenant.", "KEY");
         var unusedFor = CommonOptions.Text(
             "--unused-for",
             "The time without writes and reads after which a topic is unused. Defaults to 30d.",
             "DURATION"
         );
-        var topics = CommonOptions.Flag("--topics", "List every topic. In CSV, the topics replace the teams.");
+        var topics = CommonOptions.Flag("--all-topics", "List every topic. In CSV, the topics replace the teams.");
         var output = CommonOptions.Output("table", "json", "yaml", "csv");
         var kubernetesOptions = new KubernetesOptions();
         var servers = new ServerAddressOption();

@@ -113,8 +113,10 @@ public static class YamlEditor
             ScalarStyle.DoubleQuoted => ToInline(value.ToString()),
             ScalarStyle.SingleQuoted => $"'{value.ToString().Replace("'", "''", StringComparison.Ordinal)}'",
 
-            // A comma would end the value inside a flow collection.
-            _ => value.ToString().Contains(',', StringComparison.Ordinal) ? ToInline(value) : ToPlain(value),
+            // A comma would end the value inside a flow collection, and a JSON file has no plain strings.
+            _ => value.ToString().Contains(',', StringComparison.Ordinal) || text.AsSpan().TrimStart().StartsWith('{')
+                ? ToInline(value)
+                : ToPlain(value),
         };
         return text[..(int)scalar.Start.Index] + replacement + text[(int)scalar.End.Index..];
     }

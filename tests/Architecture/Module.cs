@@ -39,12 +39,11 @@ internal sealed record Module(string Name, params string[] Uses)
         new("ExternalClusters", "Clusters") { Parts = ["adapters/Kafka/External/", "queries/Clusters/"] },
         new("ExternalServices", "Clusters", "ExternalClusters") { Parts = ["adapters/Http/ExternalServiceClients.cs"] },
         new("Users", "Clusters", "ExternalClusters"),
-        new("Topics", "Clusters", "ExternalClusters", "Users") { Parts = ["queries/Groups/"] },
-        new("Groups", "Clusters", "ExternalClusters"),
-        new("SelfService", "Sources", "Clusters", "ExternalClusters", "Users", "Topics")
+        new("Topics", "Clusters", "ExternalClusters", "Users")
         {
-            Parts = ["queries/Usage/", "cli/Create/", "cli/Report/", "ui/Pages/SelfService/"],
+            Parts = ["queries/Groups/", "queries/Usage/", "cli/Create/", "cli/Report/"],
         },
+        new("Groups", "Clusters", "ExternalClusters"),
         new("Karapace", "Clusters", "Users", "Topics"),
         new("Schemas", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Karapace")
         {

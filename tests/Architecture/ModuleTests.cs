@@ -46,8 +46,6 @@ public sealed partial class ModuleTests
         ("cli/Commands/PlanHandler.cs", ["Mirrors"]),
         // The page of a topic shows its backups.
         ("queries/Topics/", ["Backups"]),
-        // The page of a user shares the scope of a tenant and the client settings with that of a topic.
-        ("queries/Users/UserQuery.cs", ["Topics"]),
         // The overview of the console shows clusters with their topics, and sources.
         ("queries/Overview/", ["Clusters", "ExternalClusters", "Sources", "Topics"]),
         // The console has a page for each kind.

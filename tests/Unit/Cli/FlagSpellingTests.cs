@@ -54,7 +54,17 @@ public sealed class FlagSpellingTests : IDisposable
     public void Flag_has_the_same_first_sentence_in_every_command_and_process()
     {
         // As in kubectl, the command decides what these flags apply to.
-        string[] contextual = ["--namespace", "--output", "--file", "--from", "--name"];
+        string[] contextual =
+        [
+            "--namespace",
+            "--output",
+            "--file",
+            "--from",
+            "--name",
+            "--topic",
+            "--group",
+            "--retention",
+        ];
         var ofCommands = Descendants(CreateRoot())
             .Where(command => command.Name != "demo")
             .SelectMany(command => command.Options.Where(option => !option.Hidden))

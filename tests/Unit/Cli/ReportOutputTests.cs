@@ -1,0 +1,123 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Cli.Report;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Resources;
+using GitOpsKafka.Queries.Topics;
+using GitOpsKafka.Queries.Usage;
+
+namespace GitOpsKafka.Tests.Unit.Cli;
+
+public sealed class ReportOutputTests
+{
+    private static readonly UsageRequest Request = new(
+        TimeSpan.FromDays(30),
+        null,
+        DateTimeOffset.UnixEpoch.AddYears(57)
+    );
+
+    private static readonly ResourceEntry Cluster = Entry(
+        "KafkaCluster",
+        "streaming",
+        "shared",
+        """
+        {
+          "version": "4.2.1",
+          "brokers": { "replicas": 3 },
+          "tenants": [
+            { "namespaces": ["shop"], "topicPrefixes": ["shop."], "maxPartitions": 50 },
+            { "namespaces": ["bank"], "topicPrefixes": ["bank."] }
+          ],
+          "policies": [{ "name": "teams", "scope": "Tenant", "topics": { "storageBudget": "1Gi" } }]
+        }
+        """
+    );
+
+    private static readonly ResourceEntry Orders = Entry(
+        "KafkaTopic",
+        "shop",
+        "shop.orders",
+        """
+        {
+          "clusterRef": { "name": "shared", "namespace": "streaming" },
+          "partitions": 2,
+          "replicationFactor": 3,
+          "config": { "retention.bytes": 1000, "segment.bytes": 2000000 }
+        }
+        """
+    );
+
+    private static readonly UsageFacts Facts = new(
+        new Dictionary<string, TopicFacts>
+        {
+            ["shop.orders"] = new(2, 600, 1.5, IsWritten: true, IsRead: false),
+            ["shop.old"] = new(1, 40, 0, IsWritten: false, IsRead: false),
+            ["shop.orders.dlq"] = new(1, 0, 0, IsWritten: false, IsRead: false),
+            ["bank.loans"] = new(3, null, null, IsWritten: false, IsRead: null),
+            ["__consumer_offsets"] = new(50, 10, 0, IsWritten: true, IsRead: false),
+        },
+        Problem: null
+    );
+
+    [Fact]
+    public void Teams_have_their_sums_and_budgets_and_unknown_values_stay_empty() =>
+        Assert.Equal(
+            [
+                "cluster,team,topics,partitions,maxPartitions,bytes,reservedBytes,budgetBytes,recordsPerSecond,unusedTopics",
+                "\"KafkaCluster/streaming/shared\",\"(internal)\",1,50,,10,,,0,0",
+                "\"KafkaCluster/streaming/shared\",\"bank\",1,3,,,0,1073741824,,0",
+                "\"KafkaCluster/streaming/shared\",\"shop\",3,4,50,640,12006000,1073741824,1.5,1",
+                "",
+            ],
+            ReportOutput.TeamsAsCsv([UsageOf(Viewer.Unrestricted)]).Split("\r\n")
+        );
+
+    [Fact]
+    public void Tenant_sees_only_its_topics_with_their_type_and_activity() =>
+        Assert.Equal(
+            ["shop.old application unused", "shop.orders application in use", "shop.orders.dlq dead-letter unused"],
+            UsageOf(Viewer.OfNamespaces("shop")).Topics.Select(topic => $"{topic.Topic} {topic.Type} {topic.Activity}")
+        );
+
+    [Fact]
+    public void Table_shows_an_unknown_size_as_unknown() =>
+        Assert.Matches(
+            @"^bank +1 +3 +- +unknown ",
+            ReportOutput.Tables(UsageOf(Viewer.Unrestricted), false).ElementAt(3).ToString()
+        );
+
+    [Theory]
+    [InlineData("=1+1", "\"'=1+1\"")]
+    [InlineData("-2+3", "\"'-2+3\"")]
+    [InlineData("\t@x", "\"'\t@x\"")]
+    [InlineData("1e5", "\"'1e5\"")]
+    [InlineData("mar-1", "\"'mar-1\"")]
+    [InlineData("TRUE", "\"'TRUE\"")]
+    [InlineData("market \"a\",b", "\"market \"\"a\"\",b\"")]
+    public void Text_in_CSV_stays_text(string text, string cell) =>
+        Assert.Equal(
+            $"name\r\n{cell}\r\n",
+            Csv.Write(
+                ["name"],
+                [
+                    [text],
+                ]
+            )
+        );
+
+    private static ClusterUsage UsageOf(Viewer viewer) =>
+        UsageReport.Of(ClusterScope.Of(viewer, Cluster)!, [Orders], Facts, Request, viewer);
+
+    private static ResourceEntry Entry(string kind, string @namespace, string name, string spec)
+    {
+        var json = new JsonObject
+        {
+            ["apiVersion"] = ResourceKinds.ApiVersion,
+            ["kind"] = kind,
+            ["metadata"] = new JsonObject { ["namespace"] = @namespace, ["name"] = name },
+            ["spec"] = JsonNode.Parse(spec),
+        };
+        return new ResourceEntry(KubeObject.Of(ResourceKinds.Get(kind).Type, json));
+    }
+}
