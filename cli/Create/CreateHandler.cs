@@ -41,6 +41,12 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
 
         using var lookup = new ClusterLookup(services, request, known);
         var candidates = old is null ? lookup.CandidatesFor(@namespace) : [ResourceKinds.Of(old).ParentOf(old)!];
+        if (request.Cluster is not null && !lookup.CandidatesFor(@namespace).Contains(candidates[0]))
+            throw new CommandException(
+                $"{Display(existing!.Path)} declares {edit.Name} on {candidates[0]}; for another cluster, use another "
+                    + "namespace or directory"
+            );
+
         var cluster = await lookup.FindAsync(candidates, cancellationToken);
         var target = new DraftTarget(@namespace, cluster?.Key ?? candidates[0], cluster)
         {
@@ -64,7 +70,7 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
         if (request.IsDryRun)
             services.Console.WriteData(text);
         else
-            Save(path, text);
+            await new ManifestWriter(services, request).SaveAsync(path, text, desired, cancellationToken);
         return ExitCode.Success;
     }
 
@@ -115,7 +121,9 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
             .ToList();
         if (found.Count > 1)
             throw new CommandException(
-                $"{edit.Name} is declared in {string.Join(" and ", found.Select(document => Display(document.Path)))}; select one with --file or --namespace"
+                $"{edit.Name} is declared in "
+                    + string.Join(" and ", found.Select(document => Display(document.Path)))
+                    + "; select one with --file or --namespace"
             );
         if (
             found.Count == 0
@@ -155,11 +163,7 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
 
         var draft = edit.Create!(target);
         var yaml = YamlText.Write(JsonSerializer.SerializeToElement(draft.Json));
-        var sibling = SourceFiles
-            .Find(Root, edit.Kind)
-            .FirstOrDefault(document => (document.Namespace ?? target.Namespace) == target.Namespace);
-        var folder = Path.GetDirectoryName(sibling?.Path)
-            ?? Path.Join(Root, edit.Kind == KafkaTopic.KindName ? "topics" : "users");
+        var folder = ChooseFolder(edit.Kind, target.Namespace, own);
         var path = request.File is null ? Path.Join(folder, $"{name}.yaml") : services.FullPath(request.File);
         if (!ManifestTree.IsYaml(path))
             throw new CommandException($"--file {request.File}: a new manifest needs a .yaml or .yml file");
@@ -175,11 +179,43 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
         );
     }
 
+    /// <summary>
+    /// Returns the folder of a resource of the same kind, or else a place next to one of the other kind.
+    /// </summary>
+    private string ChooseFolder(string kind, string @namespace, List<Resource> own)
+    {
+        var (name, otherKind, otherName) =
+            kind == KafkaTopic.KindName
+                ? ("topics", KafkaUser.KindName, "users")
+                : ("users", KafkaTopic.KindName, "topics");
+        if (FolderOf(kind) is { } same)
+            return same;
+
+        var other = FolderOf(otherKind) ?? Path.Join(Root, otherName);
+        return other != Root && Path.GetFileName(other) == otherName
+            ? Path.Join(Path.GetDirectoryName(other), name)
+            : other;
+
+        // A manifest that nothing reads, such as an ignored one, is no example.
+        string? FolderOf(string wanted) =>
+            SourceFiles
+                .Find(Root, wanted)
+                .Where(document =>
+                    (document.Namespace ?? @namespace) == @namespace
+                    && own.Exists(resource => resource.Metadata.Name == document.ResourceName)
+                )
+                .Select(document => Path.GetDirectoryName(document.Path))
+                .FirstOrDefault();
+    }
+
     private (string Path, string Text, ImmutableArray<string> Notes) Edit(
         SourceDocument document,
         Draft<JsonObject> spec
     )
     {
+        if (SourceFiles.IsTemplate(document.Path))
+            throw new CommandException($"{Display(document.Path)} is a Helm template; edit it or its values yourself");
+
         var patch = new JsonObject
         {
             ["metadata"] = new JsonObject
@@ -191,7 +227,8 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
         };
         var text = YamlEditor.Merge(SourceFiles.Read(document.Path), document.Index, patch)
             ?? throw new CommandException(
-                $"{Display(document.Path)} cannot be edited safely, for example because of an alias; add this to the spec yourself: {spec.Json.ToJsonString()}"
+                $"{Display(document.Path)} cannot be edited safely, for example because of an alias; add this to the "
+                    + $"spec yourself: {spec.Json.ToJsonString()}"
             );
         return (document.Path, text, spec.Notes);
     }
@@ -206,7 +243,8 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
                 is { } found
             ? found
             : throw new CommandException(
-                $"nothing was written: {(file.Errors.IsEmpty ? $"{Display(path)} lacks {name}" : string.Join("; ", file.Errors))}"
+                "nothing was written: "
+                    + $"{(file.Errors.IsEmpty ? $"{Display(path)} lacks {name}" : string.Join("; ", file.Errors))}"
             );
     }
 
@@ -233,38 +271,14 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
                 denials.Add(denial);
             else if (lookup.Failure is not null)
                 services.Console.Warn(
-                    $"{(cluster is null ? "the grant and the policies" : "shared budgets and backups")} were not checked; "
+                    $"{(cluster is null ? "the grant and the policies" : "shared budgets and backups")} were not "
+                        + "checked; "
                         + $"pass the directory with the cluster's manifest to --among ({lookup.Failure})"
                 );
         }
 
         denials.ForEach(services.Console.NoteError);
         return denials.Count == 0;
-    }
-
-    private void Save(string path, string text)
-    {
-        var isNew = !File.Exists(path);
-        var isChanged = isNew || SourceFiles.Read(path) != text;
-        if (isChanged)
-            SourceFiles.Write(path, text);
-        services.Console.Write(
-            StyledLine.Plain($"{(isNew ? "created" : isChanged ? "updated" : "unchanged")} {Display(path)}")
-        );
-        if (!isNew || SourceFiles.FindKustomization(path, Root) is not { } kustomization)
-            return;
-
-        // Kustomize ignores a file that its kustomization does not list.
-        var entry = Path.GetRelativePath(Path.GetDirectoryName(kustomization)!, path).Replace('\\', '/');
-        var patch = new JsonObject { ["resources"] = new JsonArray(entry) };
-        if (YamlEditor.Merge(SourceFiles.Read(kustomization), 0, patch) is not { } listed)
-        {
-            services.Console.Warn($"add {entry} to the resources in {Display(kustomization)}");
-            return;
-        }
-
-        SourceFiles.Write(kustomization, listed);
-        services.Console.Write(StyledLine.Plain($"updated {Display(kustomization)}"));
     }
 
     private string Display(string path) => Path.GetRelativePath(services.WorkingDirectory, path);

@@ -86,21 +86,28 @@ internal static class SourceFiles
         File.WriteAllText(path, text, hasMark ? Encoding.UTF8 : Strict);
     }
 
-    /// <summary>Returns the kustomization that renders the folder of a file, or null if there is none within the root.</summary>
-    public static string? FindKustomization(string file, string root)
+    /// <summary>
+    /// Returns the nearest kustomization above a file, within its repository or else within the directory.
+    /// </summary>
+    public static string? FindKustomization(string file, string directory)
     {
-        for (
-            var folder = Path.GetDirectoryName(file);
-            folder?.StartsWith(root, StringComparison.Ordinal) == true;
-            folder = Path.GetDirectoryName(folder)
-        )
-        {
-            if (
-                RenderMarker.Kustomizations.Select(name => Path.Join(folder, name)).FirstOrDefault(File.Exists) is
-                { } found
-            )
-                return found;
-        }
-        return null;
+        var folders = FoldersAbove(file).ToList();
+        var root = folders.Find(folder => Path.Exists(Path.Join(folder, ".git")))
+            ?? Path.TrimEndingDirectorySeparator(directory);
+        return folders
+            .TakeWhile(folder => folder.StartsWith(root, StringComparison.Ordinal))
+            .SelectMany(folder => RenderMarker.Kustomizations.Select(name => Path.Join(folder, name)))
+            .FirstOrDefault(File.Exists);
+    }
+
+    /// <summary>A template whose expressions are all quoted is valid YAML.</summary>
+    public static bool IsTemplate(string file) =>
+        Read(file).Contains("{{", StringComparison.Ordinal)
+        && FoldersAbove(file).Any(folder => File.Exists(Path.Join(folder, "Chart.yaml")));
+
+    private static IEnumerable<string> FoldersAbove(string file)
+    {
+        for (var folder = Path.GetDirectoryName(file); folder is not null; folder = Path.GetDirectoryName(folder))
+            yield return folder;
     }
 }

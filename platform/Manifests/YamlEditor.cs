@@ -8,18 +8,27 @@ using YamlDotNet.RepresentationModel;
 namespace GitOpsKafka.Platform.Manifests;
 
 /// <summary>
-/// Changes values in the text of a YAML or JSON file, and keeps its comments, order, quoting and line endings. Each edit
-/// is verified by parsing the result, so an unusual layout fails instead of changing something else. Pure.
+/// Changes values in the text of a YAML or JSON file, and keeps its comments, order, quoting and line endings. Each
+/// edit is verified by parsing the result, so an unusual layout fails instead of changing something else. Pure.
 /// </summary>
 public static class YamlEditor
 {
+    /// <summary>Aliases can expand a small document to any size.</summary>
+    private const int MaxNodes = 200_000;
+
     private static readonly JsonSerializerOptions Inline = new()
     {
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>Returns the documents of a file with every scalar as text, or null if the file is not valid YAML.</summary>
-    public static List<JsonNode?>? Read(string text) => Load(text)?.ConvertAll(root => ToJson(root, depth: 0));
+    /// <summary>
+    /// Returns the documents of a file with every scalar as text, or null if the file is not valid YAML.
+    /// </summary>
+    public static List<JsonNode?>? Read(string text) =>
+        Load(text) is { } roots
+        && roots.TrueForAll(root => NodesOf(root, depth: 0).ElementAtOrDefault(MaxNodes) is null)
+            ? roots.ConvertAll(root => ToJson(root, depth: 0))
+            : null;
 
     /// <summary>Merges a patch into a document: it replaces scalars, adds missing keys and appends to lists.</summary>
     /// <param name="document">The index in the result of <see cref="Read"/>.</param>
@@ -59,6 +68,7 @@ public static class YamlEditor
             return (node, value) switch
             {
                 (YamlScalarNode scalar, JsonValue) when scalar.Value == value.ToString() => text,
+                (YamlScalarNode { Style: ScalarStyle.Literal or ScalarStyle.Folded }, _) => null,
                 (YamlScalarNode scalar, JsonValue) => Replace(text, scalar, value),
                 (YamlSequenceNode { Style: SequenceStyle.Flow } list, JsonArray items) => InsertInFlow(
                     text,
@@ -86,6 +96,10 @@ public static class YamlEditor
             return Apply(text, child, path[1..], value);
 
         var rest = path[1..].Reverse().Aggregate(value.DeepClone(), (inner, name) => new JsonObject { [name] = inner });
+        // A new list or map would hide the one that a merge key provides.
+        if (rest is not JsonValue && map.Children.ContainsKey("<<"))
+            return null;
+
         var isFlow = map.Style == MappingStyle.Flow;
         if (key is not null)
         {
@@ -138,7 +152,9 @@ public static class YamlEditor
             ? text.Insert(text.IndexOfAny(['[', '{'], (int)collection.Start.Index) + 1, item)
             : text.Insert(EndOf(text, last), $", {item}");
 
-    /// <summary>Returns the position after the last character of a node. The parser records it only for scalars.</summary>
+    /// <summary>
+    /// Returns the position after the last character of a node. The parser records it only for scalars.
+    /// </summary>
     private static int EndOf(string text, YamlNode node)
     {
         var (isFlow, last) = node switch
@@ -201,6 +217,16 @@ public static class YamlEditor
             // The file may be a Helm template, or belong to another tool.
             return null;
         }
+    }
+
+    private static IEnumerable<YamlNode> NodesOf(YamlNode node, int depth)
+    {
+        IEnumerable<YamlNode> children = (node as YamlMappingNode)?.Children.Values
+            ?? (IEnumerable<YamlNode>?)(node as YamlSequenceNode)?.Children
+            ?? [];
+        return depth > ManifestLimits.Default.MaxDepth
+            ? [node]
+            : children.SelectMany(child => NodesOf(child, depth + 1)).Prepend(node);
     }
 
     /// <summary>The limit ends an alias that contains itself.</summary>

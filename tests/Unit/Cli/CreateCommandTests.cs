@@ -141,7 +141,7 @@ public sealed class CreateCommandTests : IDisposable
         Assert.Contains("name: shop.sums-\n      patternType: prefixed", user, StringComparison.Ordinal);
         Assert.Contains("- Create", user, StringComparison.Ordinal);
         Assert.DoesNotContain("- Delete", user, StringComparison.Ordinal);
-        Assert.Contains("producerByteRate: 10Mi", user, StringComparison.Ordinal);
+        Assert.Contains("producerByteRate: \"10Mi\"", user, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -172,6 +172,28 @@ public sealed class CreateCommandTests : IDisposable
             "resources:\n  - web.yaml # first\n  - topics/shop.orders.yaml\n",
             _cli.Read("team/kustomization.yaml")
         );
+    }
+
+    [Fact]
+    public async Task File_that_nothing_would_read_is_not_written()
+    {
+        _cli.Write("team/.sourceignore", "archive/\n");
+
+        var result = await CreateAsync(["topic", "shop.orders", "--file", "team/archive/orders.yaml", .. Target]);
+
+        Assert.Equal(2, result.Code);
+        Assert.False(File.Exists(Path.Combine(_cli.Folder, "team", "archive", "orders.yaml")));
+    }
+
+    [Fact]
+    public async Task Manifest_for_another_cluster_is_not_edited()
+    {
+        _cli.Write("team/web.yaml", User);
+
+        var result = await CreateAsync(["user", "shop-web", "--cluster", "streaming/other", "--label", "tier=web"]);
+
+        Assert.Equal(2, result.Code);
+        Assert.Equal(User, _cli.Read("team/web.yaml"));
     }
 
     [Fact]

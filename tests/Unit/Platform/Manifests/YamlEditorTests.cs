@@ -33,6 +33,9 @@ public sealed class YamlEditorTests
     [InlineData("a: &shared {k: 1}\nb: *shared\n")]
     [InlineData("b: &shared\n  k: 1\na: *shared\n")]
     [InlineData("a: text\n")]
+    [InlineData("<<: {a: {other: 1}}\n")]
+    [InlineData("a:\n  k: | # note\n    text\n")]
+    [InlineData("b: &b [*b, *b]\n")]
     [InlineData("a: {{ .Values.a }}\n  b: [\n")]
     public void Merge_declines_an_edit_that_would_change_something_else(string text) =>
         Assert.Null(YamlEditor.Merge(text, 0, new JsonObject { ["a"] = new JsonObject { ["k"] = 2 } }));
