@@ -20,14 +20,14 @@ public sealed record ClusterUsage(
 /// <param name="UnusedTopics">The number of application topics that are known to be unused.</param>
 public sealed record TeamUsage(
     string Team,
-    int Topics,
+    int? Topics,
     int? Partitions,
     int? MaxPartitions,
     long? Bytes,
     long? ReservedBytes,
     long? BudgetBytes,
     double? RecordsPerSecond,
-    int UnusedTopics
+    int? UnusedTopics
 );
 
 /// <param name="Team">Null if all teams share the budget.</param>

@@ -5,7 +5,9 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Queries.Usage;
 
-/// <summary>Reads the <see cref="UsageFacts"/> of one cluster with a few requests to each broker. Not thread-safe.</summary>
+/// <summary>
+/// Reads the <see cref="UsageFacts"/> of one cluster with a few requests to each broker. Not thread-safe.
+/// </summary>
 public sealed class UsageReader(IKafkaAdmin admin)
 {
     private static readonly TimeSpan TrafficWindow = TimeSpan.FromHours(1);
@@ -31,9 +33,6 @@ public sealed class UsageReader(IKafkaAdmin admin)
         var recent = await TryAsync(() => admin.FindOffsetsAsync(ids, now - TrafficWindow, cancellationToken));
         var sinceIdle = await TryAsync(() => admin.FindOffsetsAsync(ids, now - idle, cancellationToken));
         var ranges = await TryAsync(() => admin.ListOffsetsAsync(ids, cancellationToken));
-        var retention = await TryAsync(() =>
-            admin.DescribeRetentionAsync([.. topics.Select(topic => topic.Key)], cancellationToken)
-        );
         var readers = new Readers(
             await TryAsync(() => admin.DescribeGroupsAsync(new NameSelection(), cancellationToken))
         );
@@ -48,12 +47,11 @@ public sealed class UsageReader(IKafkaAdmin admin)
                     from partition in topic
                     from broker in partition.Replicas
                     select sizes.GetValueOrDefault((broker, new PartitionId(topic.Key, partition.Id)));
-                var keepsLonger = retention?.GetValueOrDefault(topic.Key) >= idle;
                 var rates = partitions.ConvertAll(partition =>
                     RateOf(ValueOf(ranges, partition), recent?.GetValueOrDefault(partition), now)
                 );
                 var writes = partitions.ConvertAll(partition =>
-                    IsWritten(ValueOf(ranges, partition), sinceIdle?.GetValueOrDefault(partition), keepsLonger)
+                    IsWritten(ValueOf(ranges, partition), sinceIdle?.GetValueOrDefault(partition))
                 );
                 return new TopicFacts(
                     partitions.Count,
@@ -66,7 +64,15 @@ public sealed class UsageReader(IKafkaAdmin admin)
                 );
             }
         );
-        return new UsageFacts(facts, _problem ?? readers.Problem);
+        return new UsageFacts(
+            facts,
+            _problem
+                ?? readers.Problem
+                ?? ReasonIn(disks?.Values)
+                ?? ReasonIn(ranges?.Values)
+                ?? ReasonIn(recent?.Values)
+                ?? ReasonIn(sinceIdle?.Values)
+        );
     }
 
     private static Dictionary<(int Broker, PartitionId Partition), long?> SizesOf(
@@ -84,6 +90,9 @@ public sealed class UsageReader(IKafkaAdmin admin)
         PartitionId partition
     ) => ranges?.GetValueOrDefault(partition) is Observed<OffsetRange>.Known known ? known.Value : null;
 
+    private static string? ReasonIn<T>(IEnumerable<Observed<T>>? results) =>
+        results?.OfType<Observed<T>.Unknown>().FirstOrDefault()?.Reason;
+
     private static double? RateOf(OffsetRange? range, Observed<TimedOffset?>? first, DateTimeOffset now)
     {
         if (range is not { } offsets || first is not Observed<TimedOffset?>.Known known)
@@ -96,14 +105,14 @@ public sealed class UsageReader(IKafkaAdmin admin)
         return (offsets.End - record.Offset) / Math.Max(window.TotalSeconds, 1);
     }
 
-    /// <summary>An emptied partition does not show when its last record was written, unless its retention does.</summary>
-    private static bool? IsWritten(OffsetRange? range, Observed<TimedOffset?>? first, bool keepsLonger)
+    /// <summary>An emptied partition does not show when its last record was written.</summary>
+    private static bool? IsWritten(OffsetRange? range, Observed<TimedOffset?>? first)
     {
         if (range is not { } offsets || first is not Observed<TimedOffset?>.Known known)
             return null;
         if (known.Value is not null)
             return true;
-        return offsets.End == 0 || offsets.Start < offsets.End || keepsLonger ? false : null;
+        return offsets.End == 0 || offsets.Start < offsets.End ? false : null;
     }
 
     private async Task<T?> TryAsync<T>(Func<Task<T>> read)
@@ -120,7 +129,9 @@ public sealed class UsageReader(IKafkaAdmin admin)
         }
     }
 
-    /// <summary>Kafka does not record when a group last read a topic, only whether it still has members or offsets.</summary>
+    /// <summary>
+    /// Kafka does not record when a group last read a topic, only whether it still has members or offsets.
+    /// </summary>
     private sealed class Readers
     {
         private readonly HashSet<string> _active = new(StringComparer.Ordinal);

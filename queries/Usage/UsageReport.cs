@@ -61,7 +61,7 @@ public static partial class UsageReport
             let budget = tenant is null
                 ? null
                 : budgets.Where(entry => entry.Team == team).MinBy(entry => entry.BudgetBytes - entry.ReservedBytes)
-            select Summarize(team, [.. byTeam[team]], tenant, budget);
+            select WithoutUnknown(Summarize(team, [.. byTeam[team]], tenant, budget), facts);
         var problem = scope.IsWhole || facts.Problem is null ? facts.Problem : TenantViews.HiddenFailure;
         return new ClusterUsage(cluster.Key, problem, [.. teams], budgets, topics);
 
@@ -94,9 +94,10 @@ public static partial class UsageReport
         {
             { IsWritten: true } or { IsRead: true } => "in use",
 
-            // A topic that is younger than the idle time has not been unused for that long.
+            // A new topic can be empty, or be filled with records that have old timestamps.
             { IsWritten: false, IsRead: false }
-                when !(entry?.CreatedAt > request.Now - request.Idle && found.Bytes is null or 0) => TopicUsage.Unused,
+                when (entry is null ? found.Bytes > 0 : !(entry.CreatedAt > request.Now - request.Idle)) =>
+                TopicUsage.Unused,
             _ => "unknown",
         };
         return new TopicUsage(
@@ -111,6 +112,22 @@ public static partial class UsageReport
             activity
         );
     }
+
+    /// <summary>Without Kafka, the topics that have no resource are missing from each sum.</summary>
+    private static TeamUsage WithoutUnknown(TeamUsage team, UsageFacts facts) =>
+        facts switch
+        {
+            { Topics: null } => team with
+            {
+                Topics = null,
+                Partitions = null,
+                Bytes = null,
+                RecordsPerSecond = null,
+                UnusedTopics = null,
+            },
+            { Problem: not null } => team with { UnusedTopics = null },
+            _ => team,
+        };
 
     /// <summary>A sum is unknown if one of its parts is.</summary>
     private static TeamUsage Summarize(string team, List<TopicUsage> topics, Tenant? tenant, BudgetUsage? budget) =>
@@ -165,7 +182,8 @@ public static partial class UsageReport
 
     /// <summary>Matches the topics of Kafka, schema registries, Kafka Streams, Kafka Connect and MirrorMaker.</summary>
     [GeneratedRegex(
-        @"^_|-(changelog|repartition)$|\.internal$|(^|\.)heartbeats$|connect.*[-.](configs?|offsets?|status)$",
+        @"^_|-(changelog|repartition)$|-(subscription-(registration|response)|KTABLE-FK-JOIN-.*)-topic$|"
+            + @"\.internal$|(^|\.)heartbeats$|connect.*[-.](configs?|offsets?|status)$",
         RegexOptions.ExplicitCapture
     )]
     private static partial Regex InternalRegex();

@@ -53,7 +53,7 @@ public sealed class ReportOutputTests
         {
             ["shop.orders"] = new(2, 600, 1.5, IsWritten: true, IsRead: false),
             ["shop.old"] = new(1, 40, 0, IsWritten: false, IsRead: false),
-            ["shop.orders.dlq"] = new(1, 0, 0, IsWritten: false, IsRead: false),
+            ["shop.orders.dlq"] = new(1, 2, 0, IsWritten: false, IsRead: false),
             ["bank.loans"] = new(3, null, null, IsWritten: false, IsRead: null),
             ["__consumer_offsets"] = new(50, 10, 0, IsWritten: true, IsRead: false),
         },
@@ -67,7 +67,7 @@ public sealed class ReportOutputTests
                 "cluster,team,topics,partitions,maxPartitions,bytes,reservedBytes,budgetBytes,recordsPerSecond,unusedTopics",
                 "\"KafkaCluster/streaming/shared\",\"(internal)\",1,50,,10,,,0,0",
                 "\"KafkaCluster/streaming/shared\",\"bank\",1,3,,,0,1073741824,,0",
-                "\"KafkaCluster/streaming/shared\",\"shop\",3,4,50,640,12006000,1073741824,1.5,1",
+                "\"KafkaCluster/streaming/shared\",\"shop\",3,4,50,642,12006000,1073741824,1.5,1",
                 "",
             ],
             ReportOutput.TeamsAsCsv([UsageOf(Viewer.Unrestricted)]).Split("\r\n")
@@ -79,6 +79,16 @@ public sealed class ReportOutputTests
             ["shop.old application unused", "shop.orders application in use", "shop.orders.dlq dead-letter unused"],
             UsageOf(Viewer.OfNamespaces("shop")).Topics.Select(topic => $"{topic.Topic} {topic.Type} {topic.Activity}")
         );
+
+    [Fact]
+    public void Without_Kafka_no_sum_is_zero()
+    {
+        var scope = ClusterScope.Of(Viewer.Unrestricted, Cluster)!;
+
+        var usage = UsageReport.Of(scope, [Orders], new UsageFacts(null, "no broker"), Request, Viewer.Unrestricted);
+
+        Assert.Equal(new TeamUsage("bank", null, null, null, null, 0, 1 << 30, null, null), usage.Teams[0]);
+    }
 
     [Fact]
     public void Table_shows_an_unknown_size_as_unknown() =>
