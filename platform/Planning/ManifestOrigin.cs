@@ -19,29 +19,40 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
             ? new ManifestOrigin(repository, branch, path)
             : null;
 
-    /// <summary>Returns the file in a <see cref="DesiredResource.Location"/>; null for a repository without a host.</summary>
+    /// <summary>
+    /// Returns the file in a <see cref="DesiredResource.Location"/>; null for a repository without a host.
+    /// </summary>
     public static string? FileOf(DesiredResource desired, Commit commit) =>
         desired.Location.LastIndexOf(':') is > 0 and var colon && WebUrlOf(commit.Repository) is not null
             ? desired.Location[..colon]
             : null;
 
-    /// <summary>Returns the page of the file at a commit. GitLab and Gitea redirect the path that GitHub uses.</summary>
+    /// <summary>
+    /// Returns the page of the file at a commit. GitLab and Gitea redirect the path that GitHub uses.
+    /// </summary>
     /// <returns>Null if the repository has no host.</returns>
     public string? ViewUrl(string sha) =>
         WebUrlOf(Repository) switch
         {
             null => null,
-            var url when HostHas(url, "bitbucket") => $"{url}/src/{Escape(sha)}/{Escape(Path)}",
-            var url when HostHas(url, "dev.azure.com") => $"{url}?version=GC{Escape(sha)}&path=/{Escape(Path)}",
+            var url when url.Contains("/projects/", StringComparison.Ordinal) && HostHas(url, "bitbucket") =>
+                $"{url}/browse/{Escape(Path)}?at={Escape(sha)}",
+            var url when HostHas(url, "bitbucket.org") => $"{url}/src/{Escape(sha)}/{Escape(Path)}",
+            var url when url.Contains("/_git/", StringComparison.Ordinal) =>
+                $"{url}?version=GC{Escape(sha)}&path=/{Escape(Path)}",
             var url => $"{url}/blob/{Escape(sha)}/{Escape(Path)}",
         };
 
     /// <summary>Returns the editor for the file on the branch, or null if the kind of Git host is unknown.</summary>
     public string? EditUrl() => EditorUrl("edit", Path);
 
-    /// <summary>Returns the editor with a new file next to this one, or null if the kind of Git host is unknown.</summary>
+    /// <summary>Returns the editor with a new file next to this one.</summary>
+    /// <returns>Null if the kind of Git host is unknown, or if Kustomize or Helm would not read that file.</returns>
     public string? NewFileUrl(string name, string content)
     {
+        if (Path[Folder.Length..] is "Chart.yaml" or "kustomization.yaml" or "kustomization.yml" or "Kustomization")
+            return null;
+
         var (nameParameter, contentParameter) = HostHas(WebUrlOf(Repository), "gitlab")
             ? ("file_name", "content")
             : ("filename", "value");
@@ -61,6 +72,16 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
             return null;
 
         var (host, path) = (match.Groups["host"].Value, match.Groups["path"].Value);
+        if (host == "ssh.dev.azure.com" && path.Split('/') is ["v3", var organization, var project, var name])
+            return $"https://dev.azure.com/{organization}/{project}/_git/{name}";
+
+        // Bitbucket Data Center has other paths for cloning than for its pages.
+        if (
+            host != "bitbucket.org"
+            && host.Contains("bitbucket", StringComparison.Ordinal)
+            && path.Split('/') is [.., var key, var slug]
+        )
+            path = $"projects/{key}/repos/{slug}";
         return match.Groups["scheme"].Success
             ? $"{match.Groups["scheme"]}://{host}{match.Groups["port"]}/{path}"
             : $"https://{host}/{path}";
