@@ -12,7 +12,7 @@ spec:
     listKind: KafkaGroupList
     plural: kafkagroups
     shortNames:
-    - gkg
+    - gkgr
     singular: kafkagroup
   scope: Namespaced
   versions:
