@@ -6,7 +6,9 @@ using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka;
 
-/// <summary>Implements <see cref="IKafkaGroupAdmin"/> with requests to any broker or to the coordinator. Thread-safe.</summary>
+/// <summary>
+/// Implements <see cref="IKafkaGroupAdmin"/> with requests to any broker or to the coordinator. Thread-safe.
+/// </summary>
 internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
 {
     private const string OffsetsTopic = "__consumer_offsets";
@@ -24,6 +26,11 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
                 $"{request.Operation}: the broker's response is malformed"
             );
 
+        if (response.Error.Code == ErrorCode.InvalidRequest)
+            throw new ServerApiException(
+                isRejection: true,
+                $"the brokers cannot configure group {group}, which needs Kafka 4.0 or later; remove spec.config"
+            );
         ThrowIfError($"describe the configuration of group {group}", response.Error);
         return response
             .Settings.Where(setting => setting.Value is not null)
@@ -59,8 +66,11 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
         if (listed is not null && listed.IsShareGroup != isShareGroup)
             throw new ServerApiException(
                 isRejection: true,
-                $"group {group} is {(isShareGroup ? "no" : "a")} share group"
-            );
+                $"group {group} is {(isShareGroup ? "not a" : "a")} share group; correct spec.offsetReset.shareGroup"
+            )
+            {
+                Reason = "InvalidReset",
+            };
 
         var request = isShareGroup ? ShareOffsetsMessage.Create([group]) : GroupMessages.FetchOffsets([group]);
         var offsets = ValueOf(await calls.RequestAsync(coordinator, request, cancellationToken), group);

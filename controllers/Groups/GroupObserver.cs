@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Groups;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -105,8 +106,26 @@ internal class GroupObserver(IKafkaAdminProvider kafka) : KindObserver<GroupConf
         }
         catch (ServerApiException rejection) when (rejection.IsRejection)
         {
-            return ChangePreview.Rejected(rejection.Message);
+            return ResetTargets.IsMissingPartition(rejection) && CreatesPartitions(context.Plan, server, change)
+                ? ChangePreview.NotChecked("this plan creates some of the partitions of the reset")
+                : ChangePreview.Rejected(rejection.Message);
         }
+    }
+
+    private static bool CreatesPartitions(Plan plan, ResourceKey server, Change change)
+    {
+        var topics = ((KafkaGroup)change.Desired!.Value).Spec.OffsetReset!.Topics.Select(topic => topic.Name);
+        return plan
+            .Changes.Where(other => (other.Desired?.Value as KafkaTopic)?.ClusterKey == server)
+            .SelectMany(other => other.Effects)
+            .Any(effect =>
+                effect switch
+                {
+                    TopicEffect.CreateTopic create => topics.Contains(create.Topic),
+                    TopicEffect.AddPartitions add => topics.Contains(add.Topic),
+                    _ => false,
+                }
+            );
     }
 
     private static async Task<ChangePreview> PreviewResetAsync(

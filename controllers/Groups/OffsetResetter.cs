@@ -14,7 +14,9 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
     private const int CoordinatorLoading = 14;
     private const int GroupAuthorizationFailed = 30;
 
-    /// <summary>After this time, a waiting change frees its slot in the worker, and the reconciler requests it again.</summary>
+    /// <summary>
+    /// After this time, a waiting change frees its slot in the worker, and the reconciler requests it again.
+    /// </summary>
     private const int MaxWaitMinutes = 30;
 
     /// <returns>Either the result of the step, or the result of the reset, or neither if there is no reset.</returns>
@@ -29,7 +31,10 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
 
         var key = ResetLedger.KeyOf(group);
         var ledger = new ResetLedger(group, await kubernetes.GetAsync(key, cancellationToken));
-        var record = ledger.Find(reset.Id);
+
+        // An interrupted reset is settled first, even under another ID, because the next one overwrites its marks.
+        var record = ledger.Records?.FirstOrDefault(found => found.State == ResetState.Started)
+            ?? ledger.Find(reset.Id);
         if (record is { State: not ResetState.Started })
         {
             Audit(run, record);
@@ -42,18 +47,23 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
             return (
                 new StepResult.Requeue(
                     "ResetLedgerUnreadable",
-                    $"{key} cannot be parsed, so it is unknown whether this reset was applied; restore it, or delete it to apply the reset"
+                    $"{key} cannot be parsed, so it is unknown whether this reset was applied; restore it, or delete "
+                        + "it to apply the reset"
                 ),
                 null
             );
 
         try
         {
-            // An interrupted reset gets its result first, even if the manifest has another one by now.
-            var step = ledger.Records.Value.FirstOrDefault(other => other.State == ResetState.Started) is { } started
-                ? await ResumeAsync(run, ledger, started, cancellationToken)
-                : await StartAsync(run, ledger, cancellationToken);
+            var step = record is null
+                ? await StartAsync(run, ledger, cancellationToken)
+                : await ResumeAsync(run, ledger, record, cancellationToken);
             return (step, null);
+        }
+        catch (ServerApiException missing) when (ResetTargets.IsMissingPartition(missing))
+        {
+            // The same commit may create the topic or add the partition.
+            return (new StepResult.Requeue(ResetTargets.InvalidReset, missing.Message), null);
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
         {

@@ -12,10 +12,17 @@ namespace GitOpsKafka.Controllers.Groups;
 /// <param name="Repeated">The number of offsets that the group reads again.</param>
 internal sealed record ResetTargets(ImmutableArray<OffsetMove> Moves, long Skipped, long Repeated)
 {
+    public const string InvalidReset = nameof(InvalidReset);
+
+    /// <summary>Kafka's error UNKNOWN_TOPIC_OR_PARTITION.</summary>
+    private const int UnknownPartition = 3;
+
     /// <summary>The ledger, the status and the audit event must each hold all offsets.</summary>
     private const int MaxPartitions = 2_000;
 
-    /// <exception cref="ServerApiException">A leader does not respond, or the reset names what Kafka does not have.</exception>
+    /// <exception cref="ServerApiException">
+    /// A leader does not respond, or the reset names what Kafka does not have.
+    /// </exception>
     public static async Task<ResetTargets> ResolveAsync(
         IKafkaAdmin admin,
         OffsetReset reset,
@@ -59,23 +66,29 @@ internal sealed record ResetTargets(ImmutableArray<OffsetMove> Moves, long Skipp
         return new ResetTargets([.. moves], skipped, repeated);
     }
 
-    /// <summary>The numbers are upper bounds, because compacted records and transaction markers have offsets too.</summary>
+    /// <summary>
+    /// The numbers are upper bounds, because compacted records and transaction markers have offsets too.
+    /// </summary>
     public string Describe() =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"the group skips up to {Skipped:N0} records and reads up to {Repeated:N0} again, in {Print.Count(Moves.Length, "partition")}"
+            $"the group skips up to {Skipped:N0} records and reads up to {Repeated:N0} again, in "
+                + $"{Print.Count(Moves.Length, "partition")}"
         );
+
+    public static bool IsMissingPartition(ServerApiException failure) =>
+        failure is { Reason: InvalidReset, Code: UnknownPartition };
 
     private static PartitionId[] PartitionsOf(TopicReset topic, TopicView? view)
     {
         if (view is null)
-            throw Rejection($"topic {topic.Name} does not exist");
+            throw Rejection($"topic {topic.Name} does not exist", UnknownPartition);
 
         var numbers = topic.Offsets is { Count: > 0 } offsets
             ? offsets.Keys.Select(key => TopicReset.ParsePartition(key)!.Value).Order().ToList()
             : [.. Enumerable.Range(0, view.Partitions.Length)];
         if (numbers[^1] >= view.Partitions.Length)
-            throw Rejection($"topic {topic.Name} has no partition {numbers[^1]}");
+            throw Rejection($"topic {topic.Name} has no partition {numbers[^1]}", UnknownPartition);
         return [.. numbers.Select(number => new PartitionId(topic.Name, number))];
     }
 
@@ -104,6 +117,6 @@ internal sealed record ResetTargets(ImmutableArray<OffsetMove> Moves, long Skipp
             _ => throw new ServerApiException(isRejection: false, $"Kafka did not report the offsets of {partition}"),
         };
 
-    private static ServerApiException Rejection(string problem) =>
-        new(isRejection: true, $"the offsets cannot be reset: {problem}") { Reason = "InvalidReset" };
+    private static ServerApiException Rejection(string problem, int? code = null) =>
+        new(isRejection: true, $"the offsets cannot be reset: {problem}") { Reason = InvalidReset, Code = code };
 }

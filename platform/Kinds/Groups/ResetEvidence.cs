@@ -17,8 +17,8 @@ public static class ResetEvidence
     public static string AppliedMark(string id) => Mark("applied", id);
 
     /// <returns>
-    /// Applied if Kafka has or had the new offsets; Unconfirmed if it has only some, or clients have replaced all evidence; null if the
-    /// reset has not reached Kafka and can start again.
+    /// Applied if Kafka has or had the new offsets; Unconfirmed if it has only some, or if clients have replaced all
+    /// evidence; null if the reset has not reached Kafka and can start again.
     /// </returns>
     public static ResetState? Of(ResetRecord started, GroupPosition position)
     {
@@ -34,9 +34,10 @@ public static class ResetEvidence
             entry.Stored is null ? entry.Move.From is null : entry.Stored.Metadata == PreparedMark(started.Id)
         );
 
-        // Kafka commits the permitted partitions of a request even if it rejects the others.
+        // Kafka stores the offsets of one commit in one batch, but omits the topics that it rejects.
         if (offsets.Any(entry => entry.Stored?.Metadata == AppliedMark(started.Id)))
             return isUntouched ? ResetState.Unconfirmed : ResetState.Applied;
+
         return isUntouched ? null : ResetState.Unconfirmed;
     }
 
