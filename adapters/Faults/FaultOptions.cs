@@ -17,8 +17,8 @@ public sealed class FaultOptions
     /// </summary>
     /// <value>Default: none.</value>
     [RegularExpression(
-        "^(any|apply|status|delete|delete-alone|release|event|publish|create-topic|alter-topic|add-partitions|delete-topic|alter-settings|reload|reassign|cancel-reassignments|elect-leaders|add-voter|remove-voter|unregister-broker|raise-features|set-quota) "
-            + "[1-9][0-9]{0,5} (before|after)$",
+        "^(any|apply|status|delete|delete-alone|release|event|publish|create-topic|alter-topic|add-partitions|delete-topic|alter-settings|reload|reassign|cancel-reassignments|elect-leaders|add-voter|remove-voter|unregister-broker|raise-features|set-quota"
+            + "|alter-group-config|set-group-offsets) [1-9][0-9]{0,5} (before|after)$",
         ErrorMessage = "Faults:{0} must have the form \"KIND NUMBER before|after\", such as \"apply 3 after\"."
     )]
     public string? KillAt { get; set; }
