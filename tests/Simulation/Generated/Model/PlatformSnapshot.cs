@@ -21,7 +21,7 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Model;
 /// <item><c>kafka/SERVER/cluster</c>: <c>id</c>, the live <c>brokers</c>, <c>voters</c> and <c>features</c>.</item>
 /// <item><c>kafka/SERVER/principal/NAME</c>: sorted <c>acls</c>, <c>quotas</c> and SCRAM <c>mechanisms</c>.</item>
 /// <item><c>kafka/SERVER/quota/ENTITY</c>: the <c>quotas</c> of a default user, a client ID or an address.</item>
-/// <item><c>kafka/SERVER/group/NAME</c>: the committed <c>offsets</c> by <c>TOPIC-PARTITION</c>.</item>
+/// <item><c>kafka/SERVER/group/NAME</c>: <c>offsets</c> by <c>TOPIC-PARTITION</c>, and <c>config</c>.</item>
 /// <item><c>connect/SERVER/connector/NAME</c>: <c>config</c>, <c>state</c> and <c>offsets</c>.</item>
 /// <item><c>registry/SERVER/subject/NAME</c>: <c>versions</c> and <c>compatibility</c>.</item>
 /// <item><c>registry/SERVER/config</c>: the global <c>compatibility</c>.</item>

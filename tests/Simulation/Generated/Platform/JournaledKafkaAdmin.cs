@@ -72,6 +72,7 @@ internal sealed class JournaledKafkaAdmin(
         {
             "create-topic" or "add-partitions" or "delete-topic" => $"topic/{call.Target}",
             "remove-password" or "add-acls" or "remove-acls" => $"principal/{call.Target}",
+            "alter-group-config" or "set-group-offsets" => $"group/{call.Target}",
             "reload" => $"broker/{call.Target}",
             _ => "cluster",
         };

@@ -64,10 +64,14 @@ internal static class ServerObjects
             objects[NameOf(server, entity)] = ToJson(new { quotas = Describe(limits) });
         foreach (var (name, user) in cluster.Users.View(null))
             objects[$"{prefix}/principal/{name}"] = Describe(user);
-        foreach (var group in cluster.Groups.StoredOffsets())
+        var positions = cluster.Groups.StoredOffsets().ToDictionary(group => group.Key);
+        foreach (var group in positions.Keys.Union(cluster.Groups.Configs.All.Keys))
         {
-            var offsets = group.ToDictionary(entry => $"{entry.Key.Topic}-{entry.Key.Number}", entry => entry.Value);
-            objects[$"{prefix}/group/{group.Key}"] = ToJson(new { offsets });
+            var offsets = positions
+                .GetValueOrDefault(group)
+                ?.ToDictionary(entry => $"{entry.Key.Topic}-{entry.Key.Number}", entry => entry.Value);
+            var config = cluster.Groups.Configs.All.GetValueOrDefault(group);
+            objects[$"{prefix}/group/{group}"] = JsonSerializer.SerializeToElement(new { offsets, config }, OmitNulls);
         }
 
         return objects;

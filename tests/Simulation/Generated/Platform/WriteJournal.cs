@@ -36,7 +36,7 @@ internal sealed class WriteJournal(VirtualClock clock, Trace trace)
         foreach (var name in before.Keys.Union(after.Keys).Order(StringComparer.Ordinal))
         {
             // Kafka itself removes the positions in a deleted topic.
-            if (name.Split('/')[2] == "group")
+            if (name.Split('/')[2] == "group" && name != target)
                 continue;
             if (!before.TryGetValue(name, out var old))
                 Add(name, "create", detail, hadEffect: true);

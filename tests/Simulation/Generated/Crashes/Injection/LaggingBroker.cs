@@ -34,6 +34,8 @@ internal sealed class LaggingBroker(VirtualClock clock)
         && write.Operation
             is not (
                 "alter-settings"
+                or "alter-group-config"
+                or "set-group-offsets"
                 or "raise-features"
                 or "reload"
                 or "elect-leaders"

@@ -82,6 +82,8 @@ internal sealed partial class VolatileValues
                 leaves[MaskText(path)] = value;
             else if (field == "Pod metadata.labels.controller-revision-hash")
                 leaves[path] = IsNewestRevision(value, json) ? "<current>" : "<outdated>";
+            else if (path == "metadata.annotations.gitopskafka.io/file")
+                leaves[path] = Mask + value[value.IndexOf(' ', StringComparison.Ordinal)..];
             else if (HashesToken(json) && path.EndsWith("/config-hash", StringComparison.Ordinal))
                 leaves[path] = Mask;
             else

@@ -90,10 +90,14 @@ internal static partial class EditOracle
         var setsPassword = step.Writes.Any(write =>
             write.HadEffect && WriteMatching.OperationOf(write) == "set-password"
         );
+
+        // The applications also create groups and move their offsets.
+        var changesGroup = step.Writes.Any(write => write.HadEffect && ObjectName.Parse(write.Target).Sort == "group");
         if (
             edits.Count == 0
             || step.IsImpaired
             || setsPassword
+            || changesGroup
             || SnapshotComparison.Changes(step.Before, step.After).Any(IsEffect)
         )
             return [];
@@ -106,7 +110,11 @@ internal static partial class EditOracle
     private static bool IsEffect(SnapshotDifference difference)
     {
         var name = ObjectName.Parse(difference.Name);
-        if (name.Sort == "group" || ReportingWrites.IsReport(difference.Name))
+        if (
+            name.Sort == "group"
+            || ReportingWrites.IsReport(difference.Name)
+            || WorkerRecords.IsBudgetLock(difference.Name)
+        )
             return false;
         if (name.Sort == "topic")
             return difference.Path != "records" || difference.Left != "0";
@@ -115,7 +123,8 @@ internal static partial class EditOracle
 
     /// <summary>Matches what changes in a resource with every commit, or with the passing of time.</summary>
     [GeneratedRegex(
-        @"^(spec\b|metadata\.annotations\.gitopskafka\.io/(commit|changed-in|sequence|change|desired-hash|removals-due)$"
+        @"^(spec\b|metadata\.annotations\.gitopskafka\.io/(commit|changed-in|sequence|change|file"
+            + @"|desired-hash|removals-due)$"
             + @"|status\.(commit|appliedCommit|head|sla\.|lastRecoverablePoint\.))"
     )]
     private static partial Regex Bookkeeping();

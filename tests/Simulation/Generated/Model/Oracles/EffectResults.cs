@@ -2,6 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -31,6 +32,11 @@ internal static class EffectResults
             ClusterEffect cluster => FindMissing(step, key, server, cluster),
             TopicEffect topic => FindMissing(name => step.After.Get($"{server}/topic/{name}"), topic),
             UserEffect user => FindMissing(name => step.After.Get($"{server}/principal/{name}"), user),
+            GroupEffect.ConfigureGroup configure => FindOtherValue(
+                step.After.Get($"{server}/group/{configure.Group}"),
+                configure.Changes
+            ),
+            GroupEffect.ResetGroupOffsets reset => FindMissing(step, $"{server}/group/{reset.Group}", reset.Reset),
             ConnectorEffect connector => FindMissing(name => step.After.Get($"{server}/connector/{name}"), connector),
             SchemaEffect schema => FindMissing(step, resources.ServerOf(key) ?? server, schema),
             Effect.LeaveInKafka
@@ -47,7 +53,7 @@ internal static class EffectResults
     {
         var sort = ObjectName.Parse(difference.Name).Sort;
         if (
-            sort is "topic" or "broker" or "connector"
+            sort is "topic" or "broker" or "group" or "connector"
             && difference.Path.StartsWith("config.", StringComparison.Ordinal)
         )
             return difference.Path["config.".Length..];
@@ -62,6 +68,7 @@ internal static class EffectResults
         {
             TopicEffect.AlterTopicConfig alter => alter.Changes.ContainsKey(words),
             ClusterEffect.Reconfigure reconfigure => reconfigure.Changes.Any(change => change.Name == words),
+            GroupEffect.ConfigureGroup configure => configure.Changes.ContainsKey(words),
             ConnectorEffect.ConfigureConnector configure => configure.Changed.Contains(words),
             UserEffect.AlterAcls alter => alter.Added.Concat(alter.Removed).Any(acl => acl.ToString() == words),
             UserEffect.RevokeAccess revoke => revoke.Acls.Any(acl => acl.ToString() == words),
@@ -185,6 +192,20 @@ internal static class EffectResults
         };
 
         bool HasAcl(string user, string acl) => principal(user).Items("acls").Exists(live => live.ValueEquals(acl));
+    }
+
+    /// <summary>A snapshot lacks the ends of partitions, so only explicit offsets are compared.</summary>
+    private static string? FindMissing(StepRecord step, string name, OffsetReset reset)
+    {
+        if (!step.Writes.Any(write => write.Target == name && WriteMatching.OperationOf(write) == "set-group-offsets"))
+            return "no offsets were written";
+
+        var differences =
+            from topic in reset.Topics
+            from offset in topic.Offsets ?? new Dictionary<string, long>()
+            let partition = $"{topic.Name}-{offset.Key}"
+            select Compare(partition, offset.Value, step.After.Get(name).Text("offsets", partition));
+        return differences.FirstOrDefault(found => found is not null);
     }
 
     private static string? FindMissing(Func<string, JsonElement> connector, ConnectorEffect effect) =>

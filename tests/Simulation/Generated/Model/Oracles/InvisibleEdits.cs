@@ -11,6 +11,13 @@ internal static class InvisibleEdits
     [
         new(@"\w+", "deletionProtection|deletionDelay|allowDeletion", "It acts when a resource is deleted."),
         new(@"\w+", "exceptions", "It acts in the validation of a commit."),
+        new("KafkaCluster|External.*", "policies", "It decides which later changes of other resources are accepted."),
+        new("KafkaGroup", "offsetReset", "Each ID is applied once, and rule KG-05 warns about an edit that keeps it.")
+        {
+            When = (step, edit) =>
+                step.Before.Get(ObjectName.Of(edit.Resource)).Text("status", "offsetReset", "id")
+                == step.Active[edit.Resource].Text("spec", "offsetReset", "id"),
+        },
         new("KafkaCluster", "profile", "It acts in the validation of a commit."),
         new("Schema", "naming|mode", "It acts in the validation of a commit."),
         new("KafkaCluster|External.*", "tenants", "It decides which resources of other namespaces are accepted."),

@@ -27,11 +27,11 @@ internal static class Leftovers
     }
 
     /// <summary>
-    /// Returns whether a topic or connector still exists although a commit removed its ready resource from an external
-    /// server that allowed the deletion. A principal keeps a foreign password, and a subject stays by default.
+    /// Returns whether a topic, group or connector still exists although a commit removed its ready resource from an
+    /// external server that allowed it. A principal keeps a foreign password, and a subject stays by default.
     /// </summary>
     public static bool WasDueForDeletion(string name, StepRecord step) =>
-        ObjectName.Parse(name).Sort is "topic" or "connector"
+        ObjectName.Parse(name).Sort is "topic" or "group" or "connector"
         && step.After.Get(name).Exists()
         && !HadPolicyRetain(name, step)
         && FindRemoval(name, step) is { Commit: not null } removal

@@ -67,7 +67,46 @@ internal static partial class LegitimateDifferences
         {
             When = (difference, step) => difference.Left is null && Leftovers.HadPolicyRetain(difference.Name, step),
         },
-        new("group", ".*", "The positions belong to the applications, which began with the earlier topics."),
+        new(
+            "group",
+            @"(offsets\b.*)?",
+            "The positions belong to the applications, which began with the earlier topics."
+        )
+        {
+            When = (difference, step) =>
+                difference.Path != "" || !step.After.Get(difference.Name).Field("config").Exists(),
+        },
+        new(
+            "group",
+            @"(config\..*)?",
+            "An external cluster keeps the configuration of a group that it does not delete."
+        )
+        {
+            When = (difference, step) =>
+                IsExternal(difference)
+                && !step.Active.Declaring(difference.Name).Any()
+                && !Leftovers.WasDueForDeletion(difference.Name, step),
+        },
+        new("KafkaGroup", @"status\.offsetReset\.previous.*", "It records where the applications were at the time."),
+        new("ConfigMap", ".*", "The offset resets of the past stay recorded, so that none is repeated.")
+        {
+            When = (difference, step) =>
+                WorkerRecords.IsResetLedger(difference.Name) && step.After.Get(difference.Name).Exists(),
+        },
+        new(
+            "ConfigMap",
+            @"(data\.(expires|written\..*))?",
+            "A free lock is named after a UID, and records its last use."
+        )
+        {
+            When = (difference, step) =>
+                WorkerRecords.IsBudgetLock(difference.Name)
+                && step.After.Get(difference.Name).Text("data", "holder") is null or "",
+        },
+        new(@"\w+", @"metadata\.annotations\.gitopskafka\.io/file", "A manifest that only moves is not applied again.")
+        {
+            When = NamesEarlierFiles,
+        },
         new(
             "topic|KafkaMirror",
             @"records|status\.position",
@@ -275,6 +314,15 @@ internal static partial class LegitimateDifferences
     /// <summary>Returns why a difference is legitimate, or null if it is a fault.</summary>
     public static string? Explain(SnapshotDifference difference, StepRecord step) =>
         Array.Find(Entries, entry => entry.Matches(difference, step))?.Reason;
+
+    private static bool NamesEarlierFiles(SnapshotDifference difference, StepRecord step) =>
+        ObjectName.Parse(difference.Name).Resource is { } key
+        && new[] { difference.Left, difference.Right }.All(origin =>
+            step.History.Any(earlier =>
+                earlier.Active.Paths.TryGetValue(key, out var path)
+                && origin?.EndsWith($" {path}", StringComparison.Ordinal) == true
+            )
+        );
 
     private static bool IsUnmounted(string pvc, StepRecord step) =>
         step.After.Get(pvc).Exists()

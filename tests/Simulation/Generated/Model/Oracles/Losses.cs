@@ -26,6 +26,7 @@ internal static class Losses
             [
                 new Loss(RiskClass.SkippedRecords, "a group lost a position"),
             ],
+            "group" when WasMovedAhead(step, name) => [new Loss(RiskClass.SkippedRecords, "a group was moved ahead")],
             "connector" when before.Text("state") == "Running" && after.Text("state") is "Paused" or "Stopped" =>
             [
                 new Loss(RiskClass.Availability, "a connector was halted"),
@@ -48,6 +49,14 @@ internal static class Losses
             ],
             _ => [],
         };
+
+    private static bool WasMovedAhead(StepRecord step, string group) =>
+        step.Writes.Any(write => write.HadEffect && write.Target == group)
+        && step.Before.Get(group)
+            .Entries("offsets")
+            .Keys.Any(partition =>
+                step.After.Get(group).Number("offsets", partition) > step.Before.Get(group).Number("offsets", partition)
+            );
 
     private static bool IsOfBackup(StepRecord step, string pod) =>
         WriteMatching.OwnersOf(step, pod).Any(owner => owner.Kind is "KafkaBackup" or "KafkaRestore");

@@ -104,7 +104,7 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
         };
     }
 
-    /// <summary>Returns the snapshot names of the topic, principal, subject or connectors of a resource.</summary>
+    /// <summary>Returns the snapshot names of the objects that a resource declares in its server.</summary>
     public string[] ObjectsOf(ResourceKey key)
     {
         if (ServerOf(ParentOf(key)) is not { } server)
@@ -114,6 +114,7 @@ internal sealed class ResourceSet(IReadOnlyDictionary<ResourceKey, JsonElement> 
         {
             "KafkaTopic" => [$"{server}/topic/{spec.Text("topicName") ?? key.Name}"],
             "KafkaUser" => [$"{server}/principal/{PrincipalOf(key, spec)}"],
+            "KafkaGroup" => [$"{server}/group/{spec.Text("groupId") ?? key.Name}"],
             "Schema" => [$"{server}/subject/{spec.Text("subject") ?? key.Name}"],
             "KafkaConnector" => [$"{server}/connector/{spec.Text("connectorName") ?? key.Name}"],
             "KafkaMirror" =>

@@ -103,6 +103,10 @@ internal static partial class RiskOracle
                 continue;
             var sort = ObjectName.Parse(name).Sort;
             var writes = step.Writes.Where(write => write.Target == name && write.HadEffect).ToList();
+
+            // A group exists only through its offsets and its configuration, and Losses checks the offsets.
+            if (sort == "group")
+                continue;
             if (sort != "principal")
             {
                 if (

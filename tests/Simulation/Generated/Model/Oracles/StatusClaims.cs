@@ -91,6 +91,7 @@ internal static class StatusClaims
                 .. existence,
                 .. objects.Select(json => new Claim("state", spec.Text("state"), json.Text("state"))),
             ],
+            "KafkaGroup" => config,
             "Schema" => [.. existence, new("compatibility", spec.Text("compatibility"), own.Text("compatibility"))],
             "KafkaUser" when !spec.Field("authentication", "rotation").Exists() =>
             [

@@ -49,6 +49,8 @@ internal static class UnplannedWrites
             && changes.Exists(change => change.Key.Kind == "KafkaUser" && KeepsSecret(step, change.Key))
         )
             return "Kafka does not reveal passwords, so each change of a user sets the same password again.";
+        if (WorkerRecords.IsBudgetLock(write.Target) && changes.Exists(change => change.Key.Kind == "KafkaTopic"))
+            return "A worker holds the lock of the storage budgets while it applies a topic.";
         if (write.Verb != "delete" && WriteMatching.OutstandingFor(step, write.Target).Any())
             return "The plan shows that an earlier change is outstanding.";
         if (write.Verb != "delete" && changes.Exists(change => change.Blocked?.Code == "NotGranted"))
@@ -168,7 +170,7 @@ internal static class UnplannedWrites
         RestOracle.LacksReferencedSchema(step.After.Get(resource))
         || step.After.Get(resource)
             .Items("status", "conditions")
-            .Exists(condition => condition.Text("reason") is "RefusedByRegistry" or "RefusedByKafka");
+            .Exists(condition => condition.Text("reason") is "RefusedByRegistry" or "RefusedByKafka" or "InvalidReset");
 
     /// <summary>Returns whether no ready resource connected the plan to a server.</summary>
     private static bool IsServerUnknown(StepRecord step, ObjectName name)

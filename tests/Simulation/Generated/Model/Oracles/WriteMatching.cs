@@ -31,6 +31,8 @@ internal static class WriteMatching
         ["add-acls"] = "ACLs of user .*add ",
         ["remove-acls"] = "ACLs of user .*remove |remove from user|revoke the previous credential",
         ["set-quota"] = "set quotas of user|remove from user|revoke the previous credential",
+        ["alter-group-config"] = "configure group NAME",
+        ["set-group-offsets"] = "offsets of group NAME",
         ["create-connector"] = "create connector NAME",
         ["configure-connector"] = "configure connector NAME",
         ["set-connector-state"] = "set connector NAME|create connector NAME",
@@ -76,7 +78,13 @@ internal static class WriteMatching
                 && key.Namespace == name.Scope
                 && (name.Name == $"{key.Name}-restore" || name.Name == $"{key.Name}-restore-kafka")
             );
-            return [.. OwnersInKubernetes(step.Before, target), .. OwnersInKubernetes(step.After, target), .. restores];
+            return
+            [
+                .. OwnersInKubernetes(step.Before, target),
+                .. OwnersInKubernetes(step.After, target),
+                .. restores,
+                .. WorkerRecords.WritersOf(step, target),
+            ];
         }
 
         ResourceSet[] sets = [step.Active, step.PreviousActive, ResourceSet.Of(step.Before)];

@@ -18,6 +18,10 @@ baselines:
   external-observe: {subjects: [observed-cluster, adopted-topic, adopted-user]}
   # The manifests differ from Kafka, so the switch to Manage cuts a retention and removes an ACL.
   external-drifted: {subjects: [observed-cluster], others: [drifted-topic, drifted-user]}
+  group: {subjects: [group], others: [cluster, topic]}
+  group-tenant: {subjects: [tenant-group], others: [group-cluster]}
+  external-group: {subjects: [adopted-group], others: [external-cluster]}
+  external-group-observe: {subjects: [adopted-group], others: [observed-cluster]}
   connect: {subjects: [connect, connector], others: [cluster, topic]}
   connect-secured: {subjects: [secured-connect], others: [secured-cluster, user, second-user]}
   connect-registries: {subjects: [connect], others: [cluster, registry, second-registry]}
@@ -172,6 +176,20 @@ resources:
   drifted-user:
     key: KafkaUser/streaming/legacy-app
     spec: {clusterRef: *legacy, acls: [*read], quotas: {producerByteRate: 2Mi}}
+
+  # The groups have the names under which the simulated applications read each topic.
+  group:
+    key: KafkaGroup/streaming/reader.orders.v1
+    spec: {clusterRef: {name: orders}, config: &group-config {consumer.session.timeout.ms: 50000}}
+  adopted-group:
+    key: KafkaGroup/streaming/reader.legacy.orders
+    spec: {clusterRef: *legacy, config: *group-config}
+  group-cluster:
+    key: ExternalKafkaCluster/streaming/legacy
+    spec: {connection: *kafka, tenants: [{namespaces: [shop], groupPrefixes: [shop.]}]}
+  tenant-group:
+    key: KafkaGroup/shop/shop.checkout
+    spec: {clusterRef: {kind: ExternalKafkaCluster, name: legacy, namespace: streaming}, config: *group-config}
 
   connect:
     key: KafkaConnect/streaming/pipes

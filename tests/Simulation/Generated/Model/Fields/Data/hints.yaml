@@ -52,6 +52,8 @@
   values: [KT-13, KT-23]
 - fields: "KafkaCluster.exceptions.rule"
   values: [KC-002, KC-005]
+- fields: "{KafkaUser,KafkaGroup,Schema}.exceptions.rule"
+  values: [PO-02, PO-03]
 - fields: "*.exceptions.until"
   values: ["2036-03-31", "2037-03-31"]
 - fields: "*.matchExpressions.*"
@@ -64,6 +66,33 @@
   baselines: [connect-registries, proxy-registries]
 - fields: "{KafkaConnect,RestProxy}.schemaRegistryRef.name"
   values: [schemas, drafts]
+
+# Policies
+- fields: "*.policies*"
+  baselines: [tenant, external-manage, external-registry]
+- fields: "*.policies.tenants"
+  with: {.scope: Tenant}
+  values: [[shop]]
+- fields: "External*.policies.tenants"
+  with: {tenants: [{namespaces: [shop]}]}
+- fields: "*.policies.link"
+  values: [https://wiki.test/kafka, https://wiki.test/limits]
+- fields: "*.policies.requiredLabels"
+  values: [[owner], [owner, cost-center]]
+- fields: "*.policies.*.namePattern"
+  values: ["[a-z.-]+", "(shop|legacy).*"]
+- fields: "*.policies.topics.{partitions,replicationFactor}.*"
+  with: {.min: 1, .max: 12}
+- fields: "*.policies.topics.{partitions,replicationFactor}"
+  values: [{max: 12}, {min: 1}]
+- fields: "*.policies.topics.*.{min,max}"
+  values: [2, 4]
+- fields: "*.policies.topics.*.values"
+  values: [[1, 3], [1, 3, 6]]
+- fields: "*.policies.topics.config"
+  values: [{retention.ms: {max: 30d}}, {retention.ms: {max: 1h}, cleanup.policy: {values: [delete]}}]
+- fields: "*.policies.{topics.storageBudget,users.maxQuotas.*ByteRate}"
+  values: [500Gi, 1Ki]
 
 # KafkaCluster
 - fields: KafkaCluster.{version,config}
@@ -241,6 +270,35 @@
   with: {.type: mtls, .validityDays: 90, .renewalDays: 30}
 - fields: KafkaUser.secret*
   baselines: [secured]
+
+# KafkaGroup
+- fields: KafkaGroup.{config,offsetReset}
+  baselines: [group, external-group, external-group-observe]
+- fields: KafkaGroup.clusterRef.namespace
+  baselines: [group-tenant]
+- fields: KafkaGroup.config
+  values:
+    - {consumer.session.timeout.ms: 55000, share.auto.offset.reset: earliest}
+    - {share.auto.offset.reset: latest}
+- fields: KafkaGroup.offsetReset
+  values:
+    - {id: back, until: "2036-03-31", topics: [{name: legacy.orders, to: earliest}]}
+    - {id: ahead, until: "2036-03-31", topics: [{name: orders.v1, to: latest}]}
+    - {id: exact, until: "2036-03-31", topics: [{name: legacy.orders, offsets: {"0": 70, "2": 10}}]}
+- fields: KafkaGroup.offsetReset.*
+  baselines: [external-group]
+  with: {offsetReset: {id: first, until: "2035-03-31", topics: [{name: legacy.orders, to: earliest}]}}
+- fields: KafkaGroup.offsetReset.until
+  values: ["2036-03-31"]
+- fields: KafkaGroup.offsetReset.topics
+  values: [[{name: legacy.orders, to: latest}, {name: legacy.audit, to: earliest}]]
+- fields: KafkaGroup.offsetReset.topics.name
+  values: [legacy.audit]
+- fields: KafkaGroup.offsetReset.topics.to
+  values: [latest, "2025-12-01T08:00:00Z"]
+- fields: KafkaGroup.offsetReset.topics.offsets
+  with: {offsetReset.topics: [{name: legacy.orders, offsets: {"0": 20}}]}
+  values: [{"0": 70, "2": 10}]
 
 # Connect and mirrors
 - fields: KafkaConnect.{authentication*,bootstrapServers,trustedCertificates*}
