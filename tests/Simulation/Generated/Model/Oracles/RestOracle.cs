@@ -78,6 +78,7 @@ internal static class RestOracle
             isWaiting
             && !IsWaitingOnPurpose(resource)
             && !WaitsForUser.Contains(ready.Text("reason"))
+            && !LacksTopicOfReset(step, live, key)
             && !live.ReferencesOf(key)
                 .Any(other => !live[other].HasCondition("Ready") || live[other].Number("spec", "replicas") == 0)
             && !(
@@ -210,6 +211,13 @@ internal static class RestOracle
     public static bool LacksReferencedSchema(JsonElement resource) =>
         resource.Condition("Ready").Text("message")?.EndsWith("is not registered yet", StringComparison.Ordinal)
         == true;
+
+    private static bool LacksTopicOfReset(StepRecord step, ResourceSet live, ResourceKey key) =>
+        live[key]
+            .Items("spec", "offsetReset", "topics")
+            .Exists(topic =>
+                !step.After.Get($"{live.ServerOf(live.ParentOf(key))}/topic/{topic.Text("name")}").Exists()
+            );
 
     private static bool HasProblem(JsonElement resource) =>
         !resource.HasCondition("Ready")
