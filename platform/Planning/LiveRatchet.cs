@@ -30,7 +30,9 @@ public static class LiveRatchet
         // The applied resource is validated among the live resources. Otherwise a commit that breaks a topic by
         // changing its cluster would pass, because the topic itself is unchanged.
         var related = new LiveRelatedResources(live);
-        var before = RuleSet.Validate(input with { New = applied, Related = related }).Violations;
+        var before = RuleSet
+            .Validate(input with { New = applied, Related = related, Committed = input.Related })
+            .Violations;
         var existing = before.Concat(PolicyChecks.FindExisting(applied, input, related));
         return new ValidationResult([.. Ratchet.DowngradeExisting(result.Violations, existing)]);
     }

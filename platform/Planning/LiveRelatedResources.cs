@@ -39,7 +39,11 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
     }
 
     public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
-        where T : Resource => LiveIndexes.Find(SnapshotOf(typeof(T).Name), index, @namespace, key).Cast<T>();
+        where T : Resource => ListByIndex(index, @namespace, key).Cast<T>();
+
+    /// <summary>Returns the same list for later snapshots until one of its resources changes.</summary>
+    internal ImmutableList<Resource> ListByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
+        where T : Resource => LiveIndexes.Find(SnapshotOf(typeof(T).Name), index, @namespace, key);
 
     public bool? AllowsVolumeExpansion(string storageClass) =>
         observed.Objects.TryGetValue(ResourceType.StorageClasses, out var classes)

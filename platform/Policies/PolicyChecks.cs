@@ -17,7 +17,9 @@ public static class PolicyChecks
 
     private const int MaxListedViolations = 5;
 
-    /// <summary>Returns why a new manifest must not be applied, or null if it may be. Budgets are not added up.</summary>
+    /// <summary>
+    /// Returns why a new manifest must not be applied, or null if it may be. Budgets are not added up.
+    /// </summary>
     /// <param name="live">The live resource; null if it does not exist.</param>
     /// <param name="observed">Must contain the kind of the resource's parent.</param>
     /// <param name="time">The time at which exceptions must be valid; null if none counts as expired.</param>
@@ -102,6 +104,7 @@ public static class PolicyChecks
                     input with
                     {
                         Related = live,
+                        Committed = input.Related,
                     }
                 )
             );

@@ -26,6 +26,11 @@ public sealed record RuleInput(Resource? Old, Resource? New, IRelatedResources R
     /// </summary>
     public bool IsPlanned { get; init; }
 
+    /// <summary>
+    /// The resources of a commit while its existing violations are searched among the live resources; otherwise null.
+    /// </summary>
+    public IRelatedResources? Committed { get; init; }
+
     /// <summary>Whether a deletion keeps the dependents, as with <c>kubectl delete --cascade=orphan</c>.</summary>
     public bool OrphansDependents { get; init; }
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Identity;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -11,19 +10,12 @@ namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
 
 /// <summary>
 /// The storage budgets in the policies of one cluster, and what each topic claims of them. A claim is computed once for
-/// each version of a topic, so that a sum over 10,000 topics fits into an admission review. Immutable and thread-safe.
+/// each version of a topic. Immutable and thread-safe.
 /// </summary>
 public sealed class StorageBudgets
 {
     private static readonly ConditionalWeakTable<Resource, StorageBudgets> ByCluster = [];
     private static readonly ConditionalWeakTable<KafkaTopic, CachedClaims> ByTopic = [];
-
-    private static readonly ResourceIndex<KafkaTopic> ByClusterName = new(topic =>
-        IndexKey(topic.Spec.ClusterRef.Kind ?? KafkaCluster.KindName, topic.Spec.ClusterRef.Name)
-    );
-
-    /// <summary>Identifies the inputs of the claims, which a new status of the cluster does not change.</summary>
-    private readonly string _fingerprint;
 
     private StorageBudgets(Resource cluster)
     {
@@ -36,7 +28,8 @@ public sealed class StorageBudgets
             where bytes is not null
             select new StorageBudget(new AppliedPolicy(entry.Item, cluster), entry.Index, (Int128)bytes.Value),
         ];
-        _fingerprint = All.IsEmpty ? "" : AppliedPolicy.FingerprintOf(cluster);
+        Shards = new TopicShards(cluster);
+        Fingerprint = All.IsEmpty ? "" : AppliedPolicy.FingerprintOf(cluster);
     }
 
     public Resource Cluster { get; }
@@ -46,6 +39,11 @@ public sealed class StorageBudgets
 
     internal ImmutableArray<Tenant> Tenants { get; }
 
+    internal TopicShards Shards { get; }
+
+    /// <summary>Identifies the inputs of the claims, which a new status of the cluster does not change.</summary>
+    internal string Fingerprint { get; }
+
     /// <returns>Null if no policy of the cluster has a budget.</returns>
     public static StorageBudgets? Of(Resource cluster) =>
         AppliedPolicy.PoliciesOf(cluster).Count > 0
@@ -54,12 +52,7 @@ public sealed class StorageBudgets
             : null;
 
     /// <summary>Returns the topics that reference the cluster.</summary>
-    public IEnumerable<KafkaTopic> TopicsIn(IRelatedResources related) =>
-        related.FindByIndex(
-            ByClusterName,
-            Cluster.Metadata.Namespace,
-            IndexKey(Cluster.GetType().Name, Cluster.Metadata.Name)
-        );
+    public IEnumerable<KafkaTopic> TopicsIn(IRelatedResources related) => Shards.AllIn(related);
 
     /// <summary>Returns whether a budget that denies applies to the topic.</summary>
     public bool Limit(KafkaTopic topic) =>
@@ -104,7 +97,7 @@ public sealed class StorageBudgets
 
     private CachedClaims ClaimsOf(KafkaTopic topic)
     {
-        if (ByTopic.TryGetValue(topic, out var cached) && cached.Fingerprint == _fingerprint)
+        if (ByTopic.TryGetValue(topic, out var cached) && cached.Fingerprint == Fingerprint)
             return cached;
 
         cached = CreateClaims(topic);
@@ -120,10 +113,8 @@ public sealed class StorageBudgets
             : new Lazy<StorageClaim?>(() =>
                 LastAppliedResource.Of(topic) is KafkaTopic last ? ClaimOf(last, topic.Status) : null
             );
-        return new CachedClaims(_fingerprint, declared, applied);
+        return new CachedClaims(Fingerprint, declared, applied);
     }
-
-    private static string IndexKey(string kind, string name) => $"{kind}/{name}";
 
     private sealed record CachedClaims(string Fingerprint, StorageClaim? Declared, Lazy<StorageClaim?> Applied);
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Planning;
@@ -11,7 +12,8 @@ namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
 /// <param name="time">The time at which an exception must be valid to exempt its topic; null for any.</param>
 public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
 {
-    private static readonly ConditionalWeakTable<RuleInput, StorageUsage> ByRequest = [];
+    private static readonly ConditionalWeakTable<RuleInput, List<StorageBudget>> ByRequest = [];
+    private static readonly ConditionalWeakTable<ImmutableList<Resource>, Subtotal> ByShard = [];
 
     /// <summary>One row for each budget, with a column for each tenant and a first one for a shared total.</summary>
     private readonly Int128[,] _reserved = new Int128[budgets.All.Length, budgets.Tenants.Length + 1];
@@ -41,7 +43,7 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
     }
 
     /// <summary>Returns the usage of a cluster's topics, as their manifests declare it.</summary>
-    public static StorageUsage Of(StorageBudgets budgets, IRelatedResources related, DateTimeOffset time)
+    public static StorageUsage Of(StorageBudgets budgets, IRelatedResources related, DateTimeOffset? time)
     {
         var usage = new StorageUsage(budgets, time);
         usage.AddDeclared(budgets.TopicsIn(related), exceptTopic: null);
@@ -55,18 +57,23 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
         return _reserved[budgets.All.IndexOf(budget), budget.IsPerTenant ? position + 1 : 0];
     }
 
-    /// <summary>Returns the usage of the other topics, which all policies of one validation share.</summary>
-    internal static StorageUsage OfRequest(KafkaTopic topic, StorageBudgets budgets, RuleInput input) =>
-        ByRequest.GetValue(input, _ =>
+    /// <summary>Returns the budgets beyond which a request grows a topic. All policies share one result.</summary>
+    internal static List<StorageBudget> FindExceededByRequest(
+        KafkaTopic topic,
+        KafkaTopicStatus? status,
+        StorageBudgets budgets,
+        RuleInput input
+    ) => ByRequest.GetValue(input, _ =>
         {
+            if (budgets.ClaimOf(topic, status) is not { } claim)
+                return [];
             var usage = new StorageUsage(budgets, input.Time);
-            usage.AddDeclared(budgets.TopicsIn(input.Related), topic.TopicName);
-            return usage;
+            if (input.Related is LiveRelatedResources live)
+                usage.AddShards(live, topic, claim);
+            else
+                usage.AddDeclared(budgets.TopicsIn(input.Related), topic.TopicName);
+            return [.. usage.FindExceededBy(claim, usage._previous)];
         });
-
-    /// <param name="exceptTopic">The name of the topic that is checked afterward; null for none.</param>
-    internal void AddDeclared(IEnumerable<KafkaTopic> topics, string? exceptTopic) =>
-        AddAll(topics.Select(budgets.DeclaredClaimOf), exceptTopic);
 
     /// <param name="sign">1 to add the claim, or -1 to remove it.</param>
     internal void Add(StorageClaim? claim, int sign = 1)
@@ -79,12 +86,9 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
         }
     }
 
-    /// <summary>Returns whether a topic that was left out of the sum grows beyond the budget of a policy.</summary>
-    internal bool IsExceededBy(KafkaTopic topic, KafkaTopicStatus? status, Policy policy) =>
-        FindExceededBy(budgets.ClaimOf(topic, status), _previous)
-            .Any(budget => ReferenceEquals(budget.Policy.Policy, policy));
-
-    /// <summary>Returns why a claim that is not in the sum must not replace the previous one, or null if it may.</summary>
+    /// <summary>
+    /// Returns why a claim that is not in the sum must not replace the previous one, or null if it may.
+    /// </summary>
     internal BlockReason? Check(StorageClaim? claim, StorageClaim? previous) =>
         PolicyChecks.ToBlock(
             from budget in FindExceededBy(claim, previous)
@@ -105,6 +109,47 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
         from column in Enumerable.Range(0, budgets.Tenants.Length + 1)
         where _reserved[entry.Index, column] > entry.Item.Bytes
         select (entry.Item, column == 0 ? null : budgets.Tenants[column - 1]);
+
+    /// <summary>Adds the other live topics, but only to the totals toward which this claim counts.</summary>
+    private void AddShards(LiveRelatedResources live, KafkaTopic topic, StorageClaim claim)
+    {
+        var own = TopicShards.ShardOf(topic);
+        AddDeclared(budgets.Shards.ListIn(live, own).Cast<KafkaTopic>(), topic.TopicName);
+        for (var shard = 0; shard < TopicShards.Count; shard++)
+        {
+            if (shard == own || budgets.Shards.ListIn(live, shard) is not { IsEmpty: false } topics)
+                continue;
+            var subtotal = SubtotalOf(topics);
+            for (var budget = 0; budget < budgets.All.Length; budget++)
+            {
+                var column = ColumnOf(claim, budget);
+                _reserved[budget, column] += subtotal.Reserved[budget, column];
+            }
+
+            foreach (var excepted in subtotal.WithException)
+                Add(excepted);
+        }
+    }
+
+    private Subtotal SubtotalOf(ImmutableList<Resource> topics)
+    {
+        if (ByShard.TryGetValue(topics, out var subtotal) && subtotal.Fingerprint == budgets.Fingerprint)
+            return subtotal;
+        var claims = topics.Cast<KafkaTopic>().Select(budgets.DeclaredClaimOf).OfType<StorageClaim>().ToList();
+        var usage = new StorageUsage(budgets, time: null);
+        usage.AddAll(claims.Where(claim => claim.Exception is null), exceptTopic: null);
+        subtotal = new Subtotal(
+            budgets.Fingerprint,
+            usage._reserved,
+            [.. claims.Where(claim => claim.Exception is not null)]
+        );
+        ByShard.AddOrUpdate(topics, subtotal);
+        return subtotal;
+    }
+
+    /// <param name="exceptTopic">The name of the topic that is checked afterward; null for none.</param>
+    private void AddDeclared(IEnumerable<KafkaTopic> topics, string? exceptTopic) =>
+        AddAll(topics.Select(budgets.DeclaredClaimOf), exceptTopic);
 
     private void AddAll(IEnumerable<StorageClaim?> claims, string? exceptTopic)
     {
@@ -133,4 +178,7 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
         && !SeverityPolicy.HasExpired(exception, time);
 
     private int ColumnOf(StorageClaim claim, int budget) => budgets.All[budget].IsPerTenant ? claim.Tenant + 1 : 0;
+
+    /// <param name="WithException">The claims that are not in the sum, because they depend on the time.</param>
+    private sealed record Subtotal(string Fingerprint, Int128[,] Reserved, StorageClaim[] WithException);
 }

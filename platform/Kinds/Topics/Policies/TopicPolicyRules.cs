@@ -59,7 +59,8 @@ internal static class TopicPolicyRules
     public static Finding ExceedsBudget(Int128 bytes, TopicPolicy policy) =>
         Finding.Forbidden(
             Settings.Path("retention.bytes"),
-            $"the topic reserves {Print.Bytes(long.CreateSaturating(bytes))}, which exceeds what is left of the storage "
+            $"the topic reserves {Print.Bytes(long.CreateSaturating(bytes))}, which exceeds what is left of the "
+                + "storage "
                 + $"budget of {policy.StorageBudget}; lower retention.bytes, segment.bytes or the partitions, "
                 + "or shrink another topic"
         );
@@ -148,7 +149,9 @@ internal static class TopicPolicyRules
             input is { IsFromGit: false, IsPlanned: false }
             && !ReferenceEquals(input.Old, topic)
             && StorageBudgets.Of(policy.Owner) is { } budgets
-            && StorageUsage.OfRequest(topic, budgets, input).IsExceededBy(topic, status, policy.Policy)
+            && StorageUsage
+                .FindExceededByRequest(topic, status, budgets, input)
+                .Exists(budget => ReferenceEquals(budget.Policy.Policy, policy.Policy))
         )
             yield return ExceedsBudget(bytes, topics);
     }
@@ -158,10 +161,13 @@ internal static class TopicPolicyRules
         if (StorageBudgets.Of(cluster) is not { } budgets)
             yield break;
 
-        var usage = new StorageUsage(budgets, input.Time);
-        usage.AddDeclared(budgets.TopicsIn(input.Related), exceptTopic: null);
+        var usage = StorageUsage.Of(budgets, input.Related, input.Time);
+        var committed = input.Committed is null ? null : StorageUsage.Of(budgets, input.Committed, input.Time);
         foreach (var (budget, tenant) in usage.FindExceeded())
         {
+            // An excess of the live topics does not excuse a commit that increases it.
+            if (committed?.ReservedOf(budget, tenant) > usage.ReservedOf(budget, tenant))
+                continue;
             var topics = tenant?.Namespaces is [var name, ..] ? $"the topics of tenant {name}" : "the topics";
             var finding = Finding.Invalid(
                 FieldPath.Spec.Field("policies").Index(budget.Position).Field("topics").Field("storageBudget"),
