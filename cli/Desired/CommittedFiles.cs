@@ -23,27 +23,31 @@ internal sealed class CommittedFiles : IDisposable
     /// <param name="revision">
     /// A branch, tag, SHA or expression such as <c>HEAD~1</c>: https://git-scm.com/docs/gitrevisions.
     /// </param>
+    /// <param name="option">The flag that errors name.</param>
     /// <exception cref="CommandException">The repository or the commit does not exist.</exception>
-    public static CommittedFiles Open(string folder, string revision)
+    public static CommittedFiles Open(string folder, string revision, string option = "--revision")
     {
         try
         {
             var repository = new Repository(
                 Repository.Discover(NearestExistingFolder(folder))
-                    ?? throw new CommandException($"--revision {revision}: {folder} is not in a Git repository")
+                    ?? throw new CommandException($"{option} {revision}: {folder} is not in a Git repository")
             );
             return repository.Lookup(revision)?.Peel<Commit>() is { } commit
                 ? new CommittedFiles(repository, commit)
-                : throw new CommandException($"--revision {revision}: no such commit");
+                : throw new CommandException($"{option} {revision}: no such commit");
         }
         catch (LibGit2SharpException failure)
         {
-            throw new CommandException($"--revision {revision}: {failure.Message}", failure);
+            throw new CommandException($"{option} {revision}: {failure.Message}", failure);
         }
     }
 
     /// <summary>Returns the commit in the form that the planner uses.</summary>
     public PlannedCommit Commit(string? source) => WorkingTree.CommitOf(_repository, _commit, source);
+
+    public bool Contains(string fullPath) =>
+        PathInCommit(fullPath).TrimEnd('/') is not { Length: > 0 } path || _commit[path] is not null;
 
     /// <param name="folders">Folders as the user typed them.</param>
     /// <exception cref="Platform.Ports.DesiredSourceException">The commit has no such folder.</exception>
