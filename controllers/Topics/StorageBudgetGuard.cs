@@ -46,12 +46,21 @@ internal sealed class StorageBudgetGuard(
         if (
             run.Request.Operation == ChangeOperation.Restore
             || !caches.IsSynced
-            || !(PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live) || PrecedesCluster(run))
             || ObserveLive().Find(topic.ClusterKey) is not { } cluster
             || StorageBudgets.Of(cluster) is not { } budgets
             || !budgets.Limit(topic)
         )
             return null;
+
+        // An outdated cache may still show this manifest after a later one has released its storage.
+        if (run.Resource.IsAssumed && !PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live))
+            run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
+        if (!PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live) && !PrecedesCluster(run))
+            return null;
+
+        // A topic that does not fit is checked in every poll, and would otherwise keep the lock busy.
+        if (FindDenial(run, budgets) is { } denial)
+            return denial;
 
         var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await Enqueue(topic.ClusterKey, turn.Task);
@@ -81,15 +90,10 @@ internal sealed class StorageBudgetGuard(
             return Busy;
 
         run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
-        var live =
-            run.Resource.Live is { } found && !PrecedesCluster(run)
-                ? ResourceJson.TryRead<KafkaTopic>(found.Json)
-                : null;
-        var topic = (KafkaTopic)run.Desired.Value;
-        if (StorageUsage.CheckWrite(topic, live, budgets, ObserveLive(), time.GetUtcNow()) is { } block)
+        if (FindDenial(run, budgets) is { } exceeded)
         {
             await TryWriteAsync(held.Release(written: null), cancellationToken);
-            return new StepResult.Requeue(block.Code, block.Explanation);
+            return exceeded;
         }
 
         // After any other failure, the write may still arrive, so the lock must expire.
@@ -105,6 +109,19 @@ internal sealed class StorageBudgetGuard(
             await TryWriteAsync(held.Release(written: null), cancellationToken);
             throw;
         }
+    }
+
+    /// <summary>Adds up the cached topics. Without the lock, the cache may lack a reservation.</summary>
+    private StepResult.Requeue? FindDenial(ChangeRun run, StorageBudgets budgets)
+    {
+        var live =
+            run.Resource.Live is { } found && !PrecedesCluster(run)
+                ? ResourceJson.TryRead<KafkaTopic>(found.Json)
+                : null;
+        var topic = (KafkaTopic)run.Desired.Value;
+        return StorageUsage.CheckWrite(topic, live, budgets, ObserveLive(), time.GetUtcNow()) is { } block
+            ? new StepResult.Requeue(block.Code, block.Explanation)
+            : null;
     }
 
     /// <returns>Null if another worker has the lock.</returns>
@@ -137,7 +154,9 @@ internal sealed class StorageBudgetGuard(
             version = await cache.WaitForChangeAsync(version, cancellationToken);
     }
 
-    /// <summary>Unlike a semaphore, this queue needs no thread pool, which keeps the simulation deterministic.</summary>
+    /// <summary>
+    /// Unlike a semaphore, this queue needs no thread pool, which keeps the simulation deterministic.
+    /// </summary>
     private Task Enqueue(ResourceKey cluster, Task turn)
     {
         lock (_lastTurns)
