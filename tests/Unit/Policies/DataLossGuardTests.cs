@@ -1,0 +1,139 @@
+using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Webhook;
+using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
+
+namespace GitOpsKafka.Tests.Unit.Policies;
+
+public sealed class DataLossGuardTests
+{
+    private const string Blocked = "DataLossNotAcknowledged";
+    private const string Acknowledge = "gitopskafka.io/acknowledge-data-loss";
+    private const string Delete = "gitopskafka.io/delete: acknowledge-data-loss";
+
+    private static readonly string Guarded = Cluster("acknowledgeDataLoss: true");
+
+    [Fact]
+    public void Edit_is_blocked_until_it_has_the_line_from_the_message()
+    {
+        var platform = new PolicyPlatform().Has(Guarded + Carts(days: 7));
+
+        var block = platform.ChangeOf("shop.carts", Guarded + Carts(days: 1)).Blocked;
+
+        Assert.Equal(Blocked, block?.Code);
+        Assert.Null(platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, LineIn(block!.Explanation))).Blocked);
+    }
+
+    [Fact]
+    public void Earlier_acknowledgement_allows_no_further_loss()
+    {
+        const string Earlier = $"{Acknowledge}: cleanup";
+        var platform = new PolicyPlatform().Has(Guarded + Carts(days: 7, Earlier));
+
+        Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, Earlier)).Blocked?.Code);
+        Assert.Null(platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, $"{Earlier} again")).Blocked);
+        Assert.Null(platform.ChangeOf("shop.carts", Guarded + Carts(days: 9, Earlier)).Blocked);
+    }
+
+    [Fact]
+    public void Removal_is_blocked_until_the_manifest_acknowledges_it()
+    {
+        var platform = new PolicyPlatform().Has(Guarded + Carts(days: 7));
+
+        var block = platform.ChangeOf("shop.carts", Guarded).Blocked;
+        var acknowledged = platform.ChangeOf("shop.carts", Guarded + Carts(days: 7, Delete));
+
+        Assert.Equal((Blocked, Delete), (block?.Code, LineIn(block!.Explanation)));
+        Assert.Equal((ChangeOperation.Delete, null), (acknowledged.Operation, acknowledged.Blocked));
+    }
+
+    [Fact]
+    public void Acknowledged_removal_still_waits_for_the_deletion_delay()
+    {
+        var cluster = Cluster("acknowledgeDataLoss: true", "deletionDelay: 1h");
+        var platform = new PolicyPlatform().Has(cluster + Carts(days: 7));
+
+        var unacknowledged = platform.ChangeOf("shop.carts", cluster);
+        var acknowledged = platform.ChangeOf("shop.carts", cluster + Carts(days: 7, Delete));
+
+        Assert.Equal((Blocked, null), (unacknowledged.Blocked?.Code, unacknowledged.Delay));
+        Assert.Equal((DeletionDelays.Reason, TimeSpan.FromHours(1)), (acknowledged.Blocked?.Code, acknowledged.Delay));
+    }
+
+    [Fact]
+    public void Incremental_reader_tracks_an_acknowledged_removal_across_commits()
+    {
+        var (cluster, carts) = (Parse(Guarded, "cluster.yaml"), Parse(Carts(days: 7), "shop.yaml"));
+        var (deleted, visits) = (Parse(Carts(days: 7, Delete), "shop.yaml"), Parse(Topic("web.visits"), "web.yaml"));
+        ManifestFile[][] commits =
+        [
+            [cluster, carts],
+            [cluster, deleted],
+            [cluster, deleted, visits],
+            [cluster, carts],
+        ];
+        var reader = new IncrementalRevisionReader();
+
+        Assert.All(commits, files =>
+        {
+            var (revision, whole) = (reader.Read(World.Commit, files), RevisionReader.Read(World.Commit, files));
+            Assert.Equal(files.Contains(deleted), revision.AcknowledgedDeletions.Contains(carts.Resources[0].Key));
+            Assert.Equal(files.Contains(carts), revision.Resources.ContainsKey(carts.Resources[0].Key));
+            Assert.Equal(whole.AcknowledgedDeletions, revision.AcknowledgedDeletions);
+        });
+    }
+
+    [Fact]
+    public void Commit_that_removes_the_guard_is_still_guarded()
+    {
+        var platform = new PolicyPlatform().Has(Guarded + Carts(days: 7));
+
+        Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Cluster(null) + Carts(days: 1)).Blocked?.Code);
+        Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Cluster(null)).Blocked?.Code);
+    }
+
+    [Fact]
+    public void Guard_that_only_warns_blocks_nothing()
+    {
+        var cluster = Cluster("acknowledgeDataLoss: true, action: Warn");
+
+        Assert.Null(new PolicyPlatform().Has(cluster + Carts(7)).ChangeOf("shop.carts", cluster + Carts(1)).Blocked);
+    }
+
+    [Fact]
+    public void Edit_with_kubectl_needs_a_new_acknowledgement()
+    {
+        const string Earlier = $"{Acknowledge}: cleanup";
+        var platform = new PolicyPlatform().Has(Guarded);
+
+        Assert.Contains("[PO-14]", platform.Review(Carts(days: 7), Carts(days: 1)).Message());
+        Assert.False(platform.Review(Carts(days: 7, Earlier), Carts(days: 1, Earlier)).IsAllowed());
+        Assert.True(platform.Review(Carts(days: 7), Carts(days: 1, Earlier)).IsAllowed());
+    }
+
+    [Theory]
+    [InlineData("Delete", "", false)]
+    [InlineData("Delete", $"{Acknowledge}: cleanup", false)]
+    [InlineData("Delete", $"{Acknowledge}: delete", true)]
+    [InlineData("Retain", "", true)]
+    public void Deletion_with_kubectl_needs_an_annotation_if_it_deletes_records(
+        string policy,
+        string annotations,
+        bool isAllowed
+    )
+    {
+        var topic = Topic("shop.carts", 1, $"deletionPolicy: {policy}", annotations);
+
+        var response = new PolicyPlatform().Has(Guarded).Review(topic, null);
+
+        Assert.Equal(isAllowed, response.IsAllowed());
+        Assert.Equal(!isAllowed, response.Text().Contains($"{Acknowledge}=delete", StringComparison.Ordinal));
+    }
+
+    private static string Carts(int days, string annotations = "") =>
+        Topic("shop.carts", 1, $"config: {{retention.ms: {days * 86_400_000L}}}", annotations);
+
+    private static string LineIn(string message) =>
+        message.Split("add this line to metadata.annotations: ")[1].Split(" (policy ")[0];
+}
