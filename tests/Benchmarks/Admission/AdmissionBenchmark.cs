@@ -10,25 +10,36 @@ namespace GitOpsKafka.Benchmarks.Admission;
 internal sealed class AdmissionBenchmark : Benchmark
 {
     private const string ScaleStage = "scale";
+    private const string PolicyStage = "policies";
     private const int ScaleFactor = 10;
 
     public override string Name => "admission";
 
     public override string Purpose =>
-        $"the latency that the webhook adds to API requests; --only {ScaleStage}: among 10,000 topics";
+        $"the latency that the webhook adds to API requests; --only {ScaleStage}: among 10,000 topics; "
+        + $"--only {PolicyStage}: also with 20 policies";
 
     public override string? GetSkipReason(BenchmarkOptions options) =>
-        options.Stage is null or ScaleStage
+        options.Stage is null or ScaleStage or PolicyStage
             ? TestDependencies.Current.Modern.ControllersSkipReason
-            : $"it has no stage \"{options.Stage}\"; its only stage is \"{ScaleStage}\"";
+            : $"it has no stage \"{options.Stage}\"; its stages are \"{ScaleStage}\" and \"{PolicyStage}\"";
 
     public override async Task RunAsync(BenchmarkOptions options, Report report, CancellationToken cancellationToken)
     {
-        var isScale = options.Stage == ScaleStage;
-        var topics = isScale ? options.Count * ScaleFactor : options.Count / 2;
-        await using var platform = await AdmissionPlatform.StartAsync(topics, options.Count / 10, cancellationToken);
+        var topics = options.Stage is null ? options.Count / 2 : options.Count * ScaleFactor;
+        await using var platform = await AdmissionPlatform.StartAsync(
+            topics,
+            options.Count / 10,
+            hasPolicies: options.Stage == PolicyStage,
+            cancellationToken
+        );
         report.Add("live topics", topics, "", "before the first request");
-        var scenarios = isScale ? [AdmissionScenario.TopicCreate(options.Count)] : AdmissionScenario.All(options.Count);
+        var scenarios = options.Stage switch
+        {
+            ScaleStage => [AdmissionScenario.TopicCreate(options.Count)],
+            PolicyStage => [AdmissionScenario.TopicCreateWithPolicies(options.Count)],
+            _ => AdmissionScenario.All(options.Count),
+        };
         foreach (var scenario in scenarios)
             await MeasureAsync(platform, scenario, report, cancellationToken);
         report.Add("webhook: peak memory", platform.Webhook.Figures.PeakMemoryMiB, "MiB", "resident");

@@ -39,7 +39,12 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
 
     public MeasuredWebhook Webhook => _webhook!;
 
-    public static async Task<AdmissionPlatform> StartAsync(int topics, int users, CancellationToken cancellationToken)
+    public static async Task<AdmissionPlatform> StartAsync(
+        int topics,
+        int users,
+        bool hasPolicies,
+        CancellationToken cancellationToken
+    )
     {
         var platform = new AdmissionPlatform(
             await ControlPlane.StartAsync(cancellationToken, TestDependencies.Current.Modern)
@@ -50,7 +55,11 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
             await platform.CreatePodsAsync(cancellationToken);
             // The garbage collector watches every resource, and would compete with the measured requests for the CPUs.
             await platform._plane.StopControllersAsync(cancellationToken);
-            await platform.CreateTopicsAndUsersAsync(topics, users, cancellationToken);
+            await platform.CreateTopicsAndUsersAsync(topics, users, hasPolicies, cancellationToken);
+            if (hasPolicies)
+                await PolicyWorkload
+                    .AddPolicies(Cluster, topics)
+                    .SendAsync(platform.Http, ValidatedNamespace, cancellationToken);
             await platform.StartWebhookAsync(cancellationToken);
             return platform;
         }
@@ -112,11 +121,20 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
         }
     }
 
-    private Task CreateTopicsAndUsersAsync(int topics, int users, CancellationToken cancellationToken) =>
+    private Task CreateTopicsAndUsersAsync(
+        int topics,
+        int users,
+        bool hasPolicies,
+        CancellationToken cancellationToken
+    ) =>
         Parallel.ForEachAsync(
             Enumerable
                 .Range(0, topics)
-                .Select(number => AdmissionScenario.CreateTopic($"orders-{number:00000}"))
+                .Select(number =>
+                    hasPolicies
+                        ? PolicyWorkload.CreateTopic("events", number)
+                        : AdmissionScenario.CreateTopic($"orders-{number:00000}")
+                )
                 .Concat(Enumerable.Range(0, users).Select(number => AdmissionScenario.CreateUser($"service-{number}"))),
             new ParallelOptions { MaxDegreeOfParallelism = 8, CancellationToken = cancellationToken },
             async (request, stop) => await request.SendAsync(Http, ValidatedNamespace, stop)
@@ -136,8 +154,8 @@ internal sealed class AdmissionPlatform : IAsyncDisposable
 
         async Task<bool> IsCalledAsync()
         {
-            await AdmissionScenario
-                .CreateTopic("probe")
+            await PolicyWorkload
+                .CreateTopic("probe", 0)
                 .AsDryRun()
                 .SendAsync(Http, ValidatedNamespace, cancellationToken);
             return await Webhook.CountValidationsAsync(cancellationToken) > 0;

@@ -46,6 +46,14 @@ internal sealed record AdmissionScenario(string Name, int Pairs, Func<int, ApiRe
     public static AdmissionScenario TopicCreate(int count) =>
         new("topic create", Math.Max(MinPairs, count / 2), number => CreateTopic($"created-{number}"));
 
+    public static AdmissionScenario TopicCreateWithPolicies(int count) =>
+        new("topic create with policies", Math.Max(MinPairs, count / 2), number =>
+            PolicyWorkload.CreateTopic("created", number)
+        )
+        {
+            ExpectedWarning = PolicyWorkload.ExpectedWarning,
+        };
+
     public static ApiRequest CreateTopic(string name) =>
         ApiRequest.Create(Workload.ParseResource("topic.yaml", Workload.Topic(name, replicationFactor: 3)).Manifest);
 
