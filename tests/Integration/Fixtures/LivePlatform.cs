@@ -25,6 +25,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     private ModernApiServer? _modernServer;
     private FakeKubelet? _pods;
     private GitServer? _git;
+    private KafkaBrokers? _brokers;
     private string[] _sharedArguments = [];
 
     /// <summary>The reason why the tests cannot run on this machine, or null if they can.</summary>
@@ -38,6 +39,12 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
 
     /// <summary>Further arguments for the reconciler and the worker. Set them before the platform starts.</summary>
     public IReadOnlyList<string> ExtraArguments { get; set; } = [];
+
+    /// <summary>The number of real brokers. <see cref="Kafka"/> is the first.</summary>
+    public int BrokerCount { get; init; } = 1;
+
+    /// <summary>Further properties of the real brokers; null for none.</summary>
+    public IReadOnlyDictionary<string, string>? BrokerConfig { get; init; }
 
     public string Kubeconfig => _modernServer?.KubeconfigPath ?? _controlPlane!.KubeconfigPath;
 
@@ -53,7 +60,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     /// <summary>The product's admin client for Kafka.</summary>
     public KafkaAdmin Admin { get; private set; } = null!;
 
-    public KafkaBroker Kafka { get; private set; } = null!;
+    public KafkaBroker Kafka => _brokers!.Nodes[0];
 
     public GitRepository Repository { get; private set; } = null!;
 
@@ -92,7 +99,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
                 Webhook,
                 Collector,
                 _pods,
-                Kafka,
+                _brokers,
                 _git,
                 _modernServer,
                 _controlPlane,
@@ -136,6 +143,14 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             ]
         );
 
+    /// <summary>Creates a further worker that shares the event topic with <see cref="Worker"/>.</summary>
+    internal ProductProcess CreateWorker(string name) =>
+        new(
+            "worker",
+            _folder.CreateFolder(name),
+            [.. _sharedArguments, "--name", name, "--spool-directory", _folder.CreateFolder($"{name}-spool")]
+        );
+
     internal Task SendHookAsync(ProductProcess reconciler) => reconciler.SendHookAsync(_hookSecret);
 
     private async Task StartKubernetesAsync()
@@ -160,7 +175,8 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
         await _controlPlane.Kubectl.ApplyAsync("apiVersion: v1\nkind: Namespace\nmetadata: {name: streaming}\n", None);
     }
 
-    private async Task StartKafkaAsync() => Kafka = await KafkaBroker.StartNewAsync(None);
+    private async Task StartKafkaAsync() =>
+        _brokers = await KafkaBrokers.StartAsync(BrokerCount, None, settings: BrokerConfig);
 
     private async Task StartGitAsync()
     {
