@@ -60,13 +60,20 @@ internal static class ConnectQuery
         };
     }
 
-    private static bool MayUse(ClusterScope scope, KafkaUser user, string topic)
+    private static bool MayUse(ClusterScope scope, KafkaUser user, string topic) =>
+        AccessOf(scope, user, topic) is { MayRead: true } or { MayWrite: true };
+
+    /// <param name="user">Null for a client without a credential, whose permissions are unknown.</param>
+    private static ClientTopic AccessOf(ClusterScope scope, KafkaUser? user, string topic)
     {
-        if (scope.Cluster.Resource is KafkaCluster { Spec.Authorization: null })
-            return true;
+        if (user is null || scope.Cluster.Resource is KafkaCluster { Spec.Authorization: null })
+            return new ClientTopic(topic, MayRead: true, MayWrite: true);
 
         var authorizer = new TopicAuthorizer(topic, AclBinding.Of(user).Select(acl => (user.UserName, acl)));
-        return authorizer.AclsOf(user.UserName).Any(acl => acl.Permission == AclPermission.Allow);
+        return new ClientTopic(topic, Allows(AclOperation.Read), Allows(AclOperation.Write));
+
+        bool Allows(AclOperation operation) =>
+            authorizer.Evaluate(user.UserName, operation).Scope is not (PermissionScope.None or PermissionScope.Denied);
     }
 
     private static ConnectView Describe(ClusterScope scope, KafkaUser? user, string? listener, string? topic)
@@ -87,7 +94,7 @@ internal static class ConnectQuery
         return new ConnectView(
             [.. endpoints.Select(endpoint => endpoint.Name)],
             chosen.Name,
-            ClientSnippets.For(chosen, topic)
+            ClientSnippets.For(chosen, topic is null ? null : AccessOf(scope, hasCredential ? user : null, topic))
         )
         {
             User = hasCredential ? user!.Key : null,

@@ -22,6 +22,9 @@ public sealed record ClientEndpoint(
     bool HasCa
 );
 
+/// <summary>A topic, and what the client may do with it. Immutable.</summary>
+public sealed record ClientTopic(string Name, bool MayRead, bool MayWrite);
+
 /// <summary>
 /// Renders the settings of common clients. They read the credential from the mounted Secret of a user, so they contain
 /// no secret. Pure. Source: CONFIGURATION.md of librdkafka, on which all but the Java client are built.
@@ -35,7 +38,9 @@ public static class ClientSnippets
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    /// <summary>Returns the listeners that have an address, and whose clients need no token or custom mechanism.</summary>
+    /// <summary>
+    /// Returns the listeners that have an address, and whose clients need no token or custom mechanism.
+    /// </summary>
     public static IEnumerable<ClientEndpoint> EndpointsOf(Resource cluster) =>
         cluster switch
         {
@@ -68,20 +73,22 @@ public static class ClientSnippets
             _ => [],
         };
 
-    /// <param name="topic">The topic that kcat reads; null to list the metadata.</param>
-    public static ImmutableArray<ClientSnippet> For(ClientEndpoint endpoint, string? topic)
+    /// <param name="topic">The topic that kcat reads or writes; null to list the metadata.</param>
+    public static ImmutableArray<ClientSnippet> For(ClientEndpoint endpoint, ClientTopic? topic)
     {
         var settings = SettingsOf(endpoint).ToList();
+        var imports = settings.Exists(setting => setting.IsFile) ? "import pathlib\n\n" : "";
         return
         [
             new("Java", Java(endpoint)),
             new(
                 ".NET",
-                $"var config = new ClientConfig(new Dictionary<string, string>\n{{\n{Lines("    [{0}] = {1},", "File.ReadAllText({0})")}}});"
+                "var config = new ClientConfig(new Dictionary<string, "
+                    + $"string>\n{{\n{Lines("    [{0}] = {1},", "File.ReadAllText({0})")}}});"
             ),
-            new("Python", $"config = {{\n{Lines("    {0}: {1},", "pathlib.Path({0}).read_text()")}}}"),
+            new("Python", $"{imports}config = {{\n{Lines("    {0}: {1},", "pathlib.Path({0}).read_text()")}}}"),
             new("Go", $"{GoReads(settings)}config := &kafka.ConfigMap{{\n{string.Concat(settings.Select(GoEntry))}}}"),
-            new("kcat", Kcat(settings, topic)),
+            .. KcatCommands(settings, topic),
         ];
 
         string Lines(string line, string read) =>
@@ -140,7 +147,8 @@ public static class ClientSnippets
             settings
                 .Where(setting => setting.IsFile)
                 .Select(setting =>
-                    $"{VariableOf(setting)}, err := os.ReadFile({Quote(setting.Value)})\nif err != nil {{\n\treturn err\n}}\n"
+                    $"{VariableOf(setting)}, err := os.ReadFile({Quote(setting.Value)})\nif err != nil "
+                    + $"{{\n\treturn err\n}}\n"
                 )
         );
 
@@ -149,14 +157,24 @@ public static class ClientSnippets
 
     private static string VariableOf(Setting setting) => setting.Value[(MountPath.Length + 1)..];
 
-    private static string Kcat(List<Setting> settings, string? topic)
+    /// <summary>Unlike the libraries, kcat needs a mode, and it fails in a mode that the ACLs do not allow.</summary>
+    private static IEnumerable<ClientSnippet> KcatCommands(List<Setting> settings, ClientTopic? topic)
+    {
+        if (topic is { MayRead: true })
+            yield return new("kcat (consume)", Kcat(settings, $"-C -e -t {QuoteForShell(topic.Name)}"));
+        if (topic is { MayWrite: true })
+            yield return new("kcat (produce)", Kcat(settings, $"-P -t {QuoteForShell(topic.Name)}"));
+        if (topic is null or { MayRead: false, MayWrite: false })
+            yield return new("kcat", Kcat(settings, "-L"));
+    }
+
+    private static string Kcat(List<Setting> settings, string action)
     {
         var options = settings
             .Skip(1)
             .Select(setting =>
                 $"  -X {setting.Key}={(setting.IsFile ? $"\"$(cat {setting.Value})\"" : setting.Value)}"
             );
-        var action = topic is null ? "-L" : $"-C -e -t {QuoteForShell(topic)}";
         return string.Join(" \\\n", options.Prepend($"kcat -b {QuoteForShell(settings[0].Value)} {action}"));
     }
 
