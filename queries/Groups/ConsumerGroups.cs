@@ -15,7 +15,8 @@ namespace GitOpsKafka.Queries.Groups;
 
 /// <summary>
 /// Runs the lag poller for the console, and keeps the recent lag of each group. The groups of a cluster are visible to
-/// the viewers who may read its resource, and to its tenants within their grants. Thread-safe, but only one <see cref="RunAsync"/> may run at a time.
+/// the viewers who may read its resource, and to its tenants within their grants. Thread-safe, but only one
+/// <see cref="RunAsync"/> may run at a time.
 /// </summary>
 public sealed class ConsumerGroups(
     LiveResources resources,
@@ -86,12 +87,24 @@ public sealed class ConsumerGroups(
         }
     }
 
-    /// <summary>Returns the history of all groups. Read only those that <see cref="SnapshotOf(Viewer, ResourceKey)"/> has.</summary>
-    internal LagHistory HistoryOf(Viewer viewer, ResourceKey cluster) =>
-        (viewer.CanRead(cluster) || ClusterScope.Of(resources, viewer, cluster) is not null)
-        && _clusters.TryGetValue(cluster, out var polled)
-            ? polled.History
-            : LagHistory.Empty;
+    /// <summary>
+    /// Returns the history of the groups that the viewer may see. A sample covers all topics of its group, so a tenant
+    /// gets none for a group that has offsets in a hidden topic.
+    /// </summary>
+    internal LagHistory HistoryOf(Viewer viewer, ResourceKey cluster)
+    {
+        if (!_clusters.TryGetValue(cluster, out var polled))
+            return LagHistory.Empty;
+        if (viewer.CanRead(cluster))
+            return polled.History;
+        if (ClusterScope.Of(resources, viewer, cluster) is not { } scope)
+            return LagHistory.Empty;
+
+        return polled.History.Where(id =>
+            scope.HasGroup(id)
+            && polled.Snapshot.Groups.GetValueOrDefault(id)?.Topics.All(lag => scope.MayConsume(lag.Topic)) == true
+        );
+    }
 
     internal void Record(ResourceKey cluster, LagSnapshot snapshot, LagSettings settings)
     {

@@ -22,8 +22,16 @@ internal sealed class LagHistory
     /// <summary>The samples of each group, oldest first. They end with the last of the times.</summary>
     private readonly Dictionary<string, Sample[]> _samples;
 
-    private LagHistory(ImmutableArray<DateTimeOffset> times, TimeSpan interval, Dictionary<string, Sample[]> samples)
+    private readonly Func<string, bool>? _isVisible;
+
+    private LagHistory(
+        ImmutableArray<DateTimeOffset> times,
+        TimeSpan interval,
+        Dictionary<string, Sample[]> samples,
+        Func<string, bool>? isVisible = null
+    )
     {
+        _isVisible = isVisible;
         _times = times;
         _interval = interval;
         _samples = samples;
@@ -45,6 +53,9 @@ internal sealed class LagHistory
         }
         return new LagHistory([.. _times.TakeLast(MaxSamples - 1), now], interval, samples);
     }
+
+    /// <summary>Returns the history in which only some groups have samples.</summary>
+    public LagHistory Where(Func<string, bool> isVisible) => new(_times, _interval, _samples, isVisible);
 
     /// <summary>Returns by how many records the lag has grown recently, or null if that is not known yet.</summary>
     public long? GrowthOf(string group)
@@ -68,7 +79,8 @@ internal sealed class LagHistory
     public TimeChart? SecondsOf(string group) =>
         ChartOf(group, "Lag in time", ChartUnit.Seconds, sample => sample.Seconds);
 
-    private Sample[] SamplesOf(string group) => _samples.GetValueOrDefault(group, []);
+    private Sample[] SamplesOf(string group) =>
+        _isVisible?.Invoke(group) == false ? [] : _samples.GetValueOrDefault(group, []);
 
     private TimeChart? ChartOf(string group, string title, ChartUnit unit, Func<Sample, double?> value)
     {
