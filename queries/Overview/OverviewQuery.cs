@@ -11,6 +11,7 @@ using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
 using GitOpsKafka.Queries.Sla;
 using GitOpsKafka.Queries.Sources;
+using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Queries.Overview;
 
@@ -45,7 +46,10 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
             audit.ProblemFor(viewer) is null ? openChanges : null,
             audit.Commits(viewer, new CommitFilter(), 0, MaxListItems).Items,
             problems
-        );
+        )
+        {
+            GrantedClusters = resources.ScopesOf(viewer).Count(scope => !scope.IsWhole),
+        };
 
         PagedList<ResourceEntry> PageOf(IEnumerable<ResourceEntry> entries, int page) =>
             new ListRequest { Page = page, PageSize = PageSize }.PageOf([

@@ -20,7 +20,11 @@ public sealed record OverviewView(
     Slice<ChangeItem>? OpenChanges,
     ImmutableArray<CommitItem> RecentCommits,
     ImmutableArray<DataSourceProblem> Problems
-);
+)
+{
+    /// <summary>The number of further clusters, of which the viewer sees only the part of a tenant.</summary>
+    public int GrantedClusters { get; init; }
+}
 
 /// <summary>The number of resources of a kind. A kind that the console cannot read has no entry.</summary>
 public sealed record KindTotal(string Kind, int Total, int Ready);

@@ -98,7 +98,10 @@ public sealed class DraftQuery(LiveResources resources, TimeProvider time)
         var chosen = targets.Find(entry =>
             request.Target is null || entry.Text == request.Target || entry.Target.Namespace == request.Target
         );
-        return (new DraftView([.. targets.Select(entry => entry.Text)], null), chosen.Target);
+        var view = new DraftView([.. targets.Select(entry => entry.Text)], null);
+        return chosen.Target is null && request.Target is not null
+            ? (view with { Errors = ["target: you cannot use this namespace or cluster; choose another one"] }, null)
+            : (view, chosen.Target);
     }
 
     private DraftView Describe(Viewer viewer, DraftView view, DraftTarget target, Draft<JsonObject> draft)

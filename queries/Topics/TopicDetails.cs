@@ -24,6 +24,9 @@ public sealed record TopicDetails(
 {
     /// <summary>The settings of a client; null if the viewer may see nothing of the cluster.</summary>
     public ConnectView? Connect { get; init; }
+
+    /// <summary>Whether the groups and their lag are only those of the viewer's tenants.</summary>
+    public bool OmitsGroups { get; init; }
 }
 
 /// <param name="Leader">Null while the partition has no leader.</param>

@@ -86,6 +86,7 @@ public sealed class TopicQuery(
         )
         {
             Connect = ConnectQuery.ForTopic(resources, viewer, topic, request.Client),
+            OmitsGroups = scope is { IsWhole: false },
         };
     }
 
