@@ -22,6 +22,7 @@ public enum IconName
     Info,
     Inactive,
     Progress,
+    Usage,
     Search,
     Theme,
     Help,

@@ -31,6 +31,7 @@ internal static class IconPaths
             IconName.Info => $"{Ring}M12 11v5M12 8h.01",
             IconName.Inactive => $"{Ring}M8 12h8",
             IconName.Progress => "M21 12a9 9 0 1 1-9-9",
+            IconName.Usage => "M4 4v16h16M9 16v-4M14 16V6M19 16V9",
             IconName.Search => "M4 11a7 7 0 1 0 14 0a7 7 0 1 0-14 0M16 16l5 5",
             IconName.Theme => "M20 14A8 8 0 1 1 10 4a7 7 0 0 0 10 10z",
             IconName.Help => $"{Ring}M9.5 9.5a2.5 2.5 0 1 1 2.5 2.5v1.5M12 17h.01",

@@ -29,7 +29,7 @@ internal static class Navigation
         new(
             "Teams",
             [
-                new("Usage", Links.Usage, IconName.Progress, 'e'),
+                new("Usage", Links.Usage, IconName.Usage, 'e'),
                 new("New topic", Links.NewTopic, IconName.Topic, 'w'),
                 new("New access", Links.Access, IconName.User, 'x'),
             ]
