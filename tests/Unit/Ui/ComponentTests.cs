@@ -64,7 +64,8 @@ public sealed class ComponentTests
     [InlineData("/", "Overview")]
     [InlineData("/audit/verification", "Verification")]
     [InlineData("/topics/shop/missing", "Topics")]
-    [InlineData("/clusters/shop/missing", "Overview")]
+    [InlineData("/clusters/shop/missing", "Clusters")]
+    [InlineData("/sources/shop/missing", "Overview")]
     public async Task Navigation_marks_the_section_of_the_page(string url, string expected)
     {
         await using var host = await UiTestHost.StartAsync();

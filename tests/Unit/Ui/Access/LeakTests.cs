@@ -112,7 +112,7 @@ public sealed partial class LeakTests : IAsyncLifetime
             {
                 var reply = await browser.SendAsync(Links.Api + url);
                 Assert.True(reply.Status == HttpStatusCode.OK, $"{url}: {reply.Body}\n{_console.Log}");
-                var hasData = Regex.IsMatch(reply.Body, $"{team.Marker}-|/{team.Name}/{team.Name}");
+                var hasData = Regex.IsMatch(reply.Body, $"{team.Marker}-|(/| on ){team.Name}/{team.Name}");
                 Assert.True(hasData || url == Links.Verification, $"{url} has no data: {reply.Body}");
                 seen.UnionWith(MarkersIn(reply.Body, team));
             }

@@ -72,7 +72,11 @@ public sealed class TopicPageTests : ResourceConsole
 
         Assert.DoesNotMatch("billing|legacy", await BothFormsAsync(Url));
         Assert.Equal(["Every other principal", "admin"], RowsOf(page, "#access").Select(row => row.Split('|')[0]));
-        Assert.Contains("Users are omitted", TextOf(page.QuerySelector("#access")), StringComparison.Ordinal);
+        Assert.Contains(
+            "Users that you may not read are omitted",
+            TextOf(page.QuerySelector("#access")),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
