@@ -32,6 +32,9 @@ public sealed record ConnectView(
 
     /// <summary>What the client needs besides these settings; null if nothing.</summary>
     public string? Remark { get; init; }
+
+    /// <summary>Whether the client logs in with SCRAM, for which Kafka 4 requires librdkafka 2.6.1.</summary>
+    public bool UsesScram { get; init; }
 }
 
 /// <summary>Builds the "Connect" cards. A tenant learns only the addresses that its Secrets contain too.</summary>
@@ -100,13 +103,15 @@ internal static class ConnectQuery
             User = hasCredential ? user!.Key : null,
             Secret = hasCredential ? UserSecrets.KeyOf(user!).Name : null,
             Remark = RemarkOn(chosen, cluster as KafkaCluster),
+            UsesScram = chosen.Authentication == ListenerAuthenticationType.ScramSha512,
         };
     }
 
     private static string? RemarkOn(ClientEndpoint endpoint, KafkaCluster? cluster)
     {
         if (endpoint is { IsTls: true, HasCa: false })
-            return "The client must trust the CA of the brokers. Ask the owner of the cluster if it is not a public one.";
+            return "The client must trust the CA of the brokers. Ask the owner of the cluster if it is not a public "
+                + "one.";
 
         var listener = cluster?.Spec.Listeners.FirstOrDefault(candidate => candidate.Name == endpoint.Name);
         return listener?.External?.CertificateAndKey is null

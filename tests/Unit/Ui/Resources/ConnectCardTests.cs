@@ -31,5 +31,6 @@ public sealed class ConnectCardTests : ResourceConsole
             ["Java", ".NET", "Python", "Go", .. expected],
             page.QuerySelectorAll("#connect summary").Select(TextOf)
         );
+        Assert.Contains("librdkafka 2.6.1", TextOf(page.QuerySelector("#connect")), StringComparison.Ordinal);
     }
 }
