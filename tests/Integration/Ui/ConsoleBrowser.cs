@@ -143,17 +143,29 @@ internal sealed class ConsoleBrowser : IAsyncDisposable
         return [.. ConsoleViews.Patterns.Except(found, StringComparer.Ordinal)];
     }
 
-    /// <summary>Records the serious and critical violations that axe finds in the light and the dark theme.</summary>
-    public async Task CheckAccessibilityAsync(IPage page)
+    /// <summary>Opens a page, and checks that it fits the window and has no violation of any impact.</summary>
+    public async Task CheckStrictlyAsync(IPage page, string url)
+    {
+        await VisitAsync(page, url);
+        await page.EvalOnSelectorAllAsync("main details", "all => all.forEach(details => { details.open = true; })");
+        await CheckAccessibilityAsync(page, isStrict: true);
+        var overflow = await page.Locator("html").EvaluateAsync<int>("root => root.scrollWidth - root.clientWidth");
+        if (overflow > 0)
+            _problems.Enqueue($"{url} is {overflow} px wider than the window");
+    }
+
+    /// <summary>Records the violations that axe finds in the light and the dark theme.</summary>
+    /// <param name="isStrict">Whether all violations count, and not only the serious and critical ones.</param>
+    public async Task CheckAccessibilityAsync(IPage page, bool isStrict = false)
     {
         // RunAxe would open a second page and load axe twice for each theme, to support frames.
         await page.EvaluateAsync(AxeScript);
         var violations = await page.EvaluateAsync<string[]>(
             """
-            async () => {
+            async (isStrict) => {
               // The themes differ only in their colors. The rule "region" is slow, and its violations are not serious.
               const optionsByTheme = {
-                light: { rules: { region: { enabled: false } } },
+                light: { rules: { region: { enabled: isStrict } } },
                 dark: { runOnly: ["color-contrast", "link-in-text-block"] },
               };
               const common = { resultTypes: ["violations"], selectors: false, preload: false };
@@ -162,14 +174,15 @@ internal sealed class ConsoleBrowser : IAsyncDisposable
                 applyTheme(theme);
                 const result = await axe.run({ ...options, ...common });
                 for (const { id, impact, nodes } of result.violations) {
-                  if (impact !== "serious" && impact !== "critical") continue;
+                  if (!isStrict && impact !== "serious" && impact !== "critical") continue;
                   found.push(`(${theme}) ${id}: ${nodes[0].html}\n${nodes[0].failureSummary}`);
                 }
               }
               applyTheme(null);
               return found;
             }
-            """
+            """,
+            isStrict
         );
         foreach (var violation in violations)
             _problems.Enqueue($"{page.Url} {violation}");
