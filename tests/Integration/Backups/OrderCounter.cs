@@ -36,7 +36,7 @@ internal sealed class OrderCounter : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private static string? FindClassPath()
+    public static string? FindClassPath()
     {
         if (Environment.GetEnvironmentVariable(ClassPathVariable) is { Length: > 0 } classPath)
             return classPath;
