@@ -150,9 +150,7 @@ internal sealed class SharedCluster
         await Kafka.For(Key).AddAclsAsync(name, [.. AclBinding.Of(ResourceJson.Read<KafkaUser>(live.Json))], default);
     }
 
-    /// <summary>
-    /// Each group is 1,290 records behind in each topic. The client ID of its member contains its ID.
-    /// </summary>
+    /// <summary>Each group is 1,290 records behind in each topic. Its client ID contains its ID.</summary>
     private void AddGroup(string id, params string[] topics) =>
         Kafka.Cluster(Key).SetGroup(new SimulatedGroup(id, topics) { Delay = _ => TimeSpan.FromMinutes(1) });
 
@@ -165,7 +163,8 @@ internal sealed class SharedCluster
               "metadata": { "namespace": "{{key.Namespace}}", "name": "{{key.Name}}",
                 "labels": { "owner": "{{owner}}", "{{MetadataKeys.Source}}": "{{MetadataKeys.SourceLabelOf(Source)}}" },
                 "annotations": { "{{MetadataKeys.Commit}}": "{{Sha}}",
-                  "{{MetadataKeys.File}}": "https://github.example.com/{{owner}}/kafka.git main kafka/{{key.Name}}.yaml" } },
+                  "{{MetadataKeys.File}}":
+                    "https://github.example.com/{{owner}}/kafka.git main kafka/{{key.Name}}.yaml" } },
               "spec": { {{spec}} } }
             """,
             $$"""

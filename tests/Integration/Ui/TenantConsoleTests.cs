@@ -103,9 +103,7 @@ public sealed class TenantConsoleTests(TenantConsole console, ITestOutputHelper 
         console.Browser.AssertNoProblems();
     }
 
-    /// <summary>
-    /// A response may repeat a name from the request, so it is compared with that for an unused name.
-    /// </summary>
+    /// <summary>A response may repeat a requested name, so it is compared with that for an unused name.</summary>
     [SkippableFact]
     public async Task Names_of_others_get_the_same_response_as_names_that_do_not_exist()
     {
