@@ -75,6 +75,10 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
         if (host == "ssh.dev.azure.com" && path.Split('/') is ["v3", var organization, var project, var name])
             return $"https://dev.azure.com/{organization}/{project}/_git/{name}";
 
+        // GitHub and GitLab offer SSH on port 443 under another host name.
+        if (host is "ssh.github.com" or "altssh.gitlab.com")
+            host = host[(host.IndexOf('.', StringComparison.Ordinal) + 1)..];
+
         // Bitbucket Data Center has other paths for cloning than for its pages.
         if (
             host != "bitbucket.org"

@@ -13,6 +13,8 @@ public sealed class ManifestOriginTests
     [InlineData("http://ada:secret@git.example.com:3000/a/b/", $"http://git.example.com:3000/a/b/blob/abc/{File}")]
     [InlineData("git@bitbucket.org:shop/kafka.git", $"https://bitbucket.org/shop/kafka/src/abc/{File}")]
     [InlineData("https://dev.azure.com/o/p/_git/r", $"https://dev.azure.com/o/p/_git/r?version=GCabc&path=/{File}")]
+    [InlineData("git@ssh.dev.azure.com:v3/o/p/r", $"https://dev.azure.com/o/p/_git/r?version=GCabc&path=/{File}")]
+    [InlineData("ssh://git@ssh.github.com:443/shop/kafka.git", $"https://github.com/shop/kafka/blob/abc/{File}")]
     [InlineData("/srv/git/kafka", null)]
     [InlineData("file:///srv/git/kafka", null)]
     [InlineData("javascript://github.com/%0Aalert", null)]
