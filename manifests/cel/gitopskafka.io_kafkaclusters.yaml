@@ -2375,6 +2375,7 @@ spec:
                                 minItems: 1
                                 maxItems: 64
                                 x-kubernetes-list-type: atomic
+                          maxProperties: 64
                         namePattern:
                           description: Regular expression that the whole name of a topic must match.
                           type: string

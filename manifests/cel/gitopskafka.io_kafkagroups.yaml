@@ -99,6 +99,7 @@ spec:
                   maxItems: 0
                   maxProperties: 0
                   x-kubernetes-preserve-unknown-fields: true
+                maxProperties: 64
               exceptions:
                 description: Temporary exceptions from the rules of policies for this group.
                 type: array
@@ -169,6 +170,7 @@ spec:
                           additionalProperties:
                             type: integer
                             format: int64
+                          maxProperties: 100000
                         to:
                           description: "The position in every partition: earliest, latest, or a time such as 2027-03-01T08:00:00Z."
                           type: string
@@ -177,7 +179,9 @@ spec:
                       - name
                     minItems: 1
                     maxItems: 100
-                    x-kubernetes-list-type: atomic
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys:
+                    - name
                   until:
                     description: Last day (UTC) on which the reset can start, so that it cannot surprise you at a later restart.
                     type: string
@@ -270,13 +274,16 @@ spec:
                           additionalProperties:
                             type: integer
                             format: int64
+                          maxProperties: 100000
                         to:
                           description: "The position in every partition: earliest, latest, or a time such as 2027-03-01T08:00:00Z."
                           type: string
                           maxLength: 40
                       required:
                       - name
-                    x-kubernetes-list-type: atomic
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys:
+                    - name
                   state:
                     description: Applied, Expired, or Unconfirmed if it is unknown whether Kafka stored the offsets.
                     type: string

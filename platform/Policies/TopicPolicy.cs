@@ -20,7 +20,7 @@ public sealed record TopicPolicy
     [Description("Allowed replication factors.")]
     public ValueRange? ReplicationFactor { get; init; }
 
-    [Description("Allowed effective values by topic configuration key.")]
+    [MaxLength(64), Description("Allowed effective values by topic configuration key.")]
     public IReadOnlyDictionary<string, ValueRange>? Config { get; init; }
 
     [DefaultValue(false), Description("If true, a KafkaBackup that is not suspended must select each topic.")]

@@ -37,6 +37,7 @@ public sealed record KafkaGroupSpec
     [MinLength(1), MaxLength(249), Description("The group.id of the clients. Defaults to metadata.name. Immutable.")]
     public string? GroupId { get; init; }
 
+    [MaxLength(64)]
     [Description(
         "Group configuration, such as share.auto.offset.reset, which needs Kafka 4.0 or later. "
             + "A key that you remove returns to its default. Other keys are left alone."

@@ -45,14 +45,14 @@ public sealed record TopicReset
         "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFzzz",
     ];
 
-    [Required, MinLength(1), MaxLength(249), Description("Name of the topic in Kafka.")]
+    [ListKey, Required, MinLength(1), MaxLength(249), Description("Name of the topic in Kafka.")]
     public string Name { get; init; } = "";
 
     [MaxLength(40)]
     [Description("The position in every partition: earliest, latest, or a time such as 2027-03-01T08:00:00Z.")]
     public string? To { get; init; }
 
-    [Description("Instead of to, the offset of the next record to read, by partition number.")]
+    [MaxLength(100_000), Description("Instead of to, the offset of the next record to read, by partition number.")]
     public IReadOnlyDictionary<string, long>? Offsets { get; init; }
 
     /// <summary>Returns the time in <see cref="To"/>, or null if it is none. A time needs a zone.</summary>
