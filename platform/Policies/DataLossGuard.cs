@@ -21,6 +21,12 @@ public static class DataLossGuard
     /// <summary>The value of <see cref="MetadataKeys.AcknowledgeDataLoss"/> that allows a deletion.</summary>
     private const string AllowsDeletion = "delete";
 
+    /// <summary>
+    /// How the acknowledgement of an adoption starts. A recreated resource has no previous value to compare with, and
+    /// its manifest may still have the acknowledgement of an earlier edit.
+    /// </summary>
+    private const string AllowsAdoption = "adopt";
+
     private const string Title = "A change with the risk data loss is acknowledged if a policy requires it";
     private const string Why = "Kafka deletes the records within minutes, and reverting the change restores none.";
     private const int MaxSuggestionLength = 80;
@@ -59,8 +65,8 @@ public static class DataLossGuard
     {
         if (
             live is null
-            || LiveRelatedResources.Read(live) is not IServerObject { AdoptedName: null }
-            || !string.IsNullOrEmpty(live.Annotation(MetadataKeys.AcknowledgeDataLoss))
+            || !IsAdoption(resource, live)
+            || IsForAdoption(live.Annotation(MetadataKeys.AcknowledgeDataLoss))
             || PoliciesFor(resource, related).FirstOrDefault(found => found.Policy.Action == PolicyAction.Deny)
                 is not { } policy
         )
@@ -69,7 +75,7 @@ public static class DataLossGuard
         var context = new RiskContext(observed, Revision: null) { Related = related };
         var hazards = effects.SelectMany(effect => ResourceKinds.Of(resource).RateEffect(effect, resource, context));
         return Hazard.Combine(hazards).LastOrDefault() is { Risk: RiskClass.DataLoss } loss
-            ? Block(policy, ExplainUpdate(loss, current: null))
+            ? Block(policy, ExplainUpdate(loss, current: null, isAdoption: true))
             : null;
     }
 
@@ -86,17 +92,28 @@ public static class DataLossGuard
     /// Checks a change that applies a new manifest. In Git, the annotation must differ from the live one, so that an
     /// earlier acknowledgement allows nothing. With kubectl, only the webhook knows the previous value.
     /// </summary>
-    internal static BlockReason? CheckUpdate(Change change, KubeObject? live, Func<Change, AppliedPolicy?> findGuard)
+    /// <param name="predecessor">The resource of a manifest that the change renames.</param>
+    internal static BlockReason? CheckUpdate(
+        Change change,
+        KubeObject? live,
+        KubeObject? predecessor,
+        Func<Change, AppliedPolicy?> findGuard
+    )
     {
         if (change.Risk != RiskClass.DataLoss || findGuard(change) is not { } policy)
             return null;
 
-        var current = live?.Annotation(MetadataKeys.AcknowledgeDataLoss);
-        var isAcknowledged = change.IsUnmanaged
-            ? !string.IsNullOrEmpty(current)
-            : IsNew(AcknowledgementOf(change.Desired!.Value), current);
-        return isAcknowledged ? null : Block(policy, ExplainUpdate(change.Hazards.Last(), current));
+        var current = (live ?? predecessor)?.Annotation(MetadataKeys.AcknowledgeDataLoss);
+        var given = change.IsUnmanaged ? current : AcknowledgementOf(change.Desired!.Value);
+        var isAdoption = IsAdoption(change.Desired!.Value, live);
+        return IsNew(given, change.IsUnmanaged ? null : current) && (!isAdoption || IsForAdoption(given))
+            ? null
+            : Block(policy, ExplainUpdate(change.Hazards.Last(), current, isAdoption));
     }
+
+    /// <summary>Returns the block of the update that removes a guard which still blocks another change.</summary>
+    internal static BlockReason BlockRemoval(AppliedPolicy guard, ResourceKey guarded) =>
+        Block(guard, $"the change removes the guard that blocks {guarded}; acknowledge or revert that change first");
 
     /// <summary>
     /// Checks the deletion of a resource that a commit has removed. A running delay has passed the guard.
@@ -162,14 +179,21 @@ public static class DataLossGuard
         "the deletion has the risk data loss; to acknowledge it, run kubectl annotate --overwrite with "
         + $"{MetadataKeys.AcknowledgeDataLoss}={AllowsDeletion}";
 
-    private static string ExplainUpdate(Hazard loss, string? current)
+    private static string ExplainUpdate(Hazard loss, string? current, bool isAdoption = false)
     {
         var cause = (loss.Cause ?? "this change").Replace("→", "to", StringComparison.Ordinal);
-        var suggestion = string.Concat(cause.Take(MaxSuggestionLength));
+        var suggestion = (isAdoption ? $"{AllowsAdoption}: " : "") + string.Concat(cause.Take(MaxSuggestionLength));
         return $"the change has the risk {loss}; to acknowledge it, add this line to metadata.annotations: "
             + $"{MetadataKeys.AcknowledgeDataLoss}: "
             + Print.Value(suggestion == current ? $"{suggestion}, again" : suggestion);
     }
+
+    private static bool IsAdoption(Resource resource, KubeObject? live) =>
+        resource is IServerObject
+        && (live is null || LiveRelatedResources.Read(live) is IServerObject { AdoptedName: null });
+
+    private static bool IsForAdoption(string? acknowledgement) =>
+        acknowledgement?.StartsWith(AllowsAdoption, StringComparison.Ordinal) == true;
 
     private static bool IsNew(string? acknowledgement, string? previous) =>
         !string.IsNullOrEmpty(acknowledgement) && acknowledgement != previous;

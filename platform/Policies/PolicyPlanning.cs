@@ -33,6 +33,8 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     {
         var planned = changes.Select(Check).ToList();
         var blocks = ResourceKinds.All.SelectMany(kind => kind.CheckSharedLimits(planned, this)).ToDictionary();
+        foreach (var (owner, block) in HoldGuards(planned))
+            blocks.TryAdd(owner, block);
         return planned.Select(change =>
             blocks.TryGetValue(change.Key, out var block) ? change with { Blocked = block } : change
         );
@@ -46,7 +48,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
         var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
         var block = AppliesNewManifest(change, observed)
             ? PolicyChecks.CheckWrite(change.Desired!, live, observed, _committed, TimeOf(change))
-                ?? DataLossGuard.CheckUpdate(change, live ?? FindPredecessor(change), FindGuard)
+                ?? DataLossGuard.CheckUpdate(change, live, FindPredecessor(change), FindGuard)
             : DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard);
         return block is null ? change : change with { Blocked = block };
     }
@@ -63,17 +65,29 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
             : null;
 
     /// <summary>The live policies count too, so that one commit cannot both remove the guard and lose data.</summary>
-    private AppliedPolicy? FindGuard(Change change)
-    {
-        var live = new LiveRelatedResources(observed);
-        return new IRelatedResources[] { live, _committed }
-            .SelectMany(related =>
-                (related.Find(change.Key) ?? change.Desired?.Value) is { } resource
-                    ? DataLossGuard.PoliciesFor(resource, related)
-                    : []
-            )
-            .FirstOrDefault(policy => policy.Policy.Action == PolicyAction.Deny);
-    }
+    private AppliedPolicy? FindGuard(Change change) =>
+        FindGuard(change, new LiveRelatedResources(observed)) ?? FindGuard(change, _committed);
+
+    private static AppliedPolicy? FindGuard(Change change, IRelatedResources related) =>
+        (related.Find(change.Key) ?? change.Desired?.Value) is { } resource
+            ? DataLossGuard
+                .PoliciesFor(resource, related)
+                .FirstOrDefault(policy => policy.Policy.Action == PolicyAction.Deny)
+            : null;
+
+    /// <summary>
+    /// Blocks the update that removes a guard while that guard blocks a change from the same source. The next plan
+    /// would otherwise find no guard, and apply the change.
+    /// </summary>
+    private IEnumerable<(ResourceKey Owner, BlockReason Block)> HoldGuards(List<Change> planned) =>
+        from change in planned
+        where change is { IsUnmanaged: false, Blocked.Code: DataLossGuard.DataLossNotAcknowledged }
+        where FindGuard(change, _committed) is null
+        let guard = FindGuard(change)
+        where guard is not null
+        join owner in planned on guard.Owner.Key equals owner.Key
+        where owner is { IsUnmanaged: false, Blocked: null } && AppliesNewManifest(owner, observed)
+        select (owner.Key, DataLossGuard.BlockRemoval(guard, change.Key));
 
     private sealed class CommittedResources(Revision revision) : IRelatedResources
     {

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -29,7 +30,10 @@ public sealed class DataLossGuardTests
     public void Earlier_acknowledgement_allows_no_further_loss()
     {
         const string Earlier = $"{Acknowledge}: cleanup";
-        var platform = new PolicyPlatform().Has(Guarded + Carts(days: 7, Earlier));
+        var platform = new PolicyPlatform().Has(Guarded);
+        platform.World.Has(Desired(Carts(days: 7, Earlier)), json =>
+            json["status"] = new JsonObject { ["partitions"] = 1 }
+        );
 
         Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, Earlier)).Blocked?.Code);
         Assert.Null(platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, $"{Earlier} again")).Blocked);
@@ -91,6 +95,19 @@ public sealed class DataLossGuardTests
 
         Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Cluster(null) + Carts(days: 1)).Blocked?.Code);
         Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Cluster(null)).Blocked?.Code);
+    }
+
+    [Fact]
+    public void Guard_stays_while_it_blocks_a_change()
+    {
+        var platform = new PolicyPlatform().Has(Guarded + Carts(days: 7));
+        var warning = Cluster("acknowledgeDataLoss: true, action: Warn");
+        var cluster = Desired(Guarded).Key.Name;
+
+        Assert.Equal(Blocked, platform.ChangeOf(cluster, Cluster(null) + Carts(days: 1)).Blocked?.Code);
+        Assert.Equal(Blocked, platform.ChangeOf(cluster, Cluster(null)).Blocked?.Code);
+        Assert.Equal(Blocked, platform.ChangeOf(cluster, warning + Carts(days: 1)).Blocked?.Code);
+        Assert.Null(platform.ChangeOf(cluster, Cluster(null) + Carts(days: 7)).Blocked);
     }
 
     [Fact]
