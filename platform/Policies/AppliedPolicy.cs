@@ -53,7 +53,9 @@ public sealed record AppliedPolicy(Policy Policy, Resource Owner)
     /// <summary>Adds the name, the message and the link of the policy to a text.</summary>
     internal string Explain(string detail)
     {
-        var message = Policy.Message is null ? "" : $": {Policy.Message}";
+        var message = Policy.Message is null
+            ? ""
+            : $": {(Policy.Link is null ? Policy.Message : Policy.Message.TrimEnd('.'))}";
         var link = Policy.Link is null ? "" : $"; see {Policy.Link}";
         return $"{detail} (policy {Print.Value(Policy.Name ?? "")}{message}{link})";
     }

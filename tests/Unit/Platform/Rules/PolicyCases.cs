@@ -53,7 +53,7 @@ internal static class PolicyCases
                     )
                 ),
                 "metadata.labels[owner]: Required value: add this label with a value "
-                    + "(policy \"teams\": Name your team.; see https://wiki.example.com)",
+                    + "(policy \"teams\": Name your team; see https://wiki.example.com)",
                 Create(
                     Carts with
                     {
