@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Groups;
@@ -11,6 +12,7 @@ namespace GitOpsKafka.Controllers.Groups;
 /// </summary>
 internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvider kafka, TimeProvider time)
 {
+    private const string GroupActive = nameof(GroupActive);
     private const int CoordinatorLoading = 14;
     private const int GroupAuthorizationFailed = 30;
 
@@ -82,6 +84,10 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
         };
         if (reset.HasExpired(started.Time))
             return await FinishAsync(run, ledger, started, ResetState.Expired, cancellationToken);
+
+        // Unlike other changes, a reset can wait for long, and nothing has been written yet.
+        if (run.Resource.Live is { } live && Suspension.IsAnnotated(live))
+            return Wait(run, Suspension.BlockCode, $"the reset is held; run: {Suspension.ResumeCommand(group.Key)}");
 
         var admin = kafka.For(group.ClusterKey);
         var position = await admin.DescribeGroupPositionAsync(group.GroupId, reset.ShareGroup, cancellationToken);
@@ -195,10 +201,14 @@ internal sealed class OffsetResetter(IKubernetesApi kubernetes, IKafkaAdminProvi
     }
 
     private StepResult.Requeue WaitForMembers(ChangeRun run, KafkaGroup group) =>
-        new(
-            "GroupActive",
+        Wait(
+            run,
+            GroupActive,
             $"waiting for the members of group {group.GroupId} to leave; stop its consumers until the reset is applied"
-        )
+        );
+
+    private StepResult.Requeue Wait(ChangeRun run, string reason, string message) =>
+        new(reason, message)
         {
             Progress = $"{Math.Min((int)(time.GetUtcNow() - run.StartedAt).TotalMinutes, MaxWaitMinutes)}",
             IsQueued = true,

@@ -43,6 +43,11 @@ public static class GroupStatus
                 $"reset {reset.Id} was interrupted, and the offsets no longer show whether it was applied; "
                     + "check the position of the group, and remove the reset or give it a new id"
             ),
+            ResetState.Applied => new Health.Ready(
+                "GroupReady",
+                $"group {group.GroupId} is up to date; reset {reset.Id} was applied at "
+                    + $"{reset.Time.UtcDateTime:s}Z, and runs again only with a new id"
+            ),
             _ => new Health.Ready("GroupReady", $"group {group.GroupId} is up to date"),
         };
         return Of(live, health, now) with

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
@@ -45,6 +46,25 @@ public sealed class OffsetResetTests
             await group.Platform.WaitAsync(TimeSpan.FromMinutes(10));
 
             Assert.Equal(("GroupReady", Untouched), (group.Reason, group.Offsets));
+        });
+
+    [Fact]
+    public void Suspension_holds_a_waiting_reset() =>
+        Run(async group =>
+        {
+            group.StartMember();
+            await group.PushAsync(Reset("first"));
+            await group.Platform.WaitAsync(TimeSpan.FromMinutes(2));
+            await group.Platform.CauseAsync(new Incident.ResourceAnnotated(group.Key, MetadataKeys.Suspend, "true"));
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(1));
+
+            group.StopMember();
+            await group.Platform.WaitAsync(TimeSpan.FromMinutes(45));
+            Assert.Equal(Untouched, group.Offsets);
+
+            await group.Platform.CauseAsync(new Incident.ResourceAnnotated(group.Key, MetadataKeys.Suspend, null));
+            await group.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            Assert.Equal(("GroupReady", AtStart), (group.Reason, group.Offsets));
         });
 
     [Fact]
