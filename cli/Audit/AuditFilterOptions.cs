@@ -34,7 +34,7 @@ internal sealed class AuditFilterOptions
 
     private readonly Option<string?> _field = CommonOptions.Text(
         "--field",
-        "Show only updates of a field whose path contains this text, such as retention.ms.",
+        "Show only changes of a field or a setting whose name contains this text, such as retention.ms.",
         "FIELD"
     );
 

@@ -21,7 +21,7 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
     public bool Matches(ChangeSummary change) =>
         MatchesResource(change.History.Resource)
         && MatchesAuthor(change.Cause)
-        && MatchesField(change.Deltas)
+        && (MatchesField(change.Deltas) || SetsField(change.History.Outcome?.Data))
         && MatchesCommit(
             change.Cause is { IsHandApplied: false, IsCommitUnknown: false } cause ? cause.Commit.Sha : null
         );
@@ -29,7 +29,10 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
     public bool Matches(AuditLogEntry entry) =>
         MatchesResource(entry.Envelope.Subject)
         && MatchesAuthor((entry.Envelope.Data as PlatformEvent.ChangeRequested)?.Cause)
-        && MatchesField((entry.Envelope.Data as PlatformEvent.ChangeRequested)?.Deltas ?? [])
+        && (
+            MatchesField((entry.Envelope.Data as PlatformEvent.ChangeRequested)?.Deltas ?? [])
+            || SetsField(entry.Envelope.Data)
+        )
         && MatchesCommit(EventText.CommitOf(entry.Envelope.Data)?.Sha);
 
     private bool MatchesResource(ResourceKey key) =>
@@ -52,6 +55,15 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
 
     private bool MatchesField(ImmutableArray<FieldDelta> deltas) =>
         Field is null || deltas.Any(delta => delta?.Path?.Contains(Field, StringComparison.OrdinalIgnoreCase) == true);
+
+    /// <summary>The creation of a resource has no changed fields, but it can change an existing topic.</summary>
+    private bool SetsField(PlatformEvent? outcome) =>
+        outcome is PlatformEvent.ChangeApplied applied
+        && applied
+            .Effects.SelectMany(effect => effect.Split(' '))
+            .Any(word =>
+                word.Split('=') is [var key, _, ..] && key.Contains(Field!, StringComparison.OrdinalIgnoreCase)
+            );
 
     private bool MatchesCommit(string? sha) =>
         Commit is null || sha?.StartsWith(Commit, StringComparison.OrdinalIgnoreCase) == true;

@@ -80,6 +80,10 @@ public sealed class AuditCommandTests : AuditTestBase
     [InlineData("1", "--open")]
     [InlineData("3", "--commit", "AAAA")]
     [InlineData("0", "--commit", "bbbb")]
+    [InlineData("2", "--author", "ADA")]
+    [InlineData("1", "--author", "kubectl-edit")]
+    [InlineData("0", "--author", "grace")]
+    [InlineData("0", "--field", "segment.ms")]
     [InlineData("2", "--since", "2026-03-01T12:00:30Z")]
     [InlineData("2", "--since", "179.5m")]
     public async Task List_can_be_filtered(string count, params string[] options) =>
@@ -88,6 +92,19 @@ public sealed class AuditCommandTests : AuditTestBase
             (await Harness.RunAsync(["audit", "list", .. options])).Error,
             StringComparison.Ordinal
         );
+
+    [Fact]
+    public async Task Field_filter_finds_a_setting_that_only_the_outcome_names()
+    {
+        Publish(
+            "worker-2",
+            (80, new PlatformEvent.ChangeApplied(OpenChangeId, Cluster, ["set segment.ms=5"], 1, false))
+        );
+
+        var listed = await Harness.RunAsync("audit", "list", "--field", "segment.ms");
+
+        Assert.StartsWith("1 change", listed.Error, StringComparison.Ordinal);
+    }
 
     [Fact]
     public async Task List_names_the_cause_of_a_change_that_began_before_since()
