@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Topics.Templates;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Create;
 
@@ -72,9 +73,9 @@ internal static class CreateCommand
             {
                 var settings = ManifestOptions.ReadPairs(parsed, config);
                 if (parsed.GetValue(retention) is { } time)
-                    settings["retention.ms"] = time;
+                    settings["retention.ms"] = RequireDuration(time);
                 if (parsed.GetValue(retentionBytes) is { } bytes)
-                    settings["retention.bytes"] = bytes;
+                    settings["retention.bytes"] = RequireSize(bytes);
 
                 var topic = new TopicTemplate(parsed.GetRequiredValue(name))
                 {
@@ -195,6 +196,21 @@ internal static class CreateCommand
             spec["acls"] = acls.Json;
         return new(spec, acls?.Notes ?? []);
     }
+
+    /// <summary>Kafka would read a number without a unit as milliseconds, and delete almost all records.</summary>
+    private static string RequireDuration(string text) =>
+        text == "-1" || (!char.IsAsciiDigit(text.LastOrDefault()) && DurationText.TryParse(text) is not null)
+            ? text
+            : throw new CommandException(
+                $"--retention {Print.Value(text)} is not a duration; use a unit, as in 7d or 12h, or -1 for no limit"
+            );
+
+    private static string RequireSize(string text) =>
+        text == "-1" || (Quantity.TryParse(text, out var size) && size.Value >= 1)
+            ? text
+            : throw new CommandException(
+                $"--retention-bytes {Print.Value(text)} is not a size; use one such as 10Gi, or -1 for no limit"
+            );
 }
 
 /// <summary>What one <c>create</c> command does to a new or to an existing manifest.</summary>

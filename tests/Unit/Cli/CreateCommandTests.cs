@@ -100,6 +100,18 @@ public sealed class CreateCommandTests : IDisposable
         Assert.False(Directory.Exists(Path.Combine(_cli.Folder, "team", "topics")));
     }
 
+    [Theory]
+    [InlineData("--retention", "7", "use a unit")]
+    [InlineData("--retention", "1M", "is not a duration")]
+    [InlineData("--retention-bytes", "10GB", "is not a size")]
+    public async Task Retention_needs_a_known_unit(string flag, string value, string error)
+    {
+        var result = await CreateAsync(["topic", "shop.orders", flag, value, .. Target]);
+
+        Assert.Equal(2, result.Code);
+        Assert.Contains(error, result.Error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Access_adds_only_the_missing_ACLs_and_keeps_the_comments()
     {
