@@ -180,10 +180,13 @@ public static partial class UsageReport
 
     private static string NameOf(Tenant tenant) => tenant.Namespaces is [var first, ..] ? first : "";
 
-    /// <summary>Matches the topics of Kafka, schema registries, Kafka Streams, Kafka Connect and MirrorMaker.</summary>
+    /// <summary>
+    /// Matches the topics of Kafka, GitOpsKafka, schema registries, Streams, Connect and MirrorMaker.
+    /// </summary>
     [GeneratedRegex(
         @"^_|-(changelog|repartition)$|-(subscription-(registration|response)|KTABLE-FK-JOIN-.*)-topic$|"
-            + @"\.internal$|(^|\.)heartbeats$|connect.*[-.](configs?|offsets?|status)$",
+            + @"\.internal$|(^|\.)heartbeats$|^gitopskafka\.|"
+            + @"(^|[-._])connect([-._].*)?[-._](configs?|offsets?|status)$",
         RegexOptions.ExplicitCapture
     )]
     private static partial Regex InternalRegex();

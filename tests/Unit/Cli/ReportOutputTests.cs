@@ -80,6 +80,19 @@ public sealed class ReportOutputTests
             UsageOf(Viewer.OfNamespaces("shop")).Topics.Select(topic => $"{topic.Topic} {topic.Type} {topic.Activity}")
         );
 
+    [Theory]
+    [InlineData("connect-configs", "internal")]
+    [InlineData("prod.connect-cluster.status", "internal")]
+    [InlineData("gitopskafka.changes", "internal")]
+    [InlineData("shop.connections.status", "application")]
+    public void Type_follows_from_the_name(string name, string type)
+    {
+        var scope = ClusterScope.Of(Viewer.Unrestricted, Cluster)!;
+        var facts = Facts with { Topics = new Dictionary<string, TopicFacts> { [name] = new(1, 1, 0, false, false) } };
+
+        Assert.Equal(type, Assert.Single(UsageReport.Of(scope, [], facts, Request, Viewer.Unrestricted).Topics).Type);
+    }
+
     [Fact]
     public void Without_Kafka_no_sum_is_zero()
     {
