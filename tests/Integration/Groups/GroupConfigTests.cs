@@ -36,8 +36,9 @@ public sealed partial class GroupConfigTests(CrashServers servers, ITestOutputHe
             var drift = events.Select(envelope => envelope.Data).OfType<PlatformEvent.DriftDetected>();
             Assert.Equal($"kafka.config[{Lock}]", Assert.Single(Assert.Single(drift).Deltas).Path);
 
-            var outOfRange = $"config: {{{Start}: latest, {Lock}: 1}}";
-            Assert.Contains($"{Lock} must be", await scenario.PlanAsync(outOfRange));
+            var outOfRange = $"config: {{{Start}: latest, {Lock}: 2000}}";
+            var plan = await scenario.PlanAsync(outOfRange);
+            Assert.True(plan.Contains($"{Lock} must be", StringComparison.Ordinal), plan);
             await scenario.PushAsync(outOfRange);
             Assert.Contains(Lock, ReadyOf(await scenario.WaitForAsync("RefusedByKafka"))!.Message);
 

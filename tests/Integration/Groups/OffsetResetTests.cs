@@ -98,7 +98,8 @@ public sealed class OffsetResetTests(CrashServers servers, ITestOutputHelper out
 
             foreach (var (reset, problem) in cases)
             {
-                Assert.Contains(problem, await scenario.PlanAsync(reset));
+                var plan = await scenario.PlanAsync(reset);
+                Assert.True(plan.Contains(problem, StringComparison.Ordinal), plan);
                 await scenario.PushAsync(reset);
                 Assert.Contains(problem, ReadyOf(await scenario.WaitForAsync("InvalidReset"))!.Message);
                 Assert.Equal(Committed, await scenario.ReadOffsetsAsync());
