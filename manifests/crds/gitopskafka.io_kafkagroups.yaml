@@ -166,9 +166,7 @@ spec:
                       - name
                     minItems: 1
                     maxItems: 100
-                    x-kubernetes-list-type: map
-                    x-kubernetes-list-map-keys:
-                    - name
+                    x-kubernetes-list-type: atomic
                   until:
                     description: Last day (UTC) on which the reset can start, so that it cannot surprise you at a later restart.
                     type: string
@@ -268,9 +266,7 @@ spec:
                           maxLength: 40
                       required:
                       - name
-                    x-kubernetes-list-type: map
-                    x-kubernetes-list-map-keys:
-                    - name
+                    x-kubernetes-list-type: atomic
                   state:
                     description: Applied, Expired, or Unconfirmed if it is unknown whether Kafka stored the offsets.
                     type: string

@@ -36,9 +36,6 @@ public static class MergeKeys
         new("policies", "name"),
     ];
 
-    /// <summary>In other kinds, <c>topics</c> is a list of strings.</summary>
-    private static readonly ImmutableArray<KeyedList> GroupLists = [.. CustomResourceLists, new("topics", "name")];
-
     private static readonly ImmutableArray<KeyedList> ServiceLists = [.. CommonLists, new("ports", "port", "protocol")];
 
     private static readonly ImmutableArray<KeyedList> WorkloadLists =
@@ -74,7 +71,7 @@ public static class MergeKeys
     }
 
     private static ImmutableArray<KeyedList> ListsOf(ResourceType type) =>
-        type.Group == ResourceKinds.Group ? (type.Kind == "KafkaGroup" ? GroupLists : CustomResourceLists)
+        type.Group == ResourceKinds.Group ? CustomResourceLists
         : type == ResourceType.Services ? ServiceLists
         : type == ResourceType.NetworkPolicies ? CommonLists
         : WorkloadLists;

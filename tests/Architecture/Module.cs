@@ -43,7 +43,7 @@ internal sealed record Module(string Name, params string[] Uses)
         {
             Parts = ["queries/Groups/", "queries/Usage/", "cli/Create/", "cli/Report/"],
         },
-        new("Groups", "Clusters", "ExternalClusters"),
+        new("Groups", "Clusters", "ExternalClusters", "Topics"),
         new("Karapace", "Clusters", "Users", "Topics"),
         new("Schemas", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Karapace")
         {

@@ -180,8 +180,11 @@ internal static class GroupRules
         if (Settings.HasControlCharacter(reset.Id ?? ""))
             yield return Finding.Invalid(ResetPath.Field("id"), Print.Value(reset.Id!), "must be a single line");
 
+        var names = new HashSet<string>(StringComparer.Ordinal);
         foreach (var (path, topic) in TopicsOf(reset))
         {
+            if (!names.Add(topic.Name ?? ""))
+                yield return Finding.Duplicate(path.Field("name"), Print.Value(topic.Name ?? ""));
             if ((topic.To is null) == (topic.Offsets is not { Count: > 0 }))
                 yield return Finding.Required(path, "set either to or offsets");
             if (

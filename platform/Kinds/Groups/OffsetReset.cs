@@ -45,7 +45,7 @@ public sealed record TopicReset
         "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFzzz",
     ];
 
-    [ListKey, Required, MinLength(1), MaxLength(249), Description("Name of the topic in Kafka.")]
+    [Required, MinLength(1), MaxLength(249), Description("Name of the topic in Kafka.")]
     public string Name { get; init; } = "";
 
     [MaxLength(40)]

@@ -49,6 +49,8 @@ public sealed class KindSchemaTests
                     && (item.Find("id") ?? item.Find("name")) is not null
                     // Two parents of a route can have the same name, in different namespaces or sections.
                     && field.Property.Name != "parentRefs"
+                    // A reset is one request, so the topics of two field managers must not be merged.
+                    && field.Path != "spec.offsetReset.topics"
                 )
                 .Select(field => field.Path)
         );
