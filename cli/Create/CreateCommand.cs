@@ -18,8 +18,18 @@ internal static class CreateCommand
         2  Invalid usage, or a file could not be read or edited
         """;
 
+    private const string Overview = """
+        # Add a topic, and a user that writes to it
+        gitopskafka create topic shop.orders -n shop --cluster streaming/shared --partitions 6
+        gitopskafka create user shop-web --role producer --topic shop.orders
+        """;
+
     public static Command Create(CliServices services) =>
-        new("create", "Write or edit the manifest of a topic, a user or its access.")
+        new DocumentedCommand(
+            "create",
+            "Write or edit the manifest of a topic, a user or its access.",
+            new(Overview, ExitCodes)
+        )
         {
             CreateTopic(services),
             CreateUser(services),
