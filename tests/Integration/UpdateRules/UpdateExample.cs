@@ -31,7 +31,9 @@ internal sealed record UpdateExample(RuleCase Case)
     /// <summary>The address of external servers, at which nothing listens.</summary>
     public static LoopbackPort ClosedPort { get; } = LoopbackPort.Reserve();
 
-    public static IEnumerable<RuleInfo> Rules => RuleSet.All.Where(rule => rule.Moment == RuleMoment.Transition);
+    /// <summary>PO-14 applies only to kubectl. For a commit, the planner blocks the change instead.</summary>
+    public static IEnumerable<RuleInfo> Rules =>
+        RuleSet.All.Where(rule => rule.Moment == RuleMoment.Transition && rule.Id != "PO-14");
 
     /// <summary>For each update rule and kind, the first example that is a valid commit.</summary>
     public static IReadOnlyList<UpdateExample> All { get; } =

@@ -130,6 +130,12 @@ internal static class PolicyCases
                 "this change leaves 1 KafkaTopic in namespace shop in violation of PO-05: shop.carts",
                 Update(SharedCluster, Retention, Carts.Set(("retention.ms", "86400000")))
             ),
+            Warns(
+                "PO-13",
+                Update(Samples.Prod, Owned, Samples.Orders),
+                "this change leaves 1 KafkaTopic in namespace streaming in violation of PO-02: orders",
+                Update(Samples.Prod, Owned)
+            ),
             Denies(
                 "PO-14",
                 Update(Carts.Set(("retention.ms", "604800000")), Carts.Set(("retention.ms", "518400000")), Guarded),
@@ -218,6 +224,15 @@ internal static class PolicyCases
     private static KafkaTopic Unconfigured => Carts with { Spec = Carts.Spec with { Config = Config() } };
 
     private static AclResource CartsResource => new() { Type = AclResourceType.Topic, Name = "shop.carts" };
+
+    private static KafkaCluster Owned =>
+        Samples.Prod with
+        {
+            Spec = Samples.Prod.Spec with
+            {
+                Policies = [Teams with { Scope = PolicyScope.All, RequiredLabels = ["owner"] }],
+            },
+        };
 
     private static KafkaCluster Ceiling =>
         Governed(Teams with { Users = new() { MaxQuotas = new() { ProducerByteRate = new("10Mi") } } });
