@@ -64,7 +64,7 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
     /// <summary>Returns the value of <see cref="MetadataKeys.File"/>. Only the path can contain spaces.</summary>
     public override string ToString() => $"{Repository} {Branch} {Path}";
 
-    /// <summary>An SSH URL has another port than the web interface, which is assumed to use HTTPS.</summary>
+    /// <summary>An SSH or Git URL has another port than the web interface, which is assumed to use HTTPS.</summary>
     private static string? WebUrlOf(string repository)
     {
         var match = CloneUrlRegex().Match(repository);
@@ -111,7 +111,7 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
         """
             \A(?:
                 (?<scheme>https?)://(?:[^/@]+@)?(?<host>[\w.-]+)(?<port>:[0-9]+)?/
-                | ssh://(?:[^/@]+@)?(?<host>[\w.-]+)(?::[0-9]+)?/
+                | (?:ssh|git)://(?:[^/@]+@)?(?<host>[\w.-]+)(?::[0-9]+)?/
                 | [\w.-]+@(?<host>[\w.-]+):/?
             )(?<path>[\w./~%+-]+?)(?:\.git)?/?\z
             """,

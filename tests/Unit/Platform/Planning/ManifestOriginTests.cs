@@ -10,6 +10,7 @@ public sealed class ManifestOriginTests
     [InlineData("https://github.com/shop/kafka.git", $"https://github.com/shop/kafka/blob/abc/{File}")]
     [InlineData("git@github.com:shop/kafka.git", $"https://github.com/shop/kafka/blob/abc/{File}")]
     [InlineData("ssh://git@git.example.com:2222/a/b/c", $"https://git.example.com/a/b/c/blob/abc/{File}")]
+    [InlineData("git://git.example.com:9418/a/b.git", $"https://git.example.com/a/b/blob/abc/{File}")]
     [InlineData("http://ada:secret@git.example.com:3000/a/b/", $"http://git.example.com:3000/a/b/blob/abc/{File}")]
     [InlineData("git@bitbucket.org:shop/kafka.git", $"https://bitbucket.org/shop/kafka/src/abc/{File}")]
     [InlineData("https://dev.azure.com/o/p/_git/r", $"https://dev.azure.com/o/p/_git/r?version=GCabc&path=/{File}")]
