@@ -73,7 +73,7 @@ public abstract class InstallTests(LivePlatform platform, ITestOutputHelper outp
         var run = await Platform.Kubectl.RunAsync(default, "apply", "--server-side", "--dry-run=server", "-k", folder);
 
         Output.WriteLine(run.Output);
-        Assert.Equal((0, ""), (run.ExitCode, run.Error));
+        Assert.True(run is { ExitCode: 0, Error: "" }, $"kubectl exited with code {run.ExitCode}: {run.Error}");
         Assert.Equal(objects.Count, run.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
     }
 }

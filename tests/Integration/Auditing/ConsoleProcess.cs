@@ -22,7 +22,7 @@ internal sealed class ConsoleProcess(LivePlatform platform) : IAsyncDisposable
     public async Task StartAsync()
     {
         var readers = Path.Combine(Checkout.Root, "manifests", "install", "readers.yaml");
-        await platform.Kubectl.GetAsync(default, "apply", "-f", readers);
+        await platform.Kubectl.GetAsync(default, "apply", "--server-side", "-f", readers);
         _issuer = await OidcIssuer.StartAsync(TimeProvider.System);
         await File.WriteAllTextAsync(_folder.File("session-key"), new string('k', 32));
         string[] arguments =
