@@ -49,7 +49,7 @@ internal sealed class PolicyGuard(WatchCaches caches, TenantGuard tenants, TimeP
         effects.IsEmpty || !caches.IsSynced
             ? null
             : DataLossGuard.CheckAdoption(
-                run.Desired.Value,
+                run.Desired,
                 run.Resource.Live,
                 effects,
                 observed,

@@ -21,15 +21,8 @@ public static class DataLossGuard
     /// <summary>The value of <see cref="MetadataKeys.AcknowledgeDataLoss"/> that allows a deletion.</summary>
     private const string AllowsDeletion = "delete";
 
-    /// <summary>
-    /// How the acknowledgement of an adoption starts. A recreated resource has no previous value to compare with, and
-    /// its manifest may still have the acknowledgement of an earlier edit.
-    /// </summary>
-    private const string AllowsAdoption = "adopt";
-
     private const string Title = "A change with the risk data loss is acknowledged if a policy requires it";
     private const string Why = "Kafka deletes the records within minutes, and reverting the change restores none.";
-    private const int MaxSuggestionLength = 80;
 
     private static readonly FieldPath AnnotationPath = FieldPath
         .Metadata.Field("annotations")
@@ -43,7 +36,7 @@ public static class DataLossGuard
     internal static Rule DeletionRule<T>(Func<T, bool> losesData)
         where T : Resource =>
         Rule.Delete<T>("PO-14", Severity.Deny, Title, Why, (resource, input) =>
-            input.IsPlanned || !losesData(resource) || AcknowledgementOf(resource) == AllowsDeletion
+            input.IsPlanned || !losesData(resource) || Acknowledgements.Of(resource) == AllowsDeletion
                 ? []
                 : Require(PoliciesFor(resource, input.Related), ExplainDeletion())
         );
@@ -56,17 +49,18 @@ public static class DataLossGuard
     /// <param name="related">The live resources.</param>
     /// <returns>Why the effects must not be applied, or null if they may be.</returns>
     public static BlockReason? CheckAdoption(
-        Resource resource,
+        DesiredResource desired,
         KubeObject? live,
         IEnumerable<Effect> effects,
         ObservedState observed,
         IRelatedResources related
     )
     {
+        var resource = desired.Value;
         if (
             live is null
             || !IsAdoption(resource, live)
-            || IsForAdoption(live.Annotation(MetadataKeys.AcknowledgeDataLoss))
+            || Acknowledgements.AllowsAdoption(Acknowledgements.Of(live), desired.Manifest)
             || PoliciesFor(resource, related).FirstOrDefault(found => found.Policy.Action == PolicyAction.Deny)
                 is not { } policy
         )
@@ -75,7 +69,7 @@ public static class DataLossGuard
         var context = new RiskContext(observed, Revision: null) { Related = related };
         var hazards = effects.SelectMany(effect => ResourceKinds.Of(resource).RateEffect(effect, resource, context));
         return Hazard.Combine(hazards).LastOrDefault() is { Risk: RiskClass.DataLoss } loss
-            ? Block(policy, ExplainUpdate(loss, current: null, isAdoption: true))
+            ? Block(policy, ExplainUpdate(loss, desired.Manifest, value => Acknowledgements.IsUnused(value, live)))
             : null;
     }
 
@@ -89,8 +83,8 @@ public static class DataLossGuard
             .Where(policy => policy.Policy.AcknowledgeDataLoss);
 
     /// <summary>
-    /// Checks a change that applies a new manifest. In Git, the annotation must differ from the live one, so that an
-    /// earlier acknowledgement allows nothing. With kubectl, only the webhook knows the previous value.
+    /// Checks a change that applies a new manifest. In Git, the annotation must have a value that the resource never
+    /// had, so that an earlier acknowledgement allows nothing. With kubectl, only the webhook knows the previous value.
     /// </summary>
     /// <param name="predecessor">The resource of a manifest that the change renames.</param>
     internal static BlockReason? CheckUpdate(
@@ -103,12 +97,16 @@ public static class DataLossGuard
         if (change.Risk != RiskClass.DataLoss || findGuard(change) is not { } policy)
             return null;
 
-        var current = (live ?? predecessor)?.Annotation(MetadataKeys.AcknowledgeDataLoss);
-        var given = change.IsUnmanaged ? current : AcknowledgementOf(change.Desired!.Value);
-        var isAdoption = IsAdoption(change.Desired!.Value, live);
-        return IsNew(given, change.IsUnmanaged ? null : current) && (!isAdoption || IsForAdoption(given))
-            ? null
-            : Block(policy, ExplainUpdate(change.Hazards.Last(), current, isAdoption));
+        var desired = change.Desired!;
+        var previous = change.IsUnmanaged ? null : live ?? predecessor;
+        var given = Acknowledgements.Of(change.IsUnmanaged ? live : desired.Manifest);
+        var adopted = IsAdoption(desired.Value, live) ? desired.Manifest : null;
+        if (IsUnused(given) && (adopted is null || Acknowledgements.AllowsAdoption(given, adopted)))
+            return null;
+
+        return Block(policy, ExplainUpdate(change.Hazards.Last(), adopted, IsUnused));
+
+        bool IsUnused(string? value) => Acknowledgements.IsUnused(value, previous);
     }
 
     /// <summary>Returns the block of the update that removes a guard which still blocks another change.</summary>
@@ -149,7 +147,7 @@ public static class DataLossGuard
         change is { Operation: ChangeOperation.Delete, Risk: RiskClass.DataLoss }
         && live is not null
         && PropagatedDeletions.IsPending(live)
-        && live.Annotation(MetadataKeys.AcknowledgeDataLoss) != AllowsDeletion
+        && Acknowledgements.Of(live) != AllowsDeletion
         && findGuard(change) is { } policy
             ? Block(policy, ExplainDeletion())
             : null;
@@ -160,13 +158,15 @@ public static class DataLossGuard
             return [];
 
         var policies = PoliciesFor(old, input.Related).ToList();
-        if (policies.Count == 0 || IsNew(AcknowledgementOf(updated), AcknowledgementOf(old)))
+        if (policies.Count == 0 || IsUnused(Acknowledgements.Of(updated)))
             return [];
 
         var loss = ManifestRisks
             .Between(old, updated, input.Related)
             .FirstOrDefault(hazard => hazard.Risk == RiskClass.DataLoss);
-        return loss is null ? [] : Require(policies, ExplainUpdate(loss, AcknowledgementOf(old)));
+        return loss is null ? [] : Require(policies, ExplainUpdate(loss, adopted: null, IsUnused));
+
+        bool IsUnused(string? value) => !string.IsNullOrEmpty(value) && value != Acknowledgements.Of(old);
     }
 
     private static IEnumerable<Finding> Require(IEnumerable<AppliedPolicy> policies, string explanation) =>
@@ -179,27 +179,13 @@ public static class DataLossGuard
         "the deletion has the risk data loss; to acknowledge it, run kubectl annotate --overwrite with "
         + $"{MetadataKeys.AcknowledgeDataLoss}={AllowsDeletion}";
 
-    private static string ExplainUpdate(Hazard loss, string? current, bool isAdoption = false)
-    {
-        var cause = (loss.Cause ?? "this change").Replace("→", "to", StringComparison.Ordinal);
-        var suggestion = (isAdoption ? $"{AllowsAdoption}: " : "") + string.Concat(cause.Take(MaxSuggestionLength));
-        return $"the change has the risk {loss}; to acknowledge it, add this line to metadata.annotations: "
-            + $"{MetadataKeys.AcknowledgeDataLoss}: "
-            + Print.Value(suggestion == current ? $"{suggestion}, again" : suggestion);
-    }
+    private static string ExplainUpdate(Hazard loss, KubeObject? adopted, Func<string, bool> isUnused) =>
+        $"the change has the risk {loss}; to acknowledge it, add this line to metadata.annotations: "
+        + $"{MetadataKeys.AcknowledgeDataLoss}: {Print.Value(Acknowledgements.Suggest(loss, adopted, isUnused))}";
 
     private static bool IsAdoption(Resource resource, KubeObject? live) =>
         resource is IServerObject
         && (live is null || LiveRelatedResources.Read(live) is IServerObject { AdoptedName: null });
-
-    private static bool IsForAdoption(string? acknowledgement) =>
-        acknowledgement?.StartsWith(AllowsAdoption, StringComparison.Ordinal) == true;
-
-    private static bool IsNew(string? acknowledgement, string? previous) =>
-        !string.IsNullOrEmpty(acknowledgement) && acknowledgement != previous;
-
-    private static string? AcknowledgementOf(Resource resource) =>
-        resource.Metadata.Annotations.GetValueOrDefault(MetadataKeys.AcknowledgeDataLoss);
 
     private static bool IsFromGit(Resource resource) => resource.Metadata.Labels.ContainsKey(MetadataKeys.Source);
 }

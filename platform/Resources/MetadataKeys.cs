@@ -149,6 +149,11 @@ public static class MetadataKeys
     /// <summary>The annotation with the repository, the branch and the file of the last applied manifest.</summary>
     public const string File = Prefix + "file";
 
+    /// <summary>
+    /// The annotation with hashes of the earlier values of <see cref="AcknowledgeDataLoss"/>, separated by spaces.
+    /// </summary>
+    public const string Acknowledged = Prefix + "acknowledged";
+
     /// <summary>The annotation on a cluster whose last change of the spec removes parts of a pod template.</summary>
     public const string RemovalsDue = Prefix + "removals-due";
 
@@ -186,7 +191,20 @@ public static class MetadataKeys
     /// The label and annotations that record where an object came from. They are not part of the desired state.
     /// </summary>
     public static ImmutableArray<string> Provenance { get; } =
-    [Source, TakenFrom, DesiredHash, Commit, ChangedIn, File, Sequence, Change, AppliedSpec, DeleteAt, RemovalsDue];
+    [
+        Source,
+        TakenFrom,
+        DesiredHash,
+        Commit,
+        ChangedIn,
+        File,
+        Sequence,
+        Change,
+        AppliedSpec,
+        DeleteAt,
+        RemovalsDue,
+        Acknowledged,
+    ];
 
     /// <summary>
     /// The annotation on a KafkaCluster that names the version whose upgrade may be finalized, if

@@ -14,12 +14,14 @@ internal static class RedactedManifest
     /// <summary>The annotations in which GitOpsKafka and kubectl record how a resource was applied.</summary>
     private static readonly string[] OmittedAnnotations =
     [
+        MetadataKeys.Acknowledged,
         MetadataKeys.AppliedSpec,
         MetadataKeys.Change,
         MetadataKeys.ChangedIn,
         MetadataKeys.RemovalsDue,
         MetadataKeys.Commit,
         MetadataKeys.DesiredHash,
+        MetadataKeys.File,
         MetadataKeys.Sequence,
         "kubectl.kubernetes.io/last-applied-configuration",
     ];

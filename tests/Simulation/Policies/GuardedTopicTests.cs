@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Groups;
@@ -10,6 +11,7 @@ public sealed class GuardedTopicTests
 {
     private const string Guard = "policies: [{name: guard, scope: All, acknowledgeDataLoss: true}]";
     private const string Week = "604800000";
+    private const string Day = "86400000";
     private const string Hour = "3600000";
 
     private static readonly ResourceKey Orders = ResourceKey.Of("KafkaTopic", "streaming", Topic);
@@ -44,9 +46,60 @@ public sealed class GuardedTopicTests
             await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
             Assert.Equal(Week, RetentionOf(platform));
 
-            await platform.CommitAsync(null, Manifest(Hour, "adopt with one hour"));
+            await platform.CommitAsync(null, Manifest(Hour, SuggestionOf(platform)));
             Assert.Equal(Hour, RetentionOf(platform));
         });
+
+    [Fact]
+    public void Acknowledged_adoption_allows_no_adoption_with_another_spec() =>
+        Run(async platform =>
+        {
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Day));
+            var adoption = SuggestionOf(platform);
+            await platform.CommitAsync(null, Manifest(Day, adoption));
+            Assert.Equal(Day, RetentionOf(platform));
+
+            await platform.CommitAsync(null, Manifest(Hour, adoption));
+            await platform.Platform.CauseAsync(new Incident.ResourceDeleted(Orders));
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            Assert.Equal(Day, RetentionOf(platform));
+        });
+
+    [Fact]
+    public void Revert_to_an_acknowledged_manifest_needs_a_new_acknowledgement() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(null, Manifest(Week));
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Hour));
+            var first = SuggestionOf(platform);
+            await platform.CommitAsync(null, Manifest(Hour, first));
+            Assert.Equal(Hour, RetentionOf(platform));
+            await platform.CommitAsync(null, Manifest(Day));
+            await platform.CommitAsync(null, Manifest(Week));
+
+            await platform.CommitAsync(null, Manifest(Hour, first));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await platform.CommitAsync(null, Manifest(Hour, SuggestionOf(platform)));
+            Assert.Equal(Hour, RetentionOf(platform));
+        });
+
+    /// <summary>Returns the value in the line that the last block or failure asks for.</summary>
+    private static string SuggestionOf(GroupPlatform platform) =>
+        platform
+            .Platform.Events.Select(found =>
+                found switch
+                {
+                    PlatformEvent.ChangeBlocked blocked => blocked.Reason.Explanation,
+                    PlatformEvent.ChangeFailed failed => failed.Message,
+                    _ => "",
+                }
+            )
+            .Select(message => message.Split($"{MetadataKeys.AcknowledgeDataLoss}: \""))
+            .Last(parts => parts.Length == 2)[1]
+            .Split('"')[0];
 
     private static string RetentionOf(GroupPlatform platform) =>
         platform.Kafka.Topics.Find(Topic)!.Config["retention.ms"];

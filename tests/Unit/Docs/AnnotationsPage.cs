@@ -190,6 +190,11 @@ internal static class AnnotationsPage
             "The repository, branch and file of the last applied manifest, separated by spaces.",
         ],
         [
+            "gitopskafka.io/acknowledged",
+            "Resource",
+            "Hashes of the last 100 values of `gitopskafka.io/acknowledge-data-loss`, which Git cannot use again.",
+        ],
+        [
             "gitopskafka.io/changed-in",
             "Resource",
             "The commit that last changed the manifest, if it is not the last applied commit.",

@@ -133,7 +133,7 @@ internal sealed partial class VolatileValues
     /// <summary>Matches what depends on the number of commits and restarts, and may also be absent.</summary>
     [GeneratedRegex(
         """
-            ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|changed-in|sequence|change)
+            ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|changed-in|sequence|change|acknowledged)
             |KafkaBackup\ status\.lastRecoverablePoint\.(checkpoint|commit|hash)
             |Secret\ data\.revision-\w+
             |StatefulSet\ status\.(currentRevision|currentReplicas|collisionCount)

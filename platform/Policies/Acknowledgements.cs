@@ -1,0 +1,64 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Policies;
+
+/// <summary>
+/// Checks and suggests the values of <see cref="MetadataKeys.AcknowledgeDataLoss"/>, so that a value that was written
+/// for one change allows no other. Pure. See decision 0076.
+/// </summary>
+internal static class Acknowledgements
+{
+    private const int MaxRecorded = 100;
+    private const int HashLength = 8;
+    private const int MaxCauseLength = 80;
+
+    public static string? Of(KubeObject? found) => found?.Annotation(MetadataKeys.AcknowledgeDataLoss);
+
+    public static string? Of(Resource resource) =>
+        resource.Metadata.Annotations.GetValueOrDefault(MetadataKeys.AcknowledgeDataLoss);
+
+    /// <summary>Returns whether a resource neither has a value nor had it before.</summary>
+    /// <param name="live">Null if the resource does not exist.</param>
+    public static bool IsUnused(string? value, KubeObject? live) =>
+        !string.IsNullOrEmpty(value) && value != Of(live) && !RecordedIn(live).Contains(HashOf(value));
+
+    /// <summary>Returns the value of <see cref="MetadataKeys.Acknowledged"/> after a manifest is applied.</summary>
+    /// <returns>Null if no acknowledgement has been replaced or removed yet.</returns>
+    public static string? Record(KubeObject manifest, KubeObject? live)
+    {
+        var hashes = RecordedIn(live);
+        if (Of(live) is { Length: > 0 } replaced && replaced != Of(manifest))
+            hashes = [.. hashes.Union([HashOf(replaced)]).TakeLast(MaxRecorded)];
+        return hashes.Length == 0 ? null : string.Join(' ', hashes);
+    }
+
+    /// <summary>
+    /// Returns how the acknowledgement of an adoption must start. A recreated resource has no earlier values to compare
+    /// with, so the value names the resource and the spec that it allows.
+    /// </summary>
+    public static string AdoptionPrefixOf(KubeObject manifest)
+    {
+        var spec = CanonicalJson.Hash(manifest.At("spec") ?? manifest.Json);
+        return $"adopt {HashOf($"{manifest.Key.Namespace}/{manifest.Key.Name}/{spec}")}";
+    }
+
+    public static bool AllowsAdoption(string? value, KubeObject manifest) =>
+        value?.StartsWith(AdoptionPrefixOf(manifest), StringComparison.Ordinal) == true;
+
+    /// <summary>Returns a value that describes a loss.</summary>
+    /// <param name="adopted">The manifest if the change is an adoption; otherwise null.</param>
+    public static string Suggest(Hazard loss, KubeObject? adopted, Func<string, bool> isUnused)
+    {
+        var cause = (loss.Cause ?? "this change").Replace("→", "to", StringComparison.Ordinal);
+        var prefix = adopted is null ? "" : $"{AdoptionPrefixOf(adopted)}: ";
+        var text = prefix + string.Concat(cause.Take(MaxCauseLength));
+        return Enumerable.Range(2, int.MaxValue - 1).Select(count => $"{text} ({count})").Prepend(text).First(isUnused);
+    }
+
+    private static string[] RecordedIn(KubeObject? live) =>
+        live?.Annotation(MetadataKeys.Acknowledged)?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
+
+    private static string HashOf(string value) => TextHash.Of(value)[..HashLength];
+}
