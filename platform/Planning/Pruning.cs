@@ -101,6 +101,7 @@ internal static class Pruning
             var isHandover = Handovers.IsHandover(change);
             var blocked = ignored.GetValueOrDefault(change.Key)
                 ?? (change.Blocked is { } own && !OrderingBlocks.Contain(own) ? own : null)
+                ?? (isHandover ? null : policies.KeepPruningBlock(change))
                 ?? Suspension.CheckResource(change, observed)
                 ?? UnknownHeads.CheckOwn(observed.Head)
                 ?? (IsLimited(change) ? limitBlock : null)

@@ -94,7 +94,7 @@ public static class DataLossGuard
         Func<Change, AppliedPolicy?> findGuard
     )
     {
-        if (change.Risk != RiskClass.DataLoss || findGuard(change) is not { } policy)
+        if (change.Risk != RiskClass.DataLoss)
             return null;
 
         var desired = change.Desired!;
@@ -104,7 +104,7 @@ public static class DataLossGuard
         if (IsUnused(given) && (adopted is null || Acknowledgements.AllowsAdoption(given, adopted)))
             return null;
 
-        return Block(policy, ExplainUpdate(change.Hazards.Last(), adopted, IsUnused));
+        return Guard(findGuard(change), live, ExplainUpdate(change.Hazards.Last(), adopted, IsUnused));
 
         bool IsUnused(string? value) => Acknowledgements.IsUnused(value, previous);
     }
@@ -126,13 +126,13 @@ public static class DataLossGuard
         if (
             deletion.Risk != RiskClass.DataLoss
             || revision.AcknowledgedDeletions.Contains(deletion.Key)
-            || (DeletionDelays.HasStarted(live) && ReportedBlock.Of(live)!.Reason.Code != DataLossNotAcknowledged)
-            || findGuard(deletion) is not { } policy
+            || (DeletionDelays.HasStarted(live) && !IsBlocked(live))
         )
             return null;
 
-        return Block(
-            policy,
+        return Guard(
+            findGuard(deletion),
+            live,
             "the deletion has the risk data loss; to acknowledge it, keep the manifest in Git and add this line to "
                 + $"metadata.annotations: {MetadataKeys.Delete}: {DeleteValue}"
         );
@@ -148,8 +148,7 @@ public static class DataLossGuard
         && live is not null
         && PropagatedDeletions.IsPending(live)
         && Acknowledgements.Of(live) != AllowsDeletion
-        && findGuard(change) is { } policy
-            ? Block(policy, ExplainDeletion())
+            ? Guard(findGuard(change), live, ExplainDeletion())
             : null;
 
     private static IEnumerable<Finding> CheckUpdate(Resource old, Resource updated, RuleInput input)
@@ -171,6 +170,23 @@ public static class DataLossGuard
 
     private static IEnumerable<Finding> Require(IEnumerable<AppliedPolicy> policies, string explanation) =>
         policies.Select(policy => policy.Attribute(Finding.Required(AnnotationPath, explanation)));
+
+    /// <summary>
+    /// Returns the block of an unacknowledged loss, or null if nothing guards it. A block outlasts its policy, because
+    /// the plan that removes the policy does not show the changes of other sources.
+    /// </summary>
+    private static BlockReason? Guard(AppliedPolicy? policy, KubeObject? live, string explanation)
+    {
+        if (policy is not null)
+            return Block(policy, explanation);
+
+        return live is not null && IsBlocked(live)
+            ? new BlockReason(DataLossNotAcknowledged, $"{explanation} (the block outlasts the policy that caused it)")
+            : null;
+    }
+
+    /// <summary>Returns whether the status reports a change that the guard has blocked.</summary>
+    internal static bool IsBlocked(KubeObject live) => ReportedBlock.Of(live)?.Reason.Code == DataLossNotAcknowledged;
 
     private static BlockReason Block(AppliedPolicy policy, string explanation) =>
         new(DataLossNotAcknowledged, policy.Explain(explanation));

@@ -57,6 +57,13 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     public BlockReason? CheckPruning(Change deletion) =>
         DataLossGuard.CheckPruning(deletion, observed.Find(ResourceKinds.ObjectOf(deletion.Key))!, revision, FindGuard);
 
+    /// <summary>
+    /// Returns the block of a deletion that the guard has blocked before. Another reason must not replace it in the
+    /// status, which is its only record after the policy is gone.
+    /// </summary>
+    public BlockReason? KeepPruningBlock(Change deletion) =>
+        DataLossGuard.IsBlocked(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!) ? CheckPruning(deletion) : null;
+
     /// <summary>A renamed manifest keeps the acknowledgement of an earlier change.</summary>
     private KubeObject? FindPredecessor(Change change) =>
         change.Risk == RiskClass.DataLoss
@@ -77,7 +84,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
 
     /// <summary>
     /// Blocks the update that removes a guard while that guard blocks a change from the same source. The next plan
-    /// would otherwise find no guard, and apply the change.
+    /// would otherwise find no guard, and apply a change whose block no status reports yet.
     /// </summary>
     private IEnumerable<(ResourceKey Owner, BlockReason Block)> HoldGuards(List<Change> planned) =>
         from change in planned

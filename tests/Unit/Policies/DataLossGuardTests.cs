@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Webhook;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
@@ -38,6 +39,17 @@ public sealed class DataLossGuardTests
         Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, Earlier)).Blocked?.Code);
         Assert.Null(platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, $"{Earlier} again")).Blocked);
         Assert.Null(platform.ChangeOf("shop.carts", Guarded + Carts(days: 9, Earlier)).Blocked);
+    }
+
+    [Fact]
+    public void Acknowledged_adoption_does_not_apply_to_a_copy_of_the_manifest()
+    {
+        var carts = Desired(Carts(days: 1)).Manifest;
+        var value = $"{Acknowledgements.AdoptionPrefixOf(carts)}: cleanup";
+        var copy = Desired(Carts(days: 1).Replace("shop.carts", "shop.orders", StringComparison.Ordinal)).Manifest;
+
+        Assert.True(Acknowledgements.AllowsAdoption(value, carts));
+        Assert.False(Acknowledgements.AllowsAdoption(value, copy));
     }
 
     [Fact]
@@ -108,6 +120,31 @@ public sealed class DataLossGuardTests
         Assert.Equal(Blocked, platform.ChangeOf(cluster, Cluster(null)).Blocked?.Code);
         Assert.Equal(Blocked, platform.ChangeOf(cluster, warning + Carts(days: 1)).Blocked?.Code);
         Assert.Null(platform.ChangeOf(cluster, Cluster(null) + Carts(days: 7)).Blocked);
+    }
+
+    [Theory]
+    [InlineData(Blocked, true)]
+    [InlineData("Suspended", false)]
+    public void Change_stays_blocked_after_another_source_removes_the_guard(string reported, bool staysBlocked)
+    {
+        var platform = new PolicyPlatform().Has(Cluster(null), "other").Has(Topic("web.visits"));
+        var status = $$"""
+            {"partitions": 1, "conditions": [{"type": "Blocked", "status": "True", "reason": "{{reported}}",
+            "message": "", "lastTransitionTime": "2026-02-01T00:00:00Z"}]}
+            """;
+        platform.World.Has(Desired(Carts(days: 7)), json => json["status"] = JsonNode.Parse(status));
+
+        Assert.Equal(staysBlocked, IsBlocked(Carts(days: 1)));
+        Assert.Equal(staysBlocked, IsBlocked(""));
+        Assert.False(IsBlocked(Carts(days: 1, $"{Acknowledge}: cleanup")));
+        Assert.False(IsBlocked(Carts(days: 7, Delete)));
+        Assert.False(IsBlocked(Carts(days: 9)));
+        var unreadable = platform.World.Observed with { Head = HeadState.Unreadable };
+        var plan = Planner.Plan(platform.Read(Topic("web.visits")), unreadable, PlanPolicy.Default);
+        Assert.Equal(staysBlocked ? Blocked : "SourceUnread", Assert.Single(plan.Changes).Blocked?.Code);
+
+        bool IsBlocked(string carts) =>
+            platform.ChangeOf("shop.carts", Topic("web.visits") + carts).Blocked?.Code == Blocked;
     }
 
     [Fact]
