@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
 
@@ -68,21 +69,35 @@ internal sealed class ReconcileRequests(
         var blocked = changes
             .Where(change => change.Blocked is { } block && !OrderingBlocks.Contain(block))
             .Select(change => change.Key)
+            .Concat(revision.Resources.Values.Where(IsBlockedByWorker).Select(desired => desired.Key))
             .ToHashSet();
         var mode = new ObserveMode(revision, new ObservedState(caches.Observe()));
         // A change that only waits for its pods has no effects left, so only its status shows that it is not complete.
-        var pending = revision
+        var running = revision
             .Resources.Values.Where(desired => IsInProgress(desired.Manifest.Key, mode, blocked))
             .Select(desired => desired.Key)
-            .Union(changes.Select(change => change.Key))
-            .Count(key => !blocked.Contains(key));
+            .Union(changes.Where(change => change.Blocked is null).Select(change => change.Key))
+            .Except(blocked)
+            .ToList();
+        var waiting = changes.Select(change => change.Key).Except(blocked).Except(running).Count();
+
+        // If only blocked changes are left, the changes that are ordered after them cannot complete either.
+        var isStuck = running.Count == 0 && blocked.Count > 0;
         return new HandledRequest
         {
             RequestedAt = request,
-            PendingChanges = pending,
-            BlockedChanges = blocked.Count,
+            PendingChanges = isStuck ? 0 : running.Count + waiting,
+            BlockedChanges = blocked.Count + (isStuck ? waiting : 0),
         };
     }
+
+    /// <summary>A worker finds that an adoption loses data before the reconciler has observed the object.</summary>
+    private bool IsBlockedByWorker(DesiredResource desired) =>
+        caches.Of(desired.Manifest.Key.Type).Snapshot.GetValueOrDefault(desired.Manifest.Key) is { } live
+        && live.FindTrueCondition("Stalled")?.Reason == DataLossGuard.DataLossNotAcknowledged
+        && !PolicyChecks.IsNewManifest(desired, live)
+        && live.IsStatusCurrent
+        && live.Status.Commit == live.Annotation(MetadataKeys.Commit);
 
     /// <summary>
     /// Returns whether the status reports work in progress, or is from the mode Observe although a switch to Manage is

@@ -9,6 +9,8 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Tests.Unit.Policies;
 using GitOpsKafka.Tests.Unit.Reconciler.Sources;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
@@ -100,6 +102,56 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
         _fixture.Sources.All.Single().Trigger.Signal();
 
         Assert.Equal(0, JsonElement.Parse((await waiting).Output).GetProperty("pendingChanges").GetInt32());
+    }
+
+    [Fact]
+    public async Task Reconcile_with_wait_ends_when_a_deletion_waits_for_a_blocked_change()
+    {
+        var cluster = PolicyManifests.Desired(PolicyManifests.Cluster("acknowledgeDataLoss: true"));
+        var live = PolicyManifests.Desired(Carts("shop.carts", "-1")).Manifest.ToNode();
+        live["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = "platform" };
+        await _fixture.Api.ApplyAsync(cluster.Manifest, new("kubectl"), default);
+        await _fixture.Api.ApplyAsync(
+            KubeObject.Of(ResourceKinds.Topics, live),
+            new(MetadataKeys.FieldManager),
+            default
+        );
+        _fixture.PlatformRepository.Commit("main", ("carts.yaml", Carts("shop.carts", "-1")));
+        await StartWithOwnRepositoryAsync();
+        _fixture.PlatformRepository.Commit("main", ("carts.yaml", Carts("shop.baskets", "3600000")));
+
+        var result = await RunAsync("reconcile", "--wait");
+
+        Assert.Equal(1, result.Code);
+        Assert.Contains("2 changes blocked", result.Output, StringComparison.Ordinal);
+
+        static string Carts(string name, string retention) =>
+            PolicyManifests.Topic(name, 1, $"topicName: shop.carts, config: {{retention.ms: {retention}}}");
+    }
+
+    [Theory]
+    [InlineData("applied", 1)]
+    [InlineData("earlier", 0)]
+    public async Task Reconcile_reports_an_adoption_that_a_worker_has_blocked(string statusCommit, int code)
+    {
+        var desired = PolicyManifests.Desired(Topic);
+        var json = desired.Applied.ToNode();
+        json["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = "platform" };
+        json["metadata"]!["annotations"] = new JsonObject
+        {
+            [MetadataKeys.DesiredHash] = desired.Hash,
+            [MetadataKeys.Commit] = "applied",
+        };
+        var options = new ApplyOptions(MetadataKeys.FieldManager);
+        var live = await _fixture.Api.ApplyAsync(KubeObject.Of(ResourceKinds.Topics, json), options, default);
+        var stalled = new Health.Stalled("DataLossNotAcknowledged", "the change has the risk data loss");
+        var status = TopicStatus.Of(live, null, stalled, DateTimeOffset.UnixEpoch) with { Commit = statusCommit };
+        json["status"] = JsonSerializer.SerializeToNode(status, ResourceJson.Options);
+        await _fixture.Api.ApplyStatusAsync(KubeObject.Of(ResourceKinds.Topics, json), options, default);
+        _fixture.PlatformRepository.Commit("main", ("invoices.yaml", Topic));
+        await StartWithOwnRepositoryAsync();
+
+        Assert.Equal(code, (await RunAsync("reconcile")).Code);
     }
 
     /// <summary>The simulated API server has no Namespace objects, as if the namespace had been deleted.</summary>
