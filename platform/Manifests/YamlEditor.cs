@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -15,6 +16,9 @@ public static class YamlEditor
 {
     /// <summary>Aliases can expand a small document to any size.</summary>
     private const int MaxNodes = 200_000;
+
+    /// <summary>The characters that can end a plain scalar inside a flow collection.</summary>
+    private static readonly SearchValues<char> FlowIndicators = SearchValues.Create(",[]{}:?");
 
     private static readonly JsonSerializerOptions Inline = new()
     {
@@ -74,7 +78,7 @@ public static class YamlEditor
                     text,
                     list,
                     list.Children.LastOrDefault(),
-                    ToInline(items[0])
+                    ToFlow(text, items[0])
                 ),
                 (YamlSequenceNode list, JsonArray) => InsertLines(
                     text,
@@ -111,7 +115,7 @@ public static class YamlEditor
         }
 
         return isFlow
-            ? InsertInFlow(text, map, map.Children.LastOrDefault().Value, $"{ToInline(path[0])}: {ToInline(rest)}")
+            ? InsertInFlow(text, map, map.Children.LastOrDefault().Value, ToFlow(text, path[0], rest))
             : InsertLines(
                 text,
                 EndOf(text, map),
@@ -128,7 +132,7 @@ public static class YamlEditor
             ScalarStyle.SingleQuoted => $"'{value.ToString().Replace("'", "''", StringComparison.Ordinal)}'",
 
             // A comma would end the value inside a flow collection, and a JSON file has no plain strings.
-            _ => value.ToString().Contains(',', StringComparison.Ordinal) || text.AsSpan().TrimStart().StartsWith('{')
+            _ => value.ToString().Contains(',', StringComparison.Ordinal) || IsJson(text)
                 ? ToInline(value)
                 : ToPlain(value),
         };
@@ -183,6 +187,21 @@ public static class YamlEditor
         value.GetValueKind() == JsonValueKind.String
             ? YamlQuoting.FormatInline(value.ToString())
             : value.ToJsonString();
+
+    /// <summary>Formats a value for a flow collection in the given file.</summary>
+    private static string ToFlow(string text, JsonNode? value) =>
+        value switch
+        {
+            _ when IsJson(text) => ToInline(value),
+            JsonObject map => $"{{{string.Join(", ", map.Select(entry => ToFlow(text, entry.Key, entry.Value)))}}}",
+            JsonArray list => $"[{string.Join(", ", list.Select(item => ToFlow(text, item)))}]",
+            _ => value!.ToString().AsSpan().ContainsAny(FlowIndicators) ? ToInline(value) : ToPlain(value),
+        };
+
+    private static string ToFlow(string text, string key, JsonNode? value) =>
+        $"{ToFlow(text, key)}: {ToFlow(text, value)}";
+
+    private static bool IsJson(string text) => text.AsSpan().TrimStart().StartsWith('{');
 
     /// <summary>JSON is valid both in a JSON file and in a flow collection of YAML.</summary>
     private static string ToInline(JsonNode? value) => value!.ToJsonString(Inline);

@@ -15,11 +15,9 @@ public sealed class YamlEditorTests
     )]
     [InlineData("s:\r\n  a: 1\r\n", """{"s":{"c":{"k":1}}}""", "s:\r\n  a: 1\r\n  c:\r\n    k: 1\r\n")]
     [InlineData("s:\n  c: # none yet\n  a: 1\n", """{"s":{"c":{"k":1}}}""", "s:\n  c: # none yet\n    k: 1\n  a: 1\n")]
-    [InlineData(
-        "s: {a: 1, l: [x]} # flow\n",
-        """{"s":{"b":2,"l":["y"]}}""",
-        "s: {a: 1, l: [x, \"y\"], \"b\": 2} # flow\n"
-    )]
+    [InlineData("s: {a: 1, l: [x]} # flow\n", """{"s":{"b":2,"l":["y"]}}""", "s: {a: 1, l: [x, \"y\"], b: 2} # flow\n")]
+    [InlineData("l: [{a: 1}]\n", """{"l":[{"a":"x.z","b":["Read"]}]}""", "l: [{a: 1}, {a: x.z, b: [Read]}]\n")]
+    [InlineData("s: {a: 1}\n", """{"s":{"b":"compact,delete"}}""", "s: {a: 1, b: \"compact,delete\"}\n")]
     [InlineData("l: []\n", """{"l":["y"]}""", "l: [\"y\"]\n")]
     [InlineData("l:\n- a: [x] # last\nb: 1\n", """{"l":[{"a":"z"}]}""", "l:\n- a: [x] # last\n- a: z\nb: 1\n")]
     [InlineData("l:\n  - a-b\n  - c\n", """{"l":["d"]}""", "l:\n  - a-b\n  - c\n  - d\n")]
