@@ -20,6 +20,31 @@ public sealed class StorageBudgetTests
     }
 
     [Fact]
+    public void Rejected_commit_names_the_largest_topics_of_the_tenant()
+    {
+        var topics = Carts + LimitedTopic("shop.orders", 3) + LimitedTopic("web.visits", 3);
+
+        var revision = new PolicyPlatform().Read(Budget(18, "Tenant") + topics);
+
+        Assert.Contains(
+            "the topics of tenant shop reserve 30Gi, and the largest are shop.orders (18Gi), shop.carts (12Gi) [PO-08]",
+            string.Join('\n', revision.Warnings)
+        );
+    }
+
+    [Theory]
+    [InlineData("Tenant", "exceeds the remaining 6Gi of the storage budget")]
+    [InlineData("All", "exceeds what is left of the storage budget")]
+    public void Message_has_the_rest_of_a_budget_unless_other_teams_share_it(string scope, string expected)
+    {
+        var platform = new PolicyPlatform().Has(Budget(18, scope) + Carts, "other");
+        var topic = LimitedTopic("shop.orders", 2);
+
+        Assert.Contains(expected, platform.Review(null, topic).Message());
+        Assert.Contains(expected, platform.ChangeOf("shop.orders", topic).Blocked?.Explanation);
+    }
+
+    [Fact]
     public void Lowered_budget_only_warns_until_a_commit_increases_the_excess()
     {
         var platform = new PolicyPlatform().Has(Budget(18) + Carts);

@@ -129,6 +129,10 @@ public sealed record StorageBudget(AppliedPolicy Policy, int Position, Int128 By
     public bool IsPerTenant => Policy.Policy.Scope == PolicyScope.Tenant;
 }
 
+/// <summary>A budget that a topic does not fit. Immutable.</summary>
+/// <param name="LeftBytes">What the other topics leave of the budget; at least 0.</param>
+internal sealed record ExceededBudget(StorageBudget Budget, Int128 LeftBytes);
+
 /// <summary>The storage that one topic reserves. Immutable.</summary>
 /// <param name="Budgets">A bit for each of <see cref="StorageBudgets.All"/> that applies to the topic.</param>
 /// <param name="Tenant">The index in <see cref="StorageBudgets.Tenants"/>; -1 for the cluster's own namespace.</param>

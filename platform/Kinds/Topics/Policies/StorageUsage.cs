@@ -12,7 +12,7 @@ namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
 /// <param name="time">The time at which an exception must be valid to exempt its topic; null for any.</param>
 public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
 {
-    private static readonly ConditionalWeakTable<RuleInput, List<StorageBudget>> ByRequest = [];
+    private static readonly ConditionalWeakTable<RuleInput, List<ExceededBudget>> ByRequest = [];
     private static readonly ConditionalWeakTable<ImmutableList<Resource>, Subtotal> ByShard = [];
 
     /// <summary>One row for each budget, with a column for each tenant and a first one for a shared total.</summary>
@@ -57,8 +57,19 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
         return _reserved[budgets.All.IndexOf(budget), budget.IsPerTenant ? position + 1 : 0];
     }
 
+    /// <summary>Returns the claims in <see cref="ReservedOf"/>, largest first.</summary>
+    internal IEnumerable<StorageClaim> ListClaims(StorageBudget budget, Tenant? tenant, IRelatedResources related)
+    {
+        var index = budgets.All.IndexOf(budget);
+        return from claim in budgets.TopicsIn(related).Select(budgets.DeclaredClaimOf)
+            where claim?.Counts(index) == true && !IsExempt(claim, index)
+            where tenant is null || (claim.Tenant >= 0 && ReferenceEquals(budgets.Tenants[claim.Tenant], tenant))
+            orderby claim.Bytes descending
+            select claim;
+    }
+
     /// <summary>Returns the budgets beyond which a request grows a topic. All policies share one result.</summary>
-    internal static List<StorageBudget> FindExceededByRequest(
+    internal static List<ExceededBudget> FindExceededByRequest(
         KafkaTopic topic,
         KafkaTopicStatus? status,
         StorageBudgets budgets,
@@ -91,8 +102,8 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
     /// </summary>
     internal BlockReason? Check(StorageClaim? claim, StorageClaim? previous) =>
         PolicyChecks.ToBlock(
-            from budget in FindExceededBy(claim, previous)
-            let finding = budget.Policy.Attribute(TopicPolicyRules.ExceedsBudget(claim!.Bytes, budget.Policy.Topics!))
+            from exceeded in FindExceededBy(claim, previous)
+            let finding = exceeded.Budget.Policy.Attribute(TopicPolicyRules.ExceedsBudget(claim!.Bytes, exceeded))
             select new Violation(
                 PolicyRule.Budget,
                 finding.Severity ?? Severity.Deny,
@@ -165,12 +176,13 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
     }
 
     /// <summary>A topic that does not grow is always allowed, so that a team above its budget can still work.</summary>
-    private IEnumerable<StorageBudget> FindExceededBy(StorageClaim? claim, StorageClaim? previous) =>
+    private IEnumerable<ExceededBudget> FindExceededBy(StorageClaim? claim, StorageClaim? previous) =>
         from entry in budgets.All.Index()
         where claim?.Counts(entry.Index) == true && !IsExempt(claim, entry.Index)
         where previous?.Counts(entry.Index) != true || claim!.Bytes > previous.Bytes
-        where _reserved[entry.Index, ColumnOf(claim!, entry.Index)] + claim!.Bytes > entry.Item.Bytes
-        select entry.Item;
+        let left = entry.Item.Bytes - _reserved[entry.Index, ColumnOf(claim!, entry.Index)]
+        where claim!.Bytes > left
+        select new ExceededBudget(entry.Item, Int128.Max(left, 0));
 
     private bool IsExempt(StorageClaim claim, int budget) =>
         claim.Exception is { } exception

@@ -12,6 +12,8 @@ namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
 /// <summary>PO-03 to PO-05, PO-07 and PO-08: checks topics against the policies of their cluster.</summary>
 internal static class TopicPolicyRules
 {
+    private const int MaxListedTopics = 5;
+
     public static IEnumerable<Rule> All { get; } =
     [
         PolicyRule.ForNames<KafkaTopic>(
@@ -55,15 +57,19 @@ internal static class TopicPolicyRules
         || selection.Include.Concat(selection.Exclude).Contains(null)
         || selection.Matches(topic.TopicName);
 
-    /// <summary>The message omits the usage, which would reveal the topics of other teams.</summary>
-    public static Finding ExceedsBudget(Int128 bytes, TopicPolicy policy) =>
-        Finding.Forbidden(
+    /// <summary>The message omits the usage of a shared budget, which would reveal the topics of other teams.</summary>
+    public static Finding ExceedsBudget(Int128 bytes, ExceededBudget exceeded)
+    {
+        var left = exceeded.Budget.IsPerTenant ? $"the remaining {PrintBytes(exceeded.LeftBytes)}" : "what is left";
+        return Finding.Forbidden(
             Settings.Path("retention.bytes"),
-            $"the topic reserves {Print.Bytes(long.CreateSaturating(bytes))}, which exceeds what is left of the "
-                + "storage "
-                + $"budget of {policy.StorageBudget}; lower retention.bytes, segment.bytes or the partitions, "
-                + "or shrink another topic"
+            $"the topic reserves {PrintBytes(bytes)}, which exceeds {left} of the storage budget of "
+                + $"{exceeded.Budget.Policy.Topics!.StorageBudget}; lower retention.bytes, segment.bytes or the "
+                + "partitions, or shrink another topic"
         );
+    }
+
+    private static string PrintBytes(Int128 bytes) => Print.Bytes(long.CreateSaturating(bytes));
 
     private static IEnumerable<Finding> CheckSize(KafkaTopic topic, AppliedPolicy policy)
     {
@@ -128,7 +134,7 @@ internal static class TopicPolicyRules
 
     private static IEnumerable<Finding> CheckBudget(KafkaTopic topic, AppliedPolicy policy, RuleInput input)
     {
-        if (For(topic, policy) is not { StorageBudget: not null } topics)
+        if (For(topic, policy) is not { StorageBudget: not null })
             yield break;
 
         var effective = new EffectiveTopic(topic, policy.Owner);
@@ -151,9 +157,10 @@ internal static class TopicPolicyRules
             && StorageBudgets.Of(policy.Owner) is { } budgets
             && StorageUsage
                 .FindExceededByRequest(topic, status, budgets, input)
-                .Exists(budget => ReferenceEquals(budget.Policy.Policy, policy.Policy))
+                .Find(found => ReferenceEquals(found.Budget.Policy.Policy, policy.Policy))
+                is { } exceeded
         )
-            yield return ExceedsBudget(bytes, topics);
+            yield return ExceedsBudget(bytes, exceeded);
     }
 
     private static IEnumerable<Finding> CheckTotals(Resource cluster, RuleInput input)
@@ -175,6 +182,18 @@ internal static class TopicPolicyRules
                 $"is less than {topics} reserve; lower their retention.bytes, or raise the budget"
             );
             yield return budget.Policy.Attribute(finding, isWaived: !input.IsFromGit);
+
+            // The amounts are in a separate warning, so that an existing violation stays the same when they change.
+            if (input.IsFromGit)
+            {
+                var largest = usage
+                    .ListClaims(budget, tenant, input.Related)
+                    .Take(MaxListedTopics)
+                    .Select(claim => $"{claim.TopicName} ({PrintBytes(claim.Bytes)})");
+                var total = PrintBytes(usage.ReservedOf(budget, tenant));
+                var remark = $"{topics} reserve {total}, and the largest are {string.Join(", ", largest)}";
+                yield return Finding.Remark(finding.Path, remark).AsWarning();
+            }
         }
     }
 }
