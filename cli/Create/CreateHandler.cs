@@ -62,7 +62,9 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
             @namespace
         );
 
-        foreach (var note in notes)
+        foreach (
+            var note in notes.Concat(DescribeUndeclaredTopics(old as KafkaUser, desired.Value as KafkaUser, known))
+        )
             services.Console.Note($"note: {note}");
         if (!await ValidateAsync(lookup, known, cluster, old, desired, cancellationToken))
             return ExitCode.Findings;
@@ -77,6 +79,22 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
     private static bool HasName(Resource resource, ManifestEdit edit) =>
         resource.Kind == edit.Kind
         && ((resource as KafkaTopic)?.TopicName ?? (resource as KafkaUser)?.UserName) == edit.Name;
+
+    /// <summary>An ACL for a misspelled topic is valid. This is only a note, because topics can be shared.</summary>
+    private static IEnumerable<string> DescribeUndeclaredTopics(KafkaUser? old, KafkaUser? user, List<Resource> known)
+    {
+        var declared = known.OfType<KafkaTopic>().Select(topic => topic.TopicName);
+        return TopicsOf(user)
+            .Except(TopicsOf(old).Concat(declared), StringComparer.Ordinal)
+            .Select(name => $"no manifest here declares topic {name}; check its name, or run gitopskafka create topic");
+
+        static IEnumerable<string> TopicsOf(KafkaUser? user) =>
+            from acl in user?.Spec.Acls ?? []
+            where
+                acl.Resource
+                    is { Type: AclResourceType.Topic, PatternType: AclPatternType.Literal, Name: not (null or "*") }
+            select acl.Resource.Name;
+    }
 
     private static string FindNamespace(List<Resource> own, SourceDocument? existing)
     {

@@ -131,6 +131,21 @@ public sealed class CreateCommandTests : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData("shop.cart", true)]
+    [InlineData("shop.carts", false)]
+    [InlineData("shop.*", false)]
+    public async Task Access_to_a_topic_without_a_manifest_gets_a_note(string topic, bool hasNote)
+    {
+        _cli.Write("team/web.yaml", User);
+        await CreateAsync(["topic", "shop.carts", .. Target]);
+
+        var result = await CreateAsync(["access", "shop-web", "--role", "producer", "--topic", topic]);
+
+        Assert.True(result.Code == 0, result.Error);
+        Assert.Equal(hasNote, result.Error.Contains("no manifest here declares topic", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Streams_role_omits_what_the_grant_and_the_policy_forbid()
     {
