@@ -103,13 +103,9 @@ internal sealed class TopicController(
 
         if (adoptions.CheckAdoption(run, effects, observed) is { } unacknowledged)
         {
-            // Without a partition count, the next attempt is still an adoption.
+            // Omit the view, so that the status does not mark the topic as adopted.
             var health = new Health.Stalled(unacknowledged.Code, unacknowledged.Explanation);
-            await status.WriteAsync(
-                run.Resource,
-                live => TopicStatus.Of(live, view: null, health, status.Now) with { Partitions = null },
-                cancellationToken
-            );
+            await WriteStatusAsync(run, view: null, health, cancellationToken);
             return new StepResult.Failed(unacknowledged);
         }
 

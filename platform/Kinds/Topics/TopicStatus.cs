@@ -10,12 +10,19 @@ namespace GitOpsKafka.Platform.Kinds.Topics;
 /// <summary>Computes the status of a KafkaTopic. Pure.</summary>
 public static class TopicStatus
 {
+    /// <summary>Keeps the reason Observed in the status while the condition Ready has another reason.</summary>
+    private static readonly CheckResult NotAdopted = CheckResult.Unhealthy(
+        "Adopted",
+        ExternalReasons.Observed,
+        "the topic was only observed, and it is adopted when it matches its manifest in the mode Manage"
+    );
+
     /// <summary>Returns the current status.</summary>
     /// <param name="view">The topic in Kafka, or null if it does not exist or could not be described.</param>
     public static KafkaTopicStatus Of(KubeObject live, TopicView? view, Health health, DateTimeOffset now)
     {
         var previous = ResourceJson.TryRead<KafkaTopic>(live.Json)?.Status;
-        return new KafkaTopicStatus
+        var status = new KafkaTopicStatus
         {
             ObservedGeneration = live.Generation,
             Conditions = Conditions.Next(previous?.Conditions ?? [], health, live.Generation, now),
@@ -23,6 +30,17 @@ public static class TopicStatus
             Partitions = view?.Partitions.Length ?? previous?.Partitions,
             ReplicationFactor = SettledFactorOf(view) ?? previous?.ReplicationFactor ?? view?.ReplicationFactor,
         };
+
+        // Outside the mode Observe, a partition count marks the topic as adopted. A wait must not do that.
+        var endsObservation =
+            previous is not null
+            && ExternalReasons.IsFromObserveMode(previous)
+            && !ExternalReasons.IsFromObserveMode(status);
+        if (!endsObservation || health is Health.Ready || status.Partitions is null)
+            return status;
+
+        var notAdopted = Conditions.Next(previous!.Conditions, [NotAdopted], [NotAdopted.Type], live.Generation, now);
+        return status with { Conditions = [.. status.Conditions, .. notAdopted] };
     }
 
     /// <summary>Returns the status of a topic that matches its manifest.</summary>

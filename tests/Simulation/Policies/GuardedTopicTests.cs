@@ -86,6 +86,23 @@ public sealed class GuardedTopicTests
             Assert.Equal(Hour, RetentionOf(platform));
         });
 
+    [Fact]
+    public void Switch_to_Manage_needs_an_acknowledgement_of_the_adoption() =>
+        Run(async platform =>
+        {
+            platform.ClusterSpec = $"mode: Observe, {Guard}";
+            var original = RetentionOf(platform);
+            await platform.CommitAsync(null, Manifest(Hour));
+
+            platform.ClusterSpec = Guard;
+            await platform.PushAsync(null, Manifest(Hour));
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            Assert.Equal(original, RetentionOf(platform));
+
+            await platform.CommitAsync(null, Manifest(Hour, SuggestionOf(platform)));
+            Assert.Equal(Hour, RetentionOf(platform));
+        });
+
     /// <summary>Returns the value in the line that the last block or failure asks for.</summary>
     private static string SuggestionOf(GroupPlatform platform) =>
         platform
@@ -101,8 +118,8 @@ public sealed class GuardedTopicTests
             .Last(parts => parts.Length == 2)[1]
             .Split('"')[0];
 
-    private static string RetentionOf(GroupPlatform platform) =>
-        platform.Kafka.Topics.Find(Topic)!.Config["retention.ms"];
+    private static string? RetentionOf(GroupPlatform platform) =>
+        platform.Kafka.Topics.Find(Topic)!.Config.GetValueOrDefault("retention.ms");
 
     private static string Manifest(string retention, string acknowledgement = "") =>
         Dependent(Orders, $"partitions: 3, config: {{retention.ms: {retention}}}")

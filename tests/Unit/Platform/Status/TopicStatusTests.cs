@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Status;
@@ -39,6 +41,24 @@ public sealed class TopicStatusTests
     [Fact]
     public void Terminating_topic_gets_no_missing_cluster_status() =>
         Assert.Null(StatusWithoutCluster(new World().Has(World.Topic(), Terminating)));
+
+    [Theory]
+    [InlineData("Observed", false)]
+    [InlineData("TopicReady", true)]
+    public void Wait_does_not_turn_an_observed_topic_into_an_adopted_one(string reason, bool isAdopted)
+    {
+        var previous = $$"""
+            {"partitions": 3, "conditions": [{"type": "Ready", "status": "True", "reason": "{{reason}}",
+            "message": "", "lastTransitionTime": "2026-02-01T00:00:00Z"}]}
+            """;
+        var world = new World().Has(World.Topic(), json => json["status"] = JsonNode.Parse(previous));
+        var live = world.Observed.Find(World.Topic().Manifest.Key)!;
+
+        var status = TopicStatus.Of(live, null, new Health.Retrying("KafkaUnreachable", ""), DateTimeOffset.UnixEpoch);
+
+        IServerObject topic = (KafkaTopic)World.Topic().Value with { Status = status };
+        Assert.Equal((isAdopted, 3), (topic.AdoptedName is not null, status.Partitions));
+    }
 
     private static void Terminating(JsonObject json) => json["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
 
