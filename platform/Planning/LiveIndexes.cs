@@ -12,13 +12,13 @@ using Snapshot = System.Collections.Immutable.ImmutableDictionary<
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
-/// Caches the <see cref="ResourceIndex"/> tables of the snapshots of a kind. A table is built when a rule first needs
-/// it. From then on, each watch event updates one entry, so that validating a topic costs the same among 10,000 topics
-/// as among 10. Thread-safe.
+/// Caches the <see cref="ResourceIndex"/> tables and the other summaries of the snapshots of a kind. A table is built
+/// when a rule first needs it. From then on, each watch event updates one entry, so that validating a topic costs the
+/// same among 10,000 topics as among 10. Thread-safe.
 /// </summary>
 public static class LiveIndexes
 {
-    private static readonly ConditionalWeakTable<Snapshot, ConcurrentDictionary<ResourceIndex, Lazy<Table>>> Tables =
+    private static readonly ConditionalWeakTable<Snapshot, ConcurrentDictionary<object, Lazy<ILiveSummary>>> Tables =
     [];
 
     /// <summary>
@@ -32,24 +32,39 @@ public static class LiveIndexes
         if (previous.IsEmpty || next.IsEmpty || !Tables.TryGetValue(previous, out var tables))
             return;
         var nextTables = Tables.GetOrCreateValue(next);
-        foreach (var (index, table) in tables)
-        {
-            // This waits for a table that is still being built. Otherwise frequent events would discard every table.
-            var updated = table
-                .Value.Without(previous.GetValueOrDefault(changed))
-                .With(next.GetValueOrDefault(changed));
-            nextTables.TryAdd(index, new Lazy<Table>(updated));
-        }
+        var (before, after) = (Read(previous), Read(next));
+        // This waits for a table that is still being built. Otherwise frequent events would discard every table.
+        foreach (var (key, table) in tables)
+            nextTables.TryAdd(key, new Lazy<ILiveSummary>(table.Value.Replace(before, after)));
+
+        Resource? Read(Snapshot snapshot) =>
+            snapshot.TryGetValue(changed, out var live) ? LiveRelatedResources.Read(live) : null;
     }
 
     /// <summary>Returns the resources of a snapshot that have a key in a namespace.</summary>
     internal static ImmutableList<Resource> Find(Snapshot snapshot, ResourceIndex index, string @namespace, string key)
     {
-        var table = Tables.GetOrCreateValue(snapshot).GetOrAdd(index, BuildLazily, snapshot);
-        return table.Value.Entries.GetValueOrDefault((@namespace, key), []);
+        var table = Tables
+            .GetOrCreateValue(snapshot)
+            .GetOrAdd(index, static (key, source) => BuildLazily((ResourceIndex)key, source), snapshot);
+        return ((Table)table.Value).Entries.GetValueOrDefault((@namespace, key), []);
     }
 
-    private static Lazy<Table> BuildLazily(ResourceIndex index, Snapshot snapshot) =>
+    /// <summary>Returns the summary of a snapshot that has a key, and builds it if it is missing or outdated.</summary>
+    /// <param name="isCurrent">Returns whether the inputs of a summary other than the snapshot are the same.</param>
+    internal static T Summarize<T>(Snapshot snapshot, object key, Func<T, bool> isCurrent, Func<T> build)
+        where T : class, ILiveSummary
+    {
+        var tables = Tables.GetOrCreateValue(snapshot);
+        if (tables.TryGetValue(key, out var cached) && cached.Value is T summary && isCurrent(summary))
+            return summary;
+
+        var built = new Lazy<ILiveSummary>(build);
+        tables[key] = built;
+        return (T)built.Value;
+    }
+
+    private static Lazy<ILiveSummary> BuildLazily(ResourceIndex index, Snapshot snapshot) =>
         new(() =>
             new Table(
                 index,
@@ -64,19 +79,21 @@ public static class LiveIndexes
     private sealed record Table(
         ResourceIndex Index,
         ImmutableDictionary<(string Namespace, string Key), ImmutableList<Resource>> Entries
-    )
+    ) : ILiveSummary
     {
-        public Table With(KubeObject? live)
+        public ILiveSummary Replace(Resource? before, Resource? after) => Without(before).With(after);
+
+        private Table With(Resource? resource)
         {
-            if (live is null || LiveRelatedResources.Read(live) is not { } resource)
+            if (resource is null)
                 return this;
             var key = (ResourceIndex.NamespaceOf(resource), Index.KeyOf(resource));
             return this with { Entries = Entries.SetItem(key, Entries.GetValueOrDefault(key, []).Add(resource)) };
         }
 
-        public Table Without(KubeObject? live)
+        private Table Without(Resource? resource)
         {
-            if (live is null || LiveRelatedResources.Read(live) is not { } resource)
+            if (resource is null)
                 return this;
             var key = (ResourceIndex.NamespaceOf(resource), Index.KeyOf(resource));
             var remaining = Entries[key]

@@ -39,11 +39,11 @@ public sealed class LiveRelatedResources(ObservedState observed) : IRelatedResou
     }
 
     public IEnumerable<T> FindByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
-        where T : Resource => ListByIndex(index, @namespace, key).Cast<T>();
+        where T : Resource => LiveIndexes.Find(SnapshotOf(typeof(T).Name), index, @namespace, key).Cast<T>();
 
-    /// <summary>Returns the same list for later snapshots until one of its resources changes.</summary>
-    internal ImmutableList<Resource> ListByIndex<T>(ResourceIndex<T> index, string @namespace, string key)
-        where T : Resource => LiveIndexes.Find(SnapshotOf(typeof(T).Name), index, @namespace, key);
+    /// <inheritdoc cref="LiveIndexes.Summarize"/>
+    internal T Summarize<T>(string kind, object key, Func<T, bool> isCurrent, Func<T> build)
+        where T : class, ILiveSummary => LiveIndexes.Summarize(SnapshotOf(kind), key, isCurrent, build);
 
     public bool? AllowsVolumeExpansion(string storageClass) =>
         observed.Objects.TryGetValue(ResourceType.StorageClasses, out var classes)

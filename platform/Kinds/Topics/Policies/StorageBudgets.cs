@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -28,7 +29,6 @@ public sealed class StorageBudgets
             where bytes is not null
             select new StorageBudget(new AppliedPolicy(entry.Item, cluster), entry.Index, (Int128)bytes.Value),
         ];
-        Shards = new TopicShards(cluster);
         Fingerprint = All.IsEmpty ? "" : AppliedPolicy.FingerprintOf(cluster);
     }
 
@@ -38,8 +38,6 @@ public sealed class StorageBudgets
     public ImmutableArray<StorageBudget> All { get; }
 
     internal ImmutableArray<Tenant> Tenants { get; }
-
-    internal TopicShards Shards { get; }
 
     /// <summary>Identifies the inputs of the claims, which a new status of the cluster does not change.</summary>
     internal string Fingerprint { get; }
@@ -52,7 +50,14 @@ public sealed class StorageBudgets
             : null;
 
     /// <summary>Returns the topics that reference the cluster.</summary>
-    public IEnumerable<KafkaTopic> TopicsIn(IRelatedResources related) => Shards.AllIn(related);
+    public IEnumerable<KafkaTopic> TopicsIn(IRelatedResources related) =>
+        related.InAllNamespaces<KafkaTopic>().Where(IsOnCluster);
+
+    /// <summary>Compares the fields, because building the key of the cluster for each topic would be slow.</summary>
+    internal bool IsOnCluster(KafkaTopic topic) =>
+        topic.Spec.ClusterRef.Name == Cluster.Metadata.Name
+        && (topic.Spec.ClusterRef.Namespace ?? topic.Metadata.Namespace) == Cluster.Metadata.Namespace
+        && (topic.Spec.ClusterRef.Kind ?? KafkaCluster.KindName) == Cluster.GetType().Name;
 
     /// <summary>Returns whether a budget that denies applies to the topic.</summary>
     public bool Limit(KafkaTopic topic) =>

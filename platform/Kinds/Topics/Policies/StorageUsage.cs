@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Planning;
@@ -13,7 +12,6 @@ namespace GitOpsKafka.Platform.Kinds.Topics.Policies;
 public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
 {
     private static readonly ConditionalWeakTable<RuleInput, List<ExceededBudget>> ByRequest = [];
-    private static readonly ConditionalWeakTable<ImmutableList<Resource>, Subtotal> ByShard = [];
 
     /// <summary>One row for each budget, with a column for each tenant and a first one for a shared total.</summary>
     private readonly Int128[,] _reserved = new Int128[budgets.All.Length, budgets.Tenants.Length + 1];
@@ -46,7 +44,7 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
     public static StorageUsage Of(StorageBudgets budgets, IRelatedResources related, DateTimeOffset? time)
     {
         var usage = new StorageUsage(budgets, time);
-        usage.AddDeclared(budgets.TopicsIn(related), exceptTopic: null);
+        usage.AddAll(budgets.TopicsIn(related).Select(budgets.DeclaredClaimOf), exceptTopic: null);
         return usage;
     }
 
@@ -78,13 +76,20 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
         {
             if (budgets.ClaimOf(topic, status) is not { } claim)
                 return [];
-            var usage = new StorageUsage(budgets, input.Time);
-            if (input.Related is LiveRelatedResources live)
-                usage.AddShards(live, topic, claim);
-            else
-                usage.AddDeclared(budgets.TopicsIn(input.Related), topic.TopicName);
+            var usage = input.Related is LiveRelatedResources live
+                ? LiveReservations.UsageOf(budgets, live, input.Time)
+                : Of(budgets, input.Related, input.Time);
+            usage.Exclude(topic.TopicName, input.Related);
             return [.. usage.FindExceededBy(claim, usage._previous)];
         });
+
+    /// <param name="current">Must have the same fingerprint as the budgets of this usage.</param>
+    internal StorageUsage CopyFor(StorageBudgets current, DateTimeOffset? time)
+    {
+        var copy = new StorageUsage(current, time);
+        Array.Copy(_reserved, copy._reserved, _reserved.Length);
+        return copy;
+    }
 
     /// <param name="sign">1 to add the claim, or -1 to remove it.</param>
     internal void Add(StorageClaim? claim, int sign = 1)
@@ -121,47 +126,21 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
         where _reserved[entry.Index, column] > entry.Item.Bytes
         select (entry.Item, column == 0 ? null : budgets.Tenants[column - 1]);
 
-    /// <summary>Adds the other live topics, but only to the totals toward which this claim counts.</summary>
-    private void AddShards(LiveRelatedResources live, KafkaTopic topic, StorageClaim claim)
+    /// <summary>Removes the claims for a topic from the sum, because that topic is checked afterward.</summary>
+    private void Exclude(string topicName, IRelatedResources related)
     {
-        var own = TopicShards.ShardOf(topic);
-        AddDeclared(budgets.Shards.ListIn(live, own).Cast<KafkaTopic>(), topic.TopicName);
-        for (var shard = 0; shard < TopicShards.Count; shard++)
-        {
-            if (shard == own || budgets.Shards.ListIn(live, shard) is not { IsEmpty: false } topics)
-                continue;
-            var subtotal = SubtotalOf(topics);
-            for (var budget = 0; budget < budgets.All.Length; budget++)
-            {
-                var column = ColumnOf(claim, budget);
-                _reserved[budget, column] += subtotal.Reserved[budget, column];
-            }
-
-            foreach (var excepted in subtotal.WithException)
-                Add(excepted);
-        }
-    }
-
-    private Subtotal SubtotalOf(ImmutableList<Resource> topics)
-    {
-        if (ByShard.TryGetValue(topics, out var subtotal) && subtotal.Fingerprint == budgets.Fingerprint)
-            return subtotal;
-        var claims = topics.Cast<KafkaTopic>().Select(budgets.DeclaredClaimOf).OfType<StorageClaim>().ToList();
-        var usage = new StorageUsage(budgets, time: null);
-        usage.AddAll(claims.Where(claim => claim.Exception is null), exceptTopic: null);
-        subtotal = new Subtotal(
-            budgets.Fingerprint,
-            usage._reserved,
-            [.. claims.Where(claim => claim.Exception is not null)]
-        );
-        ByShard.AddOrUpdate(topics, subtotal);
-        return subtotal;
+        var claims = related
+            .TopicsCollidingWith(budgets.Cluster.Key, topicName)
+            .Where(other => other.TopicName == topicName)
+            .Select(budgets.DeclaredClaimOf)
+            .OfType<StorageClaim>()
+            .ToList();
+        foreach (var claim in claims)
+            Add(claim, sign: -1);
+        _previous = claims.MaxBy(claim => claim.Bytes);
     }
 
     /// <param name="exceptTopic">The name of the topic that is checked afterward; null for none.</param>
-    private void AddDeclared(IEnumerable<KafkaTopic> topics, string? exceptTopic) =>
-        AddAll(topics.Select(budgets.DeclaredClaimOf), exceptTopic);
-
     private void AddAll(IEnumerable<StorageClaim?> claims, string? exceptTopic)
     {
         foreach (var claim in claims)
@@ -190,7 +169,4 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
         && !SeverityPolicy.HasExpired(exception, time);
 
     private int ColumnOf(StorageClaim claim, int budget) => budgets.All[budget].IsPerTenant ? claim.Tenant + 1 : 0;
-
-    /// <param name="WithException">The claims that are not in the sum, because they depend on the time.</param>
-    private sealed record Subtotal(string Fingerprint, Int128[,] Reserved, StorageClaim[] WithException);
 }
