@@ -34,12 +34,7 @@ internal static class PolicyRule
         Func<T, AppliedPolicy, RuleInput, IEnumerable<Finding>> check
     )
         where T : Resource =>
-        Rule.State<T>(id, Severity.Deny, title, why, (resource, input) =>
-            from policy in AppliedPolicy.For(resource, input.Related)
-            from finding in check(resource, policy, input)
-            from attributed in Attribute(finding, policy, HasException(resource, id, input.Time))
-            select attributed
-        );
+        Rule.State<T>(id, Severity.Deny, title, why, (resource, input) => CheckEachPolicy(id, resource, input, check));
 
     /// <summary>Creates the rule for the names of one kind.</summary>
     public static Rule ForNames<T>(Func<T, AppliedPolicy, string?> patternOf, Func<T, (FieldPath, string)> nameOf)
@@ -68,6 +63,24 @@ internal static class PolicyRule
             .ExceptionsOf(resource)
             .Select(entry => entry.Exception)
             .FirstOrDefault(exception => exception.Rule == id && exception.LastDay is not null);
+
+    private static List<Finding> CheckEachPolicy<T>(
+        string id,
+        T resource,
+        RuleInput input,
+        Func<T, AppliedPolicy, RuleInput, IEnumerable<Finding>> check
+    )
+        where T : Resource
+    {
+        var findings = new List<Finding>();
+        foreach (var policy in AppliedPolicy.For(resource, input.Related))
+        {
+            foreach (var finding in check(resource, policy, input))
+                findings.AddRange(Attribute(finding, policy, HasException(resource, id, input.Time)));
+        }
+
+        return findings;
+    }
 
     /// <summary>
     /// The remark is separate, so that an existing violation stays the same with and without the exception.

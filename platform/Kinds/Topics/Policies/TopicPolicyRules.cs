@@ -73,7 +73,7 @@ internal static class TopicPolicyRules
 
     private static IEnumerable<Finding> CheckSize(KafkaTopic topic, AppliedPolicy policy)
     {
-        if (For(topic, policy) is not { } topics)
+        if (policy.Topics is { Partitions: null, ReplicationFactor: null } || For(topic, policy) is not { } topics)
             return [];
 
         var effective = new EffectiveTopic(topic, policy.Owner);
@@ -96,18 +96,19 @@ internal static class TopicPolicyRules
 
     private static IEnumerable<Finding> CheckConfig(KafkaTopic topic, AppliedPolicy policy)
     {
+        if (policy.Topics?.Config is not { } ranges || For(topic, policy) is null)
+            return [];
+
         var effective = new EffectiveTopic(topic, policy.Owner);
-        return For(topic, policy)
-            ?.Config?.SelectMany(entry =>
-                CheckValue(
-                    Settings.Path(entry.Key),
-                    entry.Key,
-                    entry.Value,
-                    effective.Config(entry.Key),
-                    topic.Settings().IsSet(entry.Key)
-                )
+        return ranges.SelectMany(entry =>
+            CheckValue(
+                Settings.Path(entry.Key),
+                entry.Key,
+                entry.Value,
+                effective.Config(entry.Key),
+                topic.Settings().IsSet(entry.Key)
             )
-            ?? [];
+        );
     }
 
     /// <param name="key">The configuration key; empty for a field.</param>
@@ -134,7 +135,7 @@ internal static class TopicPolicyRules
 
     private static IEnumerable<Finding> CheckBudget(KafkaTopic topic, AppliedPolicy policy, RuleInput input)
     {
-        if (For(topic, policy) is not { StorageBudget: not null })
+        if (policy.Topics?.StorageBudget is null || For(topic, policy) is null)
             yield break;
 
         var effective = new EffectiveTopic(topic, policy.Owner);
