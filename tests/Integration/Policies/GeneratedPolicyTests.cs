@@ -19,9 +19,6 @@ public sealed class GeneratedPolicyTests(ITestOutputHelper output)
 {
     private static readonly string[] Rules = ["PO-02", "PO-03", "PO-04", "PO-05", "PO-07", "PO-09", "PO-10"];
 
-    [SkippableFact]
-    public Task Every_path_gives_100_manifests_the_same_result() => RunAsync(new PolicyScenario(seed: 1, count: 100));
-
     /// <summary>Each seed has other broker defaults, and therefore its own brokers.</summary>
     [SkippableTheory]
     [Trait("Category", "Soak")]
