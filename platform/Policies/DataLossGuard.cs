@@ -83,20 +83,18 @@ public static class DataLossGuard
             .Where(policy => policy.Policy.AcknowledgeDataLoss);
 
     /// <summary>
-    /// Checks a change that applies a new manifest. In Git, the annotation must have a value that the resource never
+    /// Checks a new manifest that loses data. In Git, the annotation must have a value that the resource never
     /// had, so that an earlier acknowledgement allows nothing. With kubectl, only the webhook knows the previous value.
     /// </summary>
     /// <param name="predecessor">The resource of a manifest that the change renames.</param>
     internal static BlockReason? CheckUpdate(
         Change change,
+        Hazard loss,
         KubeObject? live,
         KubeObject? predecessor,
         Func<Change, AppliedPolicy?> findGuard
     )
     {
-        if (change.Risk != RiskClass.DataLoss)
-            return null;
-
         var desired = change.Desired!;
         var previous = change.IsUnmanaged ? null : live ?? predecessor;
         var given = Acknowledgements.Of(change.IsUnmanaged ? live : desired.Manifest);
@@ -104,7 +102,7 @@ public static class DataLossGuard
         if (IsUnused(given) && (adopted is null || Acknowledgements.AllowsAdoption(given, adopted)))
             return null;
 
-        return Guard(findGuard(change), live, ExplainUpdate(change.Hazards.Last(), adopted, IsUnused));
+        return Guard(findGuard(change), live, ExplainUpdate(loss, adopted, IsUnused));
 
         bool IsUnused(string? value) => Acknowledgements.IsUnused(value, previous);
     }

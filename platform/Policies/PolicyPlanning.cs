@@ -42,15 +42,26 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
 
     private Change Check(Change change)
     {
-        if (change.Blocked is not null)
-            return change;
-
         var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
-        var block = AppliesNewManifest(change, observed)
+
+        // Another reason must not replace a block of the guard, because the status is its only record.
+        var kept = live is not null && DataLossGuard.IsBlocked(live) ? CheckLoss(change, live) : null;
+        var block = kept ?? change.Blocked ?? CheckRules(change, live) ?? CheckLoss(change, live);
+        return block == change.Blocked ? change : change with { Blocked = block };
+    }
+
+    private BlockReason? CheckRules(Change change, KubeObject? live) =>
+        AppliesNewManifest(change, observed)
             ? PolicyChecks.CheckWrite(change.Desired!, live, observed, _committed, TimeOf(change))
-                ?? DataLossGuard.CheckUpdate(change, live, FindPredecessor(change), FindGuard)
-            : DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard);
-        return block is null ? change : change with { Blocked = block };
+            : null;
+
+    private BlockReason? CheckLoss(Change change, KubeObject? live)
+    {
+        if (!AppliesNewManifest(change, observed))
+            return DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard);
+
+        var loss = change.Risk == RiskClass.DataLoss ? change.Hazards.Last() : null;
+        return loss is null ? null : DataLossGuard.CheckUpdate(change, loss, live, FindPredecessor(change), FindGuard);
     }
 
     /// <summary>Returns why a resource that a commit has removed must not be deleted, or null if it may be.</summary>
@@ -66,8 +77,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
 
     /// <summary>A renamed manifest keeps the acknowledgement of an earlier change.</summary>
     private KubeObject? FindPredecessor(Change change) =>
-        change.Risk == RiskClass.DataLoss
-        && Declarations.FindOthers(change.Desired!.Value, observed).FirstOrDefault() is { } other
+        Declarations.FindOthers(change.Desired!.Value, observed).FirstOrDefault() is { } other
             ? observed.Find(ResourceKinds.ObjectOf(other.Key))
             : null;
 

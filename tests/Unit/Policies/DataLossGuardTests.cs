@@ -129,16 +129,17 @@ public sealed class DataLossGuardTests
     {
         var platform = new PolicyPlatform().Has(Cluster(null), "other").Has(Topic("web.visits"));
         var status = $$"""
-            {"partitions": 1, "conditions": [{"type": "Blocked", "status": "True", "reason": "{{reported}}",
+            {"partitions": 2, "conditions": [{"type": "Blocked", "status": "True", "reason": "{{reported}}",
             "message": "", "lastTransitionTime": "2026-02-01T00:00:00Z"}]}
             """;
-        platform.World.Has(Desired(Carts(days: 7)), json => json["status"] = JsonNode.Parse(status));
+        platform.World.Has(Desired(Carts(days: 7, partitions: 2)), json => json["status"] = JsonNode.Parse(status));
 
-        Assert.Equal(staysBlocked, IsBlocked(Carts(days: 1)));
+        Assert.Equal(staysBlocked, IsBlocked(Carts(days: 1, partitions: 2)));
         Assert.Equal(staysBlocked, IsBlocked(""));
-        Assert.False(IsBlocked(Carts(days: 1, $"{Acknowledge}: cleanup")));
+        Assert.Equal(staysBlocked, IsBlocked(Carts(days: 1, partitions: 1)));
+        Assert.False(IsBlocked(Carts(days: 1, $"{Acknowledge}: cleanup", partitions: 2)));
         Assert.False(IsBlocked(Carts(days: 7, Delete)));
-        Assert.False(IsBlocked(Carts(days: 9)));
+        Assert.False(IsBlocked(Carts(days: 9, partitions: 2)));
         var unreadable = platform.World.Observed with { Head = HeadState.Unreadable };
         var plan = Planner.Plan(platform.Read(Topic("web.visits")), unreadable, PlanPolicy.Default);
         Assert.Equal(staysBlocked ? Blocked : "SourceUnread", Assert.Single(plan.Changes).Blocked?.Code);
@@ -185,8 +186,8 @@ public sealed class DataLossGuardTests
         Assert.Equal(!isAllowed, response.Text().Contains($"{Acknowledge}=delete", StringComparison.Ordinal));
     }
 
-    private static string Carts(int days, string annotations = "") =>
-        Topic("shop.carts", 1, $"config: {{retention.ms: {days * 86_400_000L}}}", annotations);
+    private static string Carts(int days, string annotations = "", int partitions = 1) =>
+        Topic("shop.carts", partitions, $"config: {{retention.ms: {days * 86_400_000L}}}", annotations);
 
     private static string LineIn(string message) =>
         message.Split("add this line to metadata.annotations: ")[1].Split(" (policy ")[0];
