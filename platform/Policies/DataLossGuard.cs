@@ -87,18 +87,20 @@ public static class DataLossGuard
     /// had, so that an earlier acknowledgement allows nothing. With kubectl, only the webhook knows the previous value.
     /// </summary>
     /// <param name="predecessor">The resource of a manifest that the change renames.</param>
+    /// <param name="isObserved">Whether the mode is Observe, after which the object is adopted again.</param>
     internal static BlockReason? CheckUpdate(
         Change change,
         Hazard loss,
         KubeObject? live,
         KubeObject? predecessor,
+        bool isObserved,
         Func<Change, AppliedPolicy?> findGuard
     )
     {
         var desired = change.Desired!;
         var previous = change.IsUnmanaged ? null : live ?? predecessor;
         var given = Acknowledgements.Of(change.IsUnmanaged ? live : desired.Manifest);
-        var adopted = IsAdoption(desired.Value, live) ? desired.Manifest : null;
+        var adopted = isObserved || IsAdoption(desired.Value, live) ? desired.Manifest : null;
         if (IsUnused(given) && (adopted is null || Acknowledgements.AllowsAdoption(given, adopted)))
             return null;
 

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Policies;
 
@@ -60,9 +61,23 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
         if (!AppliesNewManifest(change, observed))
             return DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard);
 
-        var loss = change.Risk == RiskClass.DataLoss ? change.Hazards.Last() : null;
-        return loss is null ? null : DataLossGuard.CheckUpdate(change, loss, live, FindPredecessor(change), FindGuard);
+        var isObserved =
+            change.Desired!.Value.TryParentKey() is { } server && ServerPolicy.Of(server, observed).IsReadOnly;
+        var hazards = isObserved ? change.Hazards.Concat(RateWhileObserved(change)) : change.Hazards;
+        return hazards.LastOrDefault(hazard => hazard.Risk == RiskClass.DataLoss) is { } loss
+            ? DataLossGuard.CheckUpdate(change, loss, live, FindPredecessor(change), isObserved, FindGuard)
+            : null;
     }
+
+    /// <summary>
+    /// An edit in the mode Observe writes nothing, so it has no risk. But its request can wait for a worker until the
+    /// mode is Manage, and a resource that was managed before then needs no adoption.
+    /// </summary>
+    private IEnumerable<Hazard> RateWhileObserved(Change change) =>
+        ManifestRisks.FindPreviousVersion(change, observed) is { } live
+        && LiveRelatedResources.Read(live) is { } previous
+            ? ManifestRisks.Between(previous, change.Desired!.Value, _committed)
+            : [];
 
     /// <summary>Returns why a resource that a commit has removed must not be deleted, or null if it may be.</summary>
     public BlockReason? CheckPruning(Change deletion) =>

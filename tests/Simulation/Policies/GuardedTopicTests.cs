@@ -1,4 +1,6 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Groups;
@@ -102,6 +104,30 @@ public sealed class GuardedTopicTests
             await platform.CommitAsync(null, Manifest(Hour, SuggestionOf(platform)));
             Assert.Equal(Hour, RetentionOf(platform));
         });
+
+    [Fact]
+    public void Edit_in_the_mode_Observe_needs_an_acknowledgement() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(null, Manifest(Week));
+            platform.ClusterSpec = $"mode: Observe, {Guard}";
+            await platform.CommitAsync(null, Manifest(Week));
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+
+            await platform.CommitAsync(null, Manifest(Hour));
+            Assert.Equal(DataLossGuard.DataLossNotAcknowledged, BlockOf(platform));
+
+            var acknowledgement = SuggestionOf(platform);
+            await platform.CommitAsync(null, Manifest(Hour, acknowledgement));
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Hour, acknowledgement));
+            Assert.Equal(Hour, RetentionOf(platform));
+        });
+
+    private static string? BlockOf(GroupPlatform platform) =>
+        ReportedBlock
+            .Of(platform.Platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(Orders))!.Object)
+            ?.Reason.Code;
 
     /// <summary>Returns the value in the line that the last block or failure asks for.</summary>
     private static string SuggestionOf(GroupPlatform platform) =>
