@@ -69,7 +69,7 @@ public static class DataLossGuard
         var context = new RiskContext(observed, Revision: null) { Related = related };
         var hazards = effects.SelectMany(effect => ResourceKinds.Of(resource).RateEffect(effect, resource, context));
         return Hazard.Combine(hazards).LastOrDefault() is { Risk: RiskClass.DataLoss } loss
-            ? Block(policy, ExplainUpdate(loss, desired.Manifest, value => Acknowledgements.IsUnused(value, live)))
+            ? Block(policy, ExplainAdoption(loss, desired, live))
             : null;
     }
 
@@ -108,6 +108,33 @@ public static class DataLossGuard
 
         bool IsUnused(string? value) => Acknowledgements.IsUnused(value, previous);
     }
+
+    /// <summary>
+    /// Checks an applied manifest whose object has not been adopted yet, so that a plan shows what
+    /// <see cref="CheckAdoption"/> finds.
+    /// </summary>
+    internal static BlockReason? CheckPendingAdoption(
+        Change change,
+        KubeObject? live,
+        Func<Change, AppliedPolicy?> findGuard
+    )
+    {
+        if (
+            live is null
+            || change is not { Desired: { } desired, Risk: RiskClass.DataLoss, IsInProgress: false }
+            || change.Blocked?.Code == ObserveMode.BlockCode
+            || !IsAdoption(desired.Value, live)
+            || Acknowledgements.AllowsAdoption(Acknowledgements.Of(live), desired.Manifest)
+        )
+            return null;
+
+        return Guard(findGuard(change), live, ExplainAdoption(change.Hazards.Last(), desired, live));
+    }
+
+    /// <summary>Returns whether a block is that of an adoption. Only a plan with a view finds those.</summary>
+    internal static bool BlocksAdoption(BlockReason reason, KubeObject live) =>
+        reason.Code == DataLossNotAcknowledged
+        && LiveRelatedResources.Read(live) is IServerObject { AdoptedName: null };
 
     /// <summary>Returns the block of the update that removes a guard which still blocks another change.</summary>
     internal static BlockReason BlockRemoval(AppliedPolicy guard, ResourceKey guarded) =>
@@ -194,6 +221,9 @@ public static class DataLossGuard
     private static string ExplainDeletion() =>
         "the deletion has the risk data loss; to acknowledge it, run kubectl annotate --overwrite with "
         + $"{MetadataKeys.AcknowledgeDataLoss}={AllowsDeletion}";
+
+    private static string ExplainAdoption(Hazard loss, DesiredResource desired, KubeObject live) =>
+        ExplainUpdate(loss, desired.Manifest, value => Acknowledgements.IsUnused(value, live));
 
     private static string ExplainUpdate(Hazard loss, KubeObject? adopted, Func<string, bool> isUnused) =>
         $"the change has the risk {loss}; to acknowledge it, add this line to metadata.annotations: "

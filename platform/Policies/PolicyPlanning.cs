@@ -59,7 +59,10 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     private BlockReason? CheckLoss(Change change, KubeObject? live)
     {
         if (!AppliesNewManifest(change, observed))
-            return DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard);
+        {
+            return DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard)
+                ?? DataLossGuard.CheckPendingAdoption(change, live, FindGuard);
+        }
 
         var isObserved =
             change.Desired!.Value.TryParentKey() is { } server && ServerPolicy.Of(server, observed).IsReadOnly;

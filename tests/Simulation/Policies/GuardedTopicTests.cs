@@ -100,6 +100,16 @@ public sealed class GuardedTopicTests
             await platform.PushAsync(null, Manifest(Hour));
             await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
             Assert.Equal(original, RetentionOf(platform));
+            Assert.Equal(DataLossGuard.DataLossNotAcknowledged, BlockOf(platform));
+            Assert.DoesNotContain(platform.Platform.Events, found =>
+                found is PlatformEvent.ChangeUnblocked { Reason: DataLossGuard.DataLossNotAcknowledged }
+            );
+
+            platform.ClusterSpec = $"mode: Observe, {Guard}";
+            await platform.CommitAsync(null, Manifest(Hour));
+            Assert.Equal(ObserveMode.BlockCode, BlockOf(platform));
+
+            platform.ClusterSpec = Guard;
 
             await platform.CommitAsync(null, Manifest(Hour, SuggestionOf(platform)));
             Assert.Equal(Hour, RetentionOf(platform));
