@@ -96,6 +96,9 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
             select acl.Resource.Name;
     }
 
+    private static bool IsUpdateRule(string id) =>
+        !RuleSet.All.Any(rule => rule.Id == id && rule.Moment == RuleMoment.State);
+
     private static string FindNamespace(List<Resource> own, SourceDocument? existing)
     {
         var namespaces = own.Where(resource =>
@@ -282,7 +285,12 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
         foreach (var warning in result.Warnings)
             services.Console.Warn(warning.ToString());
 
-        List<string> denials = [.. result.Denials.Select(denial => denial.ToString())];
+        // The file may never have been applied, so only a plan can enforce the rules for updates.
+        var byIsUpdate = result.Denials.ToLookup(denial => IsUpdateRule(denial.RuleId), denial => denial.ToString());
+        foreach (var denial in byIsUpdate[true])
+            services.Console.Warn($"if the previous manifest is already applied, this edit will be blocked: {denial}");
+
+        List<string> denials = [.. byIsUpdate[false]];
         if (denials.Count == 0 && !isDeclared)
         {
             if (await lookup.FindDenialAsync(desired.Manifest, cancellationToken) is { } denial)

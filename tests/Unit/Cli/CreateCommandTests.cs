@@ -188,6 +188,18 @@ public sealed class CreateCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Edit_that_a_live_topic_would_not_allow_only_warns()
+    {
+        await CreateAsync(["topic", "shop.orders", "--partitions", "6", .. Target]);
+
+        var result = await CreateAsync(["topic", "shop.orders", "--partitions", "3"]);
+
+        Assert.True(result.Code == 0, result.Error);
+        Assert.Contains("if the previous manifest is already applied", result.Error, StringComparison.Ordinal);
+        Assert.Contains("partitions: 3", _cli.Read("team/topics/shop.orders.yaml"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task New_file_is_listed_in_its_kustomization()
     {
         _cli.Write("team/web.yaml", User).Write("team/kustomization.yaml", "resources:\n  - web.yaml # first\n");
