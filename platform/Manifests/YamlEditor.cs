@@ -77,7 +77,6 @@ public static class YamlEditor
                 (YamlSequenceNode { Style: SequenceStyle.Flow } list, JsonArray items) => InsertInFlow(
                     text,
                     list,
-                    list.Children.LastOrDefault(),
                     ToFlow(text, items[0])
                 ),
                 (YamlSequenceNode list, JsonArray) => InsertLines(
@@ -115,7 +114,7 @@ public static class YamlEditor
         }
 
         return isFlow
-            ? InsertInFlow(text, map, map.Children.LastOrDefault().Value, ToFlow(text, path[0], rest))
+            ? InsertInFlow(text, map, ToFlow(text, path[0], rest))
             : InsertLines(
                 text,
                 EndOf(text, map),
@@ -142,7 +141,7 @@ public static class YamlEditor
     /// <summary>Inserts a block after the line that contains a position, so that a comment stays on its line.</summary>
     private static string InsertLines(string text, int position, int indent, JsonNode value)
     {
-        var newline = text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
+        var newline = NewlineOf(text);
         var lines = YamlText.Write(JsonSerializer.SerializeToElement(value)).TrimEnd('\n').Split('\n');
         var end = text.IndexOfAny(['\r', '\n'], position);
         return text.Insert(
@@ -151,10 +150,27 @@ public static class YamlEditor
         );
     }
 
-    private static string InsertInFlow(string text, YamlNode collection, YamlNode? last, string item) =>
-        last is null
-            ? text.Insert(text.IndexOfAny(['[', '{'], (int)collection.Start.Index) + 1, item)
-            : text.Insert(EndOf(text, last), $", {item}");
+    /// <summary>Appends to a flow collection. If its last entry has a line to itself, so does the new one.</summary>
+    private static string InsertInFlow(string text, YamlNode collection, string item)
+    {
+        var map = collection as YamlMappingNode;
+        var last = map is null ? ((YamlSequenceNode)collection).LastOrDefault() : map.Children.LastOrDefault().Value;
+        if (last is null)
+            return text.Insert(text.IndexOfAny(['[', '{'], (int)collection.Start.Index) + 1, item);
+
+        var start = (int)(map?.Children.Last().Key ?? last).Start.Index;
+        var end = EndOf(text, last);
+        var indent = text[(text.LastIndexOf('\n', start) + 1)..start];
+        var lineEnd = text.IndexOfAny(['\r', '\n'], end);
+        var rest = lineEnd < 0 ? null : text[end..lineEnd].Split('#')[0].Trim();
+        if (!string.IsNullOrWhiteSpace(indent) || rest is not ("" or ","))
+            return text.Insert(end, $", {item}");
+
+        var extended = text.Insert(lineEnd, NewlineOf(text) + indent + item + rest);
+        return rest.Length == 0 ? extended.Insert(end, ",") : extended;
+    }
+
+    private static string NewlineOf(string text) => text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
 
     /// <summary>
     /// Returns the position after the last character of a node. The parser records it only for scalars.

@@ -22,7 +22,10 @@ public sealed class YamlEditorTests
     [InlineData("l:\n- a: [x] # last\nb: 1\n", """{"l":[{"a":"z"}]}""", "l:\n- a: [x] # last\n- a: z\nb: 1\n")]
     [InlineData("l:\n  - a-b\n  - c\n", """{"l":["d"]}""", "l:\n  - a-b\n  - c\n  - d\n")]
     [InlineData("# 😀\nt: |\n  text\n", """{"a":1}""", "# 😀\nt: |\n  text\na: 1\n")]
-    [InlineData("{\n  \"a\": 1\n}\n", """{"a":2,"b":"x"}""", "{\n  \"a\": 2, \"b\": \"x\"\n}\n")]
+    [InlineData("{\n  \"a\": 1\n}\n", """{"a":2,"b":"x"}""", "{\n  \"a\": 2,\n  \"b\": \"x\"\n}\n")]
+    [InlineData("l: [\n  {a: 1} # one\n]\n", """{"l":["b","c"]}""", "l: [\n  {a: 1}, # one\n  b,\n  c\n]\n")]
+    [InlineData("l: [\r\n  a, # one\r\n]\r\n", """{"l":["b"]}""", "l: [\r\n  a, # one\r\n  b,\r\n]\r\n")]
+    [InlineData("l: [a,\n  b]\n", """{"l":["c"]}""", "l: [a,\n  b, c]\n")]
     [InlineData("{\"a\": 1}", """{"a":"x"}""", "{\"a\": \"x\"}")]
     public void Merge_changes_only_the_given_values(string text, string patch, string expected) =>
         Assert.Equal(expected, YamlEditor.Merge(text, 0, JsonNode.Parse(patch)!.AsObject()));
