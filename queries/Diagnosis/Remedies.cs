@@ -14,6 +14,9 @@ internal static partial class Remedies
     public const string Sources = "Git sources";
     public const string HealthChecks = "Cluster health";
 
+    /// <summary>The reasons in this section are unique, and occur both as blocks and as failures.</summary>
+    private const string PoliciesAndGroups = "Policies and groups";
+
     private static readonly Lazy<Dictionary<(string Section, string Reason), string>> Table = new(Load);
 
     /// <summary>Returns the remedy in the first section that lists the reason, or null if there is none.</summary>
@@ -25,7 +28,7 @@ internal static partial class Remedies
                 return remedy;
         }
 
-        return null;
+        return Table.Value.GetValueOrDefault((PoliciesAndGroups, reason));
     }
 
     private static Dictionary<(string Section, string Reason), string> Load()

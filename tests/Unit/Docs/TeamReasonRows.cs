@@ -8,8 +8,8 @@ internal static class TeamReasonRows
         [
             "DataLossNotAcknowledged",
             "A policy requires that this change with the risk data loss is acknowledged.",
-            "Add the [line](../guides/policies.md#guard-against-data-loss) that the message gives, or revert the "
-                + "change.",
+            "Add the [line](../guides/policies.md#guard-against-data-loss) that the message or `gitopskafka plan` "
+                + "gives, or revert the change.",
         ],
         [
             "GroupActive",
@@ -24,7 +24,7 @@ internal static class TeamReasonRows
         [
             "PolicyViolated",
             "The manifest violates a [policy](../guides/policies.md), or exceeds a storage budget.",
-            "Correct the field that the message names, or add an exception.",
+            "Correct the field that the message or `gitopskafka plan` names, or add an exception.",
         ],
         [
             "ResetExpired",
