@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Policies;
 
@@ -87,7 +88,7 @@ public static class DataLossGuard
     /// had, so that an earlier acknowledgement allows nothing. With kubectl, only the webhook knows the previous value.
     /// </summary>
     /// <param name="predecessor">The resource of a manifest that the change renames.</param>
-    /// <param name="isObserved">Whether the mode is Observe, after which the object is adopted again.</param>
+    /// <param name="isObserved">The result of <see cref="IsOnlyObserved"/>.</param>
     internal static BlockReason? CheckUpdate(
         Change change,
         Hazard loss,
@@ -100,7 +101,7 @@ public static class DataLossGuard
         var desired = change.Desired!;
         var previous = change.IsUnmanaged ? null : live ?? predecessor;
         var given = Acknowledgements.Of(change.IsUnmanaged ? live : desired.Manifest);
-        var adopted = isObserved || IsAdoption(desired.Value, live) ? desired.Manifest : null;
+        var adopted = (isObserved && !change.IsUnmanaged) || IsAdoption(desired.Value, live) ? desired.Manifest : null;
         if (IsUnused(given) && (adopted is null || Acknowledgements.AllowsAdoption(given, adopted)))
             return null;
 
@@ -131,7 +132,15 @@ public static class DataLossGuard
         return Guard(findGuard(change), live, ExplainAdoption(change.Hazards.Last(), desired, live));
     }
 
-    /// <summary>Returns whether a block is that of an adoption. Only a plan with a view finds those.</summary>
+    /// <summary>
+    /// Returns whether a resource is applied in a server whose mode is Observe. A switch to Manage then adopts it.
+    /// </summary>
+    internal static bool IsOnlyObserved(Resource resource, IRelatedResources related) =>
+        Dependencies.IsAppliedInParent(resource.Key.Kind)
+        && resource.TryParentKey() is { } server
+        && ServerPolicy.Of(related.Find(server)).IsReadOnly;
+
+    /// <summary>Returns whether the guard blocked an adoption, which a plan detects only with a view.</summary>
     internal static bool BlocksAdoption(BlockReason reason, KubeObject live) =>
         reason.Code == DataLossNotAcknowledged
         && LiveRelatedResources.Read(live) is IServerObject { AdoptedName: null };

@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Policies;
 
@@ -64,19 +63,19 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
                 ?? DataLossGuard.CheckPendingAdoption(change, live, FindGuard);
         }
 
-        var isObserved =
-            change.Desired!.Value.TryParentKey() is { } server && ServerPolicy.Of(server, observed).IsReadOnly;
-        var hazards = isObserved ? change.Hazards.Concat(RateWhileObserved(change)) : change.Hazards;
+        var isObserved = DataLossGuard.IsOnlyObserved(change.Desired!.Value, new LiveRelatedResources(observed));
+        var hazards =
+            isObserved || change.Blocked is not null ? change.Hazards.Concat(RateManifest(change)) : change.Hazards;
         return hazards.LastOrDefault(hazard => hazard.Risk == RiskClass.DataLoss) is { } loss
             ? DataLossGuard.CheckUpdate(change, loss, live, FindPredecessor(change), isObserved, FindGuard)
             : null;
     }
 
     /// <summary>
-    /// An edit in the mode Observe writes nothing, so it has no risk. But its request can wait for a worker until the
-    /// mode is Manage, and a resource that was managed before then needs no adoption.
+    /// Rates an edit that has no effects in Kafka to show its risk, because it is blocked or the mode is Observe. In
+    /// that mode, its request can wait until the mode is Manage, while the status still marks the object as adopted.
     /// </summary>
-    private IEnumerable<Hazard> RateWhileObserved(Change change) =>
+    private IEnumerable<Hazard> RateManifest(Change change) =>
         ManifestRisks.FindPreviousVersion(change, observed) is { } live
         && LiveRelatedResources.Read(live) is { } previous
             ? ManifestRisks.Between(previous, change.Desired!.Value, _committed)

@@ -149,6 +149,23 @@ public sealed class DataLossGuardTests
     }
 
     [Fact]
+    public void Block_of_a_grant_does_not_replace_that_of_a_removed_guard()
+    {
+        var cluster = Cluster(null).Replace("[shop.]}", "[shop.], maxPartitions: 2}", StringComparison.Ordinal);
+        var platform = new PolicyPlatform().Has(cluster, "other");
+        const string Status = $$"""
+            {"partitions": 1, "conditions": [{"type": "Blocked", "status": "True", "reason": "{{Blocked}}",
+            "message": "", "lastTransitionTime": "2026-02-01T00:00:00Z"}]}
+            """;
+        platform
+            .World.Has(Desired(Carts(days: 7)), json => json["status"] = JsonNode.Parse(Status))
+            .HasTopic("shop.carts", 1, ("retention.ms", "604800000"));
+
+        Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Carts(days: 1, partitions: 3)).Blocked?.Code);
+        Assert.Equal("NotGranted", platform.ChangeOf("shop.carts", Carts(days: 7, partitions: 3)).Blocked?.Code);
+    }
+
+    [Fact]
     public void Guard_that_only_warns_blocks_nothing()
     {
         var cluster = Cluster("acknowledgeDataLoss: true, action: Warn");
