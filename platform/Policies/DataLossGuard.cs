@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Policies;
 
@@ -88,7 +87,7 @@ public static class DataLossGuard
     /// had, so that an earlier acknowledgement allows nothing. With kubectl, only the webhook knows the previous value.
     /// </summary>
     /// <param name="predecessor">The resource of a manifest that the change renames.</param>
-    /// <param name="isObserved">The result of <see cref="IsOnlyObserved"/>.</param>
+    /// <param name="isObserved">Whether the mode is Observe. A switch to Manage then adopts the object.</param>
     internal static BlockReason? CheckUpdate(
         Change change,
         Hazard loss,
@@ -131,14 +130,6 @@ public static class DataLossGuard
 
         return Guard(findGuard(change), live, ExplainAdoption(change.Hazards.Last(), desired, live));
     }
-
-    /// <summary>
-    /// Returns whether a resource is applied in a server whose mode is Observe. A switch to Manage then adopts it.
-    /// </summary>
-    internal static bool IsOnlyObserved(Resource resource, IRelatedResources related) =>
-        Dependencies.IsAppliedInParent(resource.Key.Kind)
-        && resource.TryParentKey() is { } server
-        && ServerPolicy.Of(related.Find(server)).IsReadOnly;
 
     /// <summary>Returns whether the guard blocked an adoption, which a plan detects only with a view.</summary>
     internal static bool BlocksAdoption(BlockReason reason, KubeObject live) =>

@@ -63,7 +63,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
                 ?? DataLossGuard.CheckPendingAdoption(change, live, FindGuard);
         }
 
-        var isObserved = DataLossGuard.IsOnlyObserved(change.Desired!.Value, new LiveRelatedResources(observed));
+        var isObserved = new ObserveMode(revision, observed).IsActiveFor(change.Desired!);
         var hazards =
             isObserved || change.Blocked is not null ? change.Hazards.Concat(RateManifest(change)) : change.Hazards;
         return hazards.LastOrDefault(hazard => hazard.Risk == RiskClass.DataLoss) is { } loss
