@@ -12,7 +12,7 @@ internal static class ProductVersion
         ?? "0.0.0"
     ).Split('+', 2);
 
-    /// <summary>The semantic version, such as <c>0.1.0</c>.</summary>
+    /// <summary>The semantic version, such as <c>1.2.3</c>.</summary>
     public static string Number => Parts[0];
 
     /// <summary>The commit that the program was built from, or null if the build did not record it.</summary>

@@ -794,7 +794,7 @@ spec:
         envFrom:
         - configMapRef:
             name: gitopskafka-settings
-        image: gitopskafka:0.1.0
+        image: gitopskafka:0.2.0
         livenessProbe:
           httpGet:
             path: /healthz
@@ -919,7 +919,7 @@ spec:
         envFrom:
         - configMapRef:
             name: gitopskafka-settings
-        image: gitopskafka:0.1.0
+        image: gitopskafka:0.2.0
         livenessProbe:
           httpGet:
             path: /healthz
@@ -1057,7 +1057,7 @@ spec:
         envFrom:
         - configMapRef:
             name: gitopskafka-settings
-        image: gitopskafka:0.1.0
+        image: gitopskafka:0.2.0
         livenessProbe:
           httpGet:
             path: /healthz

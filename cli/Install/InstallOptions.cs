@@ -78,7 +78,7 @@ internal sealed partial class InstallOptions
         var installNamespace = Target.ReadNamespace(parsed);
         var image = parsed.GetValue(_image);
         if (image is not null && !ImagePattern().IsMatch(image))
-            throw new CommandException("--image must be an image name, such as registry.example.com/gitopskafka:0.1.0");
+            throw new CommandException("--image must be an image name, such as registry.example.com/gitopskafka:TAG");
 
         var settings = (parsed.GetValue(_set) ?? []).Select(ParseSetting).ToList();
         KubeObject? secret = null;

@@ -20,4 +20,4 @@ configMapGenerator:
     envs: [settings.env]
 images:
   - name: gitopskafka
-    newTag: 0.1.0
+    newTag: 0.2.0

@@ -1,4 +1,5 @@
 using System.Text;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
@@ -15,7 +16,7 @@ public sealed class AdmissionReviewerTests
         var topic = Reviews.Submit(Reviews.Create(Reviews.Orders));
 
         Assert.Equal(
-            $$$$"""{"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","response":{"uid":"{{{{Reviews.Uid}}}}","allowed":true,"auditAnnotations":{"ruleset-version":"0.1.0"}}}""",
+            $$$$"""{"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","response":{"uid":"{{{{Reviews.Uid}}}}","allowed":true,"auditAnnotations":{"ruleset-version":"{{{{ProductVersion.Number}}}}"}}}""",
             topic.Text()
         );
         Assert.True(Reviews.Submit(Reviews.Create(Reviews.Prod, "KafkaCluster")).IsAllowed());
@@ -30,7 +31,7 @@ public sealed class AdmissionReviewerTests
         Assert.Equal(200, response.StatusCode);
         Assert.Equal(
             $$$$"""
-            {"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","response":{"uid":"{{{{Reviews.Uid}}}}","allowed":false,"status":{"status":"Failure","message":"KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.partitions: Invalid value: 0: must be at least 1 [KT-07]","reason":"Invalid","details":{"name":"orders","group":"gitopskafka.io","kind":"KafkaTopic","causes":[{"reason":"FieldValueInvalid","message":"Invalid value: 0: must be at least 1 [KT-07]","field":"spec.partitions"}]},"code":422},"auditAnnotations":{"rules-failed":"KT-07","ruleset-version":"0.1.0"}}}
+            {"kind":"AdmissionReview","apiVersion":"admission.k8s.io/v1","response":{"uid":"{{{{Reviews.Uid}}}}","allowed":false,"status":{"status":"Failure","message":"KafkaTopic.gitopskafka.io \"orders\" is invalid: spec.partitions: Invalid value: 0: must be at least 1 [KT-07]","reason":"Invalid","details":{"name":"orders","group":"gitopskafka.io","kind":"KafkaTopic","causes":[{"reason":"FieldValueInvalid","message":"Invalid value: 0: must be at least 1 [KT-07]","field":"spec.partitions"}]},"code":422},"auditAnnotations":{"rules-failed":"KT-07","ruleset-version":"{{{{ProductVersion.Number}}}}"}}}
             """,
             response.Text()
         );
