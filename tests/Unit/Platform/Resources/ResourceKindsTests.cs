@@ -1,5 +1,3 @@
-using System.Text;
-using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Resources;
@@ -31,10 +29,4 @@ public sealed class ResourceKindsTests
 
         Assert.Equal(names.Distinct(), names);
     }
-
-    [Fact]
-    public void CRDs_are_small_enough_for_kubectl_apply() =>
-        Assert.All(ResourceKinds.All, kind =>
-            Assert.InRange(Encoding.UTF8.GetByteCount(CrdWriter.Write(kind)), 1_000, 200_000)
-        );
 }

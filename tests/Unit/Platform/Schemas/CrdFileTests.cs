@@ -1,5 +1,7 @@
 using System.Text;
+using System.Text.Json;
 using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Platform.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Schemas;
 
@@ -33,10 +35,25 @@ public sealed class CrdFileTests
         );
     }
 
+    /// <summary>
+    /// A client-side apply copies the object into an annotation as compact JSON. Annotations are limited to 256 KiB.
+    /// </summary>
     [Theory]
     [MemberData(nameof(Manifests))]
-    public void Manifest_is_small_enough_to_be_applied(string path) =>
-        Assert.InRange(Encoding.UTF8.GetByteCount(GeneratedFiles[path]), 1_000, 200_000);
+    public void Manifest_is_small_enough_to_be_applied(string path)
+    {
+        var tree = YamlTree.Read(path, Encoding.UTF8.GetBytes(GeneratedFiles[path]));
+
+        var size = tree.Documents.Sum(document =>
+        {
+            using var writer = new Utf8JsonWriter(Stream.Null);
+            document.WriteTo(writer);
+            return writer.BytesCommitted + writer.BytesPending;
+        });
+
+        Assert.Empty(tree.Errors);
+        Assert.InRange(size, 1_000, 200_000);
+    }
 
     [Fact]
     public void Repository_has_no_stale_generated_files()
