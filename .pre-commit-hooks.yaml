@@ -1,4 +1,4 @@
-# Hook definition for https://pre-commit.com. See docs/guides/ci-checks.md.
+# Hook definition for https://pre-commit.com. See docs/guides/ci-checks.md#pre-commit-hook.
 - id: gitopskafka-validate
   name: gitopskafka validate
   description: Checks manifests by the rules of the webhook and the reconciler, among all others of the repository.

@@ -29,8 +29,8 @@ internal static class InstallManifests
 
     /// <summary>Returns all objects in apply order, including the ConfigMap that records the values.</summary>
     /// <param name="secretVersion">
-    /// The resource version of the Secret for the event topic, or an empty string. The pods read that Secret only at
-    /// startup, so they restart when this value changes.
+    /// The resource version of the Secret for the event topic, or an empty string. It is part of the checksum, so the
+    /// pods restart when it changes instead of waiting for the kubelet to update the files that they reload.
     /// </param>
     public static List<KubeObject> Render(InstallConfig config, string secretVersion = "")
     {

@@ -40,7 +40,7 @@ internal static class ReconcilerSwitches
                 ),
                 SharedSwitches.HookSecretFile,
                 .. FeedbackSwitches.All,
-                SharedSwitches.BootstrapServers.WithNote("Required."),
+                SharedSwitches.BootstrapServers.WithNote("Required unless EventCluster:Namespace is set."),
                 SharedSwitches.Topic.WithNote("Defaults to gitopskafka.changes."),
                 SharedSwitches.SpoolDirectory.WithNote("Required."),
                 SharedSwitches.SettingsDirectory,

@@ -13,7 +13,7 @@ internal static class WorkerSwitches
             "gitopskafka-worker",
             "consumes requested changes from the event topic and applies them",
             [
-                SharedSwitches.BootstrapServers.WithNote("Required."),
+                SharedSwitches.BootstrapServers.WithNote("Required unless EventCluster:Namespace is set."),
                 SharedSwitches.Topic.WithNote("Defaults to gitopskafka.changes."),
                 SharedSwitches.SpoolDirectory.WithNote("Required."),
                 new(

@@ -24,15 +24,19 @@ public sealed class BusOptions
     public string Topic { get; set; } = DefaultTopic;
 
     /// <summary>
-    /// Additional librdkafka properties for TLS, SASL and tuning, by their librdkafka names. TLS and SASL also accept the
-    /// names of Java clients. Properties that would break the guarantees of the audit log are rejected. Source:
+    /// Additional librdkafka properties for TLS, SASL and tuning, by their librdkafka names. TLS and SASL also accept
+    /// the names of Java clients. Properties that would break the guarantees of the audit log are rejected. The
+    /// producer uses <c>compression.type=lz4</c> and <c>linger.ms=1</c> unless you set them, and ignores
+    /// <c>max.in.flight</c>, <c>enable.gapless.guarantee</c> and <c>message.max.bytes</c> with a warning. With
+    /// <c>sasl.oauthbearer.method</c>, librdkafka requests OAuth tokens itself. Source:
     /// https://github.com/confluentinc/librdkafka/blob/master/CONFIGURATION.md.
     /// </summary>
     public Dictionary<string, string> Kafka { get; set; } = [];
 
     /// <summary>
     /// How often a process checks the TLS and SASL properties in its settings directory, and the files that they name,
-    /// for changes.
+    /// for changes. Other keys need a restart, and so do credentials in environment variables or in a volume with
+    /// <c>subPath</c>.
     /// </summary>
     /// <value>Default 10 s.</value>
     [DurationRange("100ms", "1h")]
@@ -75,7 +79,8 @@ public sealed class BusOptions
     public long MaxSpoolBytes { get; set; } = 128L << 20;
 
     /// <summary>
-    /// The maximum size of one event. Larger events are rejected, because a broker would never accept them.
+    /// The maximum size of one event. Larger events are rejected, because a broker would never accept them. If
+    /// <c>Bus:CreateTopic</c> is false, keep this size at least 1,024 below the topic's <c>max.message.bytes</c>.
     /// </summary>
     /// <value>Bytes. Default 1,000,000, because brokers accept 1,048,588 bytes including headers by default.</value>
     [Range(1024, 100_000_000)]

@@ -7,7 +7,11 @@ namespace GitOpsKafka.Adapters.Bus;
 /// <summary>Configures how events are consumed from the event topic.</summary>
 public sealed class PumpOptions
 {
-    /// <summary>The consumer group, whose members share the partitions.</summary>
+    /// <summary>
+    /// The consumer group, whose members share the partitions. With the managed event cluster, its name must start with
+    /// <c>gitopskafka-</c>. The partitions of a failed member move after 10 seconds, unless you set the client property
+    /// <c>session.timeout.ms</c>.
+    /// </summary>
     /// <value>Default <c>gitopskafka-worker</c>.</value>
     [Required]
     public string GroupId { get; set; } = "gitopskafka-worker";
@@ -77,7 +81,10 @@ public sealed class PumpOptions
     [Range(1, 1_000_000)]
     public int MaxBuffered { get; set; } = 1000;
 
-    /// <summary>The total size in bytes of the unfinished events at which fetching pauses for all clusters.</summary>
+    /// <summary>
+    /// The total size in bytes of the unfinished events at which fetching pauses for all clusters. Each event counts as
+    /// its size plus 512 bytes. For larger commits, raise this limit together with the worker's memory limit.
+    /// </summary>
     /// <value>Default 32 MiB.</value>
     [Range(1024, int.MaxValue)]
     public int MaxBufferedBytes { get; set; } = 32 << 20;

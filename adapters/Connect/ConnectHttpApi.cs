@@ -255,7 +255,7 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
             isRejection: true,
             $"the workers of {connect} reject URLs for a connector whose name contains /, % or \\, so it cannot be "
                 + "changed or deleted through the REST API; remove it from the config topic as described in "
-                + "docs/guides/kafka-connect.md, and use another name"
+                + "docs/guides/kafka-connect.md#rename-or-delete-a-connector, and use another name"
         );
 
     /// <summary>Returns the configuration that the error of a request can quote, or null if it is unknown.</summary>

@@ -11,7 +11,7 @@ public static class SharedSwitches
             "--repository",
             "Git:Url",
             "The Git repository to track: a local path, or a file://, https://, ssh:// or user@host:path URL. "
-                + "Required.",
+                + "Required unless Reconciler:GitSourcesOnly is true.",
             "URL"
         );
 

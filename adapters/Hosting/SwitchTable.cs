@@ -81,7 +81,7 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
     public string WithRemedy(string failure)
     {
         var option = All.FirstOrDefault(candidate =>
-            candidate.Help.EndsWith(" Required.", StringComparison.Ordinal)
+            candidate.Help.Contains(". Required", StringComparison.Ordinal)
             && failure.StartsWith($"{candidate.Setting.Split(':')[^1]}: ", StringComparison.Ordinal)
         );
         if (option is null || !failure.EndsWith(" is required.", StringComparison.Ordinal))

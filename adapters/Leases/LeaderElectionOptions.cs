@@ -10,7 +10,8 @@ public sealed class LeaderElectionOptions
 
     /// <summary>
     /// Whether the replicas coordinate through Leases. This is required for more than one reconciler, and needs
-    /// permission to get, list, watch, create and patch Leases.
+    /// permission to get, list, watch, create and patch Leases. If you cannot grant that, run one reconciler and
+    /// disable this in all processes. Each worker then acts on all resources until it has joined the consumer group.
     /// </summary>
     /// <value>Default false. The Helm chart and the Kustomize installation enable it.</value>
     public bool Enabled { get; set; }
@@ -28,7 +29,7 @@ public sealed class LeaderElectionOptions
 
     /// <summary>
     /// How long the other replicas wait after the last renewal of a Lease before they take it over. The holder stops
-    /// working if it cannot renew the Lease for two thirds of this time.
+    /// working if it cannot renew the Lease for two thirds of this time. Raise it if the API server is often slow.
     /// </summary>
     /// <value>Default 15 s.</value>
     [DurationRange("3s", "10m")]

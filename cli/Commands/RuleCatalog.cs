@@ -11,7 +11,8 @@ namespace GitOpsKafka.Cli.Commands;
 /// </summary>
 internal static class RuleCatalog
 {
-    private const string SeeLimits = "See docs/limits.md.";
+    private const string SeeRepositoryLimits = "See docs/limits.md#repository.";
+    private const string SeeManifestLimits = "See docs/limits.md#manifests.";
 
     public static ImmutableArray<RuleInfo> All { get; } =
     [.. RuleSet.All, .. Yaml(), .. Schema(), .. Git(), .. Certificates(), Scale(), WorkerMetadata()];
@@ -32,12 +33,12 @@ internal static class RuleCatalog
             Error(
                 YamlRules.FileTooLarge,
                 "The file is within the size limit",
-                $"Files are read into memory. {SeeLimits}"
+                $"Files are read into memory. {SeeRepositoryLimits}"
             ),
             Error(
                 YamlRules.TooManyDocuments,
                 "The file is within the document limit",
-                $"Each document takes memory. {SeeLimits}"
+                $"Each document takes memory. {SeeManifestLimits}"
             ),
             Error(
                 YamlRules.DuplicateKey,
@@ -62,12 +63,12 @@ internal static class RuleCatalog
             Error(
                 YamlRules.TooManyNodes,
                 "A document or resource is within the value limit",
-                $"Each value takes memory. {SeeLimits}"
+                $"Each value takes memory. {SeeManifestLimits}"
             ),
             Error(
                 YamlRules.TooDeep,
                 "Nesting is within the depth limit",
-                $"No resource needs more levels. {SeeLimits}"
+                $"No resource needs more levels. {SeeManifestLimits}"
             ),
             Error(YamlRules.Number, "Numbers are finite", "JSON has no .inf or .nan."),
             Error(YamlRules.Alias, "Each alias has an anchor", "The anchor must be earlier in the same document."),
@@ -85,7 +86,7 @@ internal static class RuleCatalog
             Error(
                 YamlRules.AliasExpansion,
                 "Aliases are within the expansion limit",
-                $"A small file with nested aliases can expand to gigabytes. {SeeLimits}"
+                $"A small file with nested aliases can expand to gigabytes. {SeeManifestLimits}"
             ),
             Warning(
                 YamlRules.Ambiguous,
@@ -158,19 +159,23 @@ internal static class RuleCatalog
                 SchemaRules.ManifestTooLarge,
                 "A manifest fits into an event",
                 "The reconciler blocks a larger one with the reason ManifestTooLarge, and applies the "
-                    + $"others. {SeeLimits}"
+                    + $"others. {SeeManifestLimits}"
             ),
         ];
 
     private static RuleInfo[] Git() =>
         [
             Error("GIT-01", "Manifests are not symbolic links", "A link can point outside the repository."),
-            Error("GIT-02", "Each file is within the size limit", $"Files are read into memory. {SeeLimits}"),
-            Error("GIT-03", "The source is within the file limit", $"Each file takes memory and time. {SeeLimits}"),
+            Error("GIT-02", "Each file is within the size limit", $"Files are read into memory. {SeeRepositoryLimits}"),
+            Error(
+                "GIT-03",
+                "The source is within the file limit",
+                $"Each file takes memory and time. {SeeRepositoryLimits}"
+            ),
             Error(
                 "GIT-04",
                 "All files together are within the size limit",
-                $"Parsed files stay in memory. {SeeLimits}"
+                $"Parsed files stay in memory. {SeeRepositoryLimits}"
             ),
             Warning(
                 "GIT-05",
@@ -180,7 +185,7 @@ internal static class RuleCatalog
             Error(
                 "GIT-06",
                 "Folders are within the depth limit",
-                $"Move the manifests to a higher folder. {SeeLimits}"
+                $"Move the manifests to a higher folder. {SeeRepositoryLimits}"
             ),
             Error(
                 "GIT-07",
@@ -204,7 +209,7 @@ internal static class RuleCatalog
             Error(
                 "GIT-23",
                 "A render stays within its limits",
-                "Time, memory, input and output are limited. See docs/repositories.md."
+                "Time, memory, input and output are limited. See docs/limits.md#rendering-and-other-files."
             ),
             Warning(
                 "GIT-24",

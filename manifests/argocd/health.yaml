@@ -1,4 +1,5 @@
-# Argo CD health checks for the GitOpsKafka kinds, as a patch for the ConfigMap argocd-cm. See docs/guides/kubectl.md.
+# Argo CD health checks for the GitOpsKafka kinds, as a patch for the ConfigMap argocd-cm.
+# See docs/guides/kubectl.md#argo-cd-and-flux.
 # Healthy, Progressing and Degraded correspond to Current, InProgress and Failed in kstatus. A resource without a status
 # is Progressing. A blocked change does not alter the health of a resource, but it appears in the message.
 data:

@@ -59,7 +59,7 @@ spec:
             type: object
             properties:
               allowDeletion:
-                description: If true, deleting a KafkaTopic or KafkaUser can delete the topic or user in Kafka. If false, only the resource is deleted.
+                description: If true, deleting a KafkaTopic or KafkaUser can delete the topic or user in Kafka. If false, only the resource is deleted. For a user, GitOpsKafka deletes the ACLs, the declared quotas and the managed password. It keeps its own principal, and each topic or user that was only observed or has been blocked since its creation.
                 default: false
                 type: boolean
               clusterId:
@@ -72,7 +72,7 @@ spec:
                 type: object
                 properties:
                   authentication:
-                    description: How GitOpsKafka authenticates. Omit it for a listener without authentication.
+                    description: How GitOpsKafka authenticates. Omit it for a listener without authentication. If it uses a password, the Secret of each KafkaUser with a generated password has client.properties for the same listener.
                     type: object
                     properties:
                       aws:
@@ -87,7 +87,7 @@ spec:
                         required:
                         - region
                       oauth:
-                        description: The token request. Required for the type `oauth`.
+                        description: The token request. Required for the type `oauth`. All connections share one token, which should be valid for at least 30 seconds. It is replaced after 75% of its lifetime, and stays in use until it expires if the provider is unavailable.
                         type: object
                         properties:
                           audience:
@@ -125,14 +125,14 @@ spec:
                             minLength: 1
                             maxLength: 1024
                           tokenEndpoint:
-                            description: HTTPS URL of the identity provider's token endpoint.
+                            description: HTTPS URL of the identity provider's token endpoint. GitOpsKafka uses the client credentials grant, with the secret in the Authorization header, or in the body if the provider rejects the header. It uses `HTTPS_PROXY` and follows no redirects.
                             type: string
                             minLength: 1
                             maxLength: 2048
                         required:
                         - tokenEndpoint
                       secretRef:
-                        description: Secret that contains the credentials. Its keys are `tls.crt` and `tls.key` for `mtls`, `username` and `password` for `plain` and SCRAM, `clientId` and `clientSecret` for `oauth`, and `accessKeyId`, `secretAccessKey` and optionally `sessionToken` for `aws-msk-iam`. Without it, `aws-msk-iam` uses the AWS identity of the GitOpsKafka pods, if the administrator allows that for this namespace.
+                        description: Secret that contains the credentials. Its keys are `tls.crt` and `tls.key` for `mtls`, `username` and `password` for `plain` and SCRAM, `clientId` and `clientSecret` for `oauth`, and `accessKeyId`, `secretAccessKey` and optionally `sessionToken` for `aws-msk-iam`. Without it, `aws-msk-iam` uses the AWS identity of the GitOpsKafka pods, if the administrator allows that for this namespace. A private key must be an unencrypted RSA or ECDSA key. Line breaks at the end of a value are ignored.
                         type: object
                         properties:
                           name:
@@ -165,7 +165,7 @@ spec:
                     type: object
                     properties:
                       caSecretRef:
-                        description: Secret key that contains the trusted CA certificates, in PEM format. Defaults to the system's CAs.
+                        description: Secret key that contains the trusted CA certificates, in PEM format. Defaults to the system's CAs. It can be a root CA, an issuing CA, or a broker's self-signed certificate. Revocation is not checked, and an issuing CA without its root can stay trusted after it has expired.
                         type: object
                         properties:
                           key:
@@ -183,7 +183,7 @@ spec:
                         - key
                         - name
                       serverName:
-                        description: The name that the certificate of every broker must have, if it lacks the broker's own address. Requires caSecretRef.
+                        description: The name that the certificate of every broker must have, if it lacks the broker's own address. Requires caSecretRef. The client.properties of a KafkaUser still verify host names, so applications must disable that check themselves.
                         type: string
                         minLength: 1
                         maxLength: 253
@@ -199,7 +199,7 @@ spec:
                 description: Whether to block an ACL on a resource on which GitOpsKafka has no ACL of its own. With allow.everyone.if.no.acl.found=true, such an ACL would end its access. Defaults to true for AmazonMSK and for brokers that set that property. Set it to false if the property is false or GitOpsKafka is a super user.
                 type: boolean
               mode:
-                description: Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing.
+                description: Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. After a switch to Manage, a topic whose first change waits or fails has the condition Adopted with the status False.
                 default: Manage
                 type: string
                 enum:
@@ -334,7 +334,7 @@ spec:
                 type: object
                 properties:
                   groupPrefixes:
-                    description: ID prefixes of the groups that can be managed. Omit it for all groups, or use [] for none.
+                    description: ID prefixes of the groups that can be managed. Omit it for all groups, or use [] for none. It does not limit a KafkaRestore.
                     type: array
                     items:
                       type: string
@@ -348,7 +348,7 @@ spec:
                     maxItems: 256
                     x-kubernetes-list-type: atomic
                   userPrefixes:
-                    description: Name prefixes of the users that can be managed, without "User:". Omit it for all users, or use [] for none.
+                    description: Name prefixes of the users that can be managed, without "User:". Omit it for all users, or use [] for none. It limits whose ACLs are managed, but not the resources that those ACLs name. If it is set, undeclared quotas without a user name are not reported.
                     type: array
                     items:
                       type: string
@@ -398,7 +398,7 @@ spec:
                       maxItems: 16
                       x-kubernetes-list-type: atomic
                     schemas:
-                      description: Requirements for schemas.
+                      description: Requirements for schemas. For an ExternalSchemaRegistry, put the policy in that resource.
                       type: object
                       properties:
                         compatibility:
@@ -466,7 +466,7 @@ spec:
                                 x-kubernetes-list-type: atomic
                           maxProperties: 64
                         namePattern:
-                          description: Regular expression that the whole name of a topic must match.
+                          description: Regular expression that the whole name of a topic must match. It cannot have lookarounds or backreferences.
                           type: string
                           minLength: 1
                           maxLength: 512
@@ -519,7 +519,7 @@ spec:
                               maxItems: 64
                               x-kubernetes-list-type: atomic
                         requireBackup:
-                          description: If true, a KafkaBackup that is not suspended must select each topic.
+                          description: If true, a KafkaBackup that is not suspended must select each topic. Keep the backup in the same repository as the cluster.
                           default: false
                           type: boolean
                         select:
@@ -631,12 +631,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               principal:
-                description: The principal that the brokers assign to GitOpsKafka, whose permissions it never removes. Set it if status.principals does not list that principal.
+                description: The principal that the brokers assign to GitOpsKafka, whose permissions it never removes. Set it if status.principals does not list that principal. That is the case with a custom principal builder, another token claim, mapping rules that do not yield the common name, or a listener that does not request the certificate.
                 type: string
                 maxLength: 1024
                 pattern: ^[^:]+:.+$
               provider:
-                description: The service that runs the cluster. GitOpsKafka blocks the changes that it is known to reject.
+                description: The service that runs the cluster. GitOpsKafka blocks the changes that it is known to reject. A manifest can always declare a value that the topic already has. Generic and Redpanda block nothing in advance.
                 default: Generic
                 type: string
                 enum:
@@ -702,7 +702,7 @@ spec:
                   type: object
                   properties:
                     groupPrefixes:
-                      description: Name prefixes of the consumer groups that the tenant can use in ACLs. If omitted, there are none.
+                      description: Name prefixes of the consumer groups that the tenant can manage and use in ACLs. If omitted, there are none.
                       type: array
                       items:
                         type: string
@@ -755,11 +755,11 @@ spec:
                 maxItems: 256
                 x-kubernetes-list-type: atomic
               undeclaredChanges:
-                description: Configures the reports about topics, settings, ACLs, passwords and quotas that no resource declares. By default, each change within spec.ownership is reported once. It is never reverted.
+                description: Configures the reports about topics, settings, ACLs, passwords and quotas that no resource declares. By default, each change within spec.ownership is reported once. It is never reverted. A topic is reported as new when GitOpsKafka may first describe it. A setting that is added between the creation of a declared topic and the next scan is not reported.
                 type: object
                 properties:
                   ignoreTopics:
-                    description: Topics whose changes are not reported. An asterisk (*) matches any text.
+                    description: Topics whose changes are not reported. An asterisk (*) matches any text. Kafka's internal topics, replication throttles, and the topics that a drill, restore, mirror or KafkaConnect creates need no entry.
                     type: array
                     items:
                       type: string
@@ -773,7 +773,7 @@ spec:
                     maxItems: 256
                     x-kubernetes-list-type: atomic
                   policy:
-                    description: Either Report, which publishes each change once as drift, or Ignore.
+                    description: Either Report, which publishes each change once as drift, or Ignore. If several resources refer to one cluster, set Ignore on all but one to avoid duplicate reports.
                     default: Report
                     type: string
                     enum:
@@ -843,7 +843,7 @@ spec:
                 type: integer
                 format: int64
               principals:
-                description: The principals that GitOpsKafka may have on the cluster, as derived from its credentials.
+                description: The principals that GitOpsKafka may have on the cluster, as derived from its credentials. They are the SASL user name, the OAuth client ID and the token's sub claim, or the subject and the first common name of the certificate.
                 type: array
                 items:
                   type: string

@@ -143,7 +143,7 @@ spec:
                       type: object
                       properties:
                         offset:
-                          description: The new offset, such as kafka_offset for a sink connector. If omitted, the offset is deleted.
+                          description: The new offset, such as kafka_offset for a sink connector. If omitted, the offset is deleted. The live resource shows a number that JSON tools would round as an object with the key $number.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         partition:

@@ -231,7 +231,7 @@ spec:
                       message: must be at least 32Mi; the suffix m means thousandths, and M means millions [CN-13]
                       reason: FieldValueInvalid
                   options:
-                    description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                    description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults, and another garbage collector replaces G1. They cannot size the heap. For a password, mount a Secret and pass -XX:VMOptionsFile=PATH.
                     type: array
                     items:
                       type: string
@@ -242,7 +242,7 @@ spec:
                 type: object
                 properties:
                   format:
-                    description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                    description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods. A JSON line has time, level, logger, thread, message and any exception. The start script and the JVM still write some plain text.
                     type: string
                     enum:
                     - text
@@ -258,7 +258,7 @@ spec:
                     - DEBUG
                     - TRACE
                   loggers:
-                    description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                    description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it. However, kafka.request.logger goes beyond INFO only if you name it.
                     type: object
                     additionalProperties:
                       type: string
@@ -322,7 +322,7 @@ spec:
                   type: object
                   properties:
                     delivery:
-                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35 or the feature gate ImageVolume.
+                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35, or 1.33 with the feature gate ImageVolume. An image volume also needs support in the container runtime, and can be built FROM scratch.
                       default: InitContainer
                       type: string
                       enum:
@@ -351,7 +351,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               plugins:
-                description: Plugins that each pod downloads at startup, in addition to those in /opt/kafka/plugins in the image.
+                description: Plugins that each pod downloads at startup, in addition to those in /opt/kafka/plugins in the image. A custom image needs wget, sha512sum, unzip and tar for the download.
                 type: array
                 items:
                   type: object
@@ -503,10 +503,10 @@ spec:
                       type: string
                     maxProperties: 64
                   arbitraryUserId:
-                    description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                    description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a non-numeric user then does not start.
                     type: boolean
                   containerSecurityContext:
-                    description: Security context of all containers except sidecars, merged into the defaults field by field.
+                    description: Security context of all containers except sidecars, merged into the defaults field by field. The defaults forbid privilege escalation, make the root file system read-only and drop all capabilities.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   extraEnv:
@@ -672,7 +672,7 @@ spec:
                             minimum: 1
                             maximum: 3600
                   securityContext:
-                    description: Security context of the pod, merged into the defaults field by field.
+                    description: Security context of the pod, merged into the defaults field by field. A list replaces the default list. The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy OnRootMismatch and the seccomp profile RuntimeDefault.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   serviceAccountName:

@@ -62,7 +62,7 @@ spec:
             type: object
             properties:
               config:
-                description: MirrorMaker's intervals and client tuning. Rule MR-04 lists the supported keys.
+                description: MirrorMaker's intervals and client tuning. Rule MR-04 lists the supported keys. By default, topics and groups are refreshed every 60 seconds, group offsets are synced every 10 seconds, and records are compressed with lz4.
                 type: object
                 additionalProperties:
                   maxItems: 0
@@ -86,7 +86,7 @@ spec:
                 default: false
                 type: boolean
               groups:
-                description: The consumer groups whose offsets are translated and set in the target. Defaults to all groups.
+                description: The consumer groups whose offsets are translated and set in the target. Defaults to all groups. MirrorMaker cannot copy a group whose ID contains a comma.
                 type: object
                 properties:
                   exclude:
@@ -104,7 +104,7 @@ spec:
                     maxItems: 256
                     x-kubernetes-list-type: atomic
               naming:
-                description: Identity keeps the topic names. Prefixed adds the source alias, as in legacy.orders. Immutable.
+                description: Identity keeps the topic names. Prefixed adds the source alias, as in legacy.orders. A topic whose name ends in heartbeats always gets the prefix. Immutable.
                 default: Identity
                 type: string
                 enum:
@@ -122,7 +122,7 @@ spec:
                 maxLength: 63
                 pattern: ^[A-Za-z0-9][A-Za-z0-9_-]*$
               sourceRef:
-                description: The cluster to copy from. The mirror never writes to it. Immutable.
+                description: The cluster to copy from. The mirror never writes to it. GitOpsKafka checks the ID of an external cluster, but MirrorMaker does not check it again when it reconnects. Immutable.
                 type: object
                 properties:
                   kind:
@@ -167,7 +167,7 @@ spec:
                 minimum: 1
                 maximum: 10000
               topics:
-                description: The topics to copy. The include list must not be empty. Internal topics are never copied.
+                description: The topics to copy. The include list must not be empty. Internal topics are never copied. To copy `_schemas`, `_confluent*`, `_redpanda*` or `gitopskafka.changes`, include exactly that entry. Workers with Kafka 3.9 skip names that end in .internal or -internal, and always copy the topic heartbeats.
                 type: object
                 properties:
                   exclude:
@@ -244,10 +244,10 @@ spec:
                 type: object
                 properties:
                   copiesTopicDefaults:
-                    description: Whether new topics get the source's default values, unless spec.config sets use.defaults.from.
+                    description: Whether new topics get the source's default values, unless spec.config sets use.defaults.from. It is false if the target's spec.config had its own default for a copied setting when the mirror was created.
                     type: boolean
                   defaultsVersion:
-                    description: Version of the connector defaults with which the mirror was created. Absent for version 1.
+                    description: Version of the connector defaults with which the mirror was created. Absent for version 1. With that version, set producer.override.compression.type and use.defaults.from yourself.
                     type: integer
                     format: int32
                   revision:
@@ -320,7 +320,7 @@ spec:
                 type: integer
                 format: int32
               gaps:
-                description: Up to 100 ranges of source offsets that were not copied, or may not have been copied.
+                description: Up to 100 ranges of source offsets that were not copied, or may not have been copied. Records that were removed before the mirror started are no gap. A single record that is removed before the first check is missed, because it looks like a transaction marker.
                 type: array
                 items:
                   type: object
@@ -342,7 +342,7 @@ spec:
                       type: integer
                       format: int32
                     reason:
-                      description: Skipped if the range was not copied. With any other reason, the target may have its records.
+                      description: Skipped if the range was not copied. With any other reason, the target may have its records. Skipped and TopicRecreated make the condition CaughtUp false, and the others make it unknown.
                       type: string
                       enum:
                       - Skipped
@@ -362,7 +362,7 @@ spec:
                   - topic
                 x-kubernetes-list-type: atomic
               gapsId:
-                description: The value of the annotation gitopskafka.io/accept-gaps that accepts all current gaps.
+                description: The value of the annotation gitopskafka.io/accept-gaps that accepts all current gaps. It changes whenever a gap appears or grows.
                 type: string
               groups:
                 description: Up to 100 consumer groups, starting with those that are not synced.
@@ -381,7 +381,7 @@ spec:
                       description: ID of the consumer group.
                       type: string
                     reason:
-                      description: GroupAheadInTarget or GroupTypeUnsupported, if that is why the group is not synced.
+                      description: GroupAheadInTarget or GroupTypeUnsupported, if that is why the group is not synced. In a transactional or compacted topic, a lagging group is GroupAheadInTarget until its records are counted. A rewind can stay hidden until the lag is 0, or if the target has additional records.
                       type: string
                     synced:
                       description: Whether the target has an offset that skips no record for every partition that the group has read.
@@ -392,7 +392,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               lag:
-                description: Number of offsets in the source that have not been copied yet. Absent while it is unknown.
+                description: Number of offsets in the source that have not been copied yet. Absent while it is unknown. It is updated every 5 seconds, and includes new partitions within a minute. Transaction markers and aborted records count only while a partition receives records.
                 type: integer
                 format: int64
               observedGeneration:

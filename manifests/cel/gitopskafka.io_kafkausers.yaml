@@ -141,7 +141,7 @@ spec:
                     minimum: 4096
                     maximum: 16384
                   password:
-                    description: Password for scram-sha-512. If omitted, the operator generates a password.
+                    description: Password for scram-sha-512. If omitted, the operator generates a password. The Secret is read only when the KafkaUser changes or is rotated. If you remove this field, the user keeps the password until the next rotation.
                     type: object
                     properties:
                       secretKeyRef:
@@ -171,7 +171,7 @@ spec:
                     minimum: 1
                     maximum: 3649
                   rotation:
-                    description: "Enables graceful rotation: a new credential gets another name in Kafka, and the previous credential keeps working for a grace period. If omitted, a rotation replaces a password immediately."
+                    description: "Enables graceful rotation: a new credential gets another name in Kafka, and the previous credential keeps working for a grace period. If omitted, a rotation replaces a password immediately. The user reserves its name with the suffix _alt, and with an underscore and eight hexadecimal digits. Removing this field can cause one more rotation, back to the user's own name."
                     type: object
                     properties:
                       gracePeriod:
@@ -190,7 +190,7 @@ spec:
                     - oauth
                     - custom
                   validityDays:
-                    description: Validity period of the mtls certificate in days. Must be set together with renewalDays. Defaults to the validity period of the cluster's other certificates.
+                    description: Validity period of the mtls certificate in days. Must be set together with renewalDays. Defaults to the validity period of the cluster's other certificates. A new value applies to the next certificate.
                     type: integer
                     format: int32
                     minimum: 1

@@ -189,7 +189,7 @@ spec:
                       type: string
                     maxProperties: 64
                   class:
-                    description: Load balancer class or ingress class.
+                    description: Load balancer class or ingress class. To change the class of a load balancer, remove spec.expose in one commit and add it again in the next.
                     type: string
                     maxLength: 253
                   host:
@@ -229,7 +229,7 @@ spec:
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
                   options:
-                    description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                    description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults, and another garbage collector replaces G1. They cannot size the heap. For a password, mount a Secret and pass -XX:VMOptionsFile=PATH.
                     type: array
                     items:
                       type: string
@@ -356,10 +356,10 @@ spec:
                       type: string
                     maxProperties: 64
                   arbitraryUserId:
-                    description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                    description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a non-numeric user then does not start.
                     type: boolean
                   containerSecurityContext:
-                    description: Security context of all containers except sidecars, merged into the defaults field by field.
+                    description: Security context of all containers except sidecars, merged into the defaults field by field. The defaults forbid privilege escalation, make the root file system read-only and drop all capabilities.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   extraEnv:
@@ -525,7 +525,7 @@ spec:
                             minimum: 1
                             maximum: 3600
                   securityContext:
-                    description: Security context of the pod, merged into the defaults field by field.
+                    description: Security context of the pod, merged into the defaults field by field. A list replaces the default list. The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy OnRootMismatch and the seccomp profile RuntimeDefault.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   serviceAccountName:

@@ -12,20 +12,24 @@ image:
   digest: ""
   # `Always`, `IfNotPresent` or `Never`. If it is empty, Kubernetes chooses the policy.
   pullPolicy: ""
-  # The pull Secrets in the release namespace, such as `[{name: registry}]`. Kafka pods do not use them.
+  # The pull Secrets in the release namespace, such as `[{name: registry}]`. Kafka pods do not use them. For Kafka,
+  # Kafka Connect and Karapace, set `spec.image` and the `imagePullSecrets` of the pod template in each resource.
   pullSecrets: []
 
 source:
-  # The clone URL of your repository. If it is empty, the release creates no GitSource.
+  # The clone URL of your repository. If it is empty, the release creates no GitSource. Changes to resources that you
+  # apply with kubectl have the source `kubectl` and the commit `00000000` in the audit log.
   url: ""
-  # The name of the GitSource in the release namespace.
+  # The name of the GitSource in the release namespace. A change that you make to it with kubectl lasts until the
+  # `source` values or the chart version change. If your repository contains a GitSource with this name, the `source`
+  # values no longer apply.
   name: platform
   # The branch to track. If it is empty, the default branch of the repository is tracked.
   branch: ""
   # The directory that contains the manifests. If it is empty, the whole repository is read.
   path: ""
   # The Secret in the release namespace with the Git credentials: `token`, or `username` and `password`, or
-  # `ssh-privatekey` and `known_hosts`.
+  # `ssh-privatekey` and `known_hosts`. A change of the Secret needs no restart.
   credentialsSecret: ""
   # The namespace of manifests that do not specify one.
   defaultNamespace: ""
@@ -40,20 +44,23 @@ events:
   bootstrapServers: ""
   # The name of the event topic. If it is empty, `gitopskafka.changes` is used.
   topic: ""
-  # The librdkafka properties that are not secret, such as `{security.protocol: SASL_SSL}`.
+  # The librdkafka properties that are not secret, such as `{security.protocol: SASL_SSL}`. With `sasl.mechanism:
+  # AWS_MSK_IAM` and no access keys, the service accounts of the reconciler, the worker, the webhook and the console
+  # each need an AWS role. `Kafka:AmbientIdentityNamespaces` does not apply to the event topic.
   kafka: {}
   # The optional Secret with the credentials for the event topic. It is mounted at `/etc/gitopskafka/bus`, and the pods
-  # load changed credentials without a restart.
+  # load changed credentials without a restart. It holds the files that `events.kafka` names, and secret properties as
+  # keys such as `Bus__Kafka__sasl.oauthbearer.client.secret`.
   secretName: gitopskafka-bus
   cluster:
     # The number of nodes of the event cluster: 3, or 1 for a cluster without replication. You cannot change it later.
     replicas: 3
-    # The Kafka version. If it is empty, 4.3.1 is used.
+    # The Kafka version. If it is empty, 4.3.1 is used. A higher version upgrades the cluster.
     version: ""
     # The Kafka image. If it is empty, `apache/kafka` is used.
     image: ""
     storage:
-      # The size of each node's volume. If it is empty, 10Gi is used.
+      # The size of each node's volume. If it is empty, 10Gi is used. You can increase it later.
       size: ""
       # The StorageClass of the volumes. If it is empty, the default class is used. You cannot change it later.
       className: ""
@@ -66,7 +73,9 @@ events:
     template: {}
 
 # The namespaces to manage in addition to the release namespace. If the list is empty, all namespaces are managed,
-# unless `namespaceScoped` is true.
+# unless `namespaceScoped` is true. With a list, the release has a Role in each namespace, and ClusterRoles only for
+# nodes, StorageClasses, its own namespace and the webhook configurations. Only the worker then checks whether a
+# StorageClass allows volume expansion.
 watchNamespaces: []
 # Whether to create only namespaced objects. The release then has no CRDs, ClusterRoles or admission webhook, and does
 # not label its namespace.
@@ -74,7 +83,8 @@ namespaceScoped: false
 # Whether the worker sets the label `gitopskafka.io/operator=true` on the release namespace. The NetworkPolicies of
 # Kafka clusters admit GitOpsKafka only from a namespace with this label.
 labelNamespace: true
-# Whether `helm uninstall` runs a Job that removes the finalizers of GitOpsKafka from all managed resources.
+# Whether `helm uninstall` runs a Job that removes the finalizers of GitOpsKafka from all managed resources. If the Job
+# cannot run, uninstall with `--no-hooks` and run `gitopskafka remove-finalizers --all-namespaces --keep-protected`.
 removeFinalizersOnUninstall: true
 # Additional configuration keys for all processes, such as `{Reconciler__ResyncInterval: 1m}`. They override the keys
 # that the chart derives from other values. Do not put secrets here.
@@ -98,7 +108,8 @@ tracing:
   endpoint: ""
   # The protocol of the collector: `http/protobuf` or `grpc`.
   protocol: http/protobuf
-  # The Secret whose key `headers` has the headers of each request, in the form `NAME=VALUE,NAME=VALUE`.
+  # The Secret whose key `headers` has the headers of each request, in the form `NAME=VALUE,NAME=VALUE`. A change of the
+  # Secret needs a restart.
   headersSecretName: ""
   # The share of traces to export, from 0 to 1.
   samplingRatio: 1
@@ -122,11 +133,12 @@ containerSecurityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesyst
 reconciler:
   # The number of reconcilers. One of them is the leader. Set it to 0 to stop requesting changes.
   replicas: 2
-  # The optional Secret whose key `secret` authenticates push webhooks.
+  # The optional Secret whose key `secret` authenticates push webhooks. A change of the Secret needs no restart.
   hookSecretName: gitopskafka-hooks
   storage:
-    # The size of the PVC of each replica. Kubernetes does not allow you to change it in an upgrade. If it is empty, a new
-    # release gets 4Gi, an upgrade keeps the size, and `helm template` renders 2Gi.
+    # The size of the PVC of each replica. Kubernetes does not allow you to change it in an upgrade. If it is empty, a
+    # new release gets 4Gi, an upgrade keeps the size, and `helm template` renders 2Gi. To find the existing size, Helm
+    # needs the permission to list StatefulSets.
     size: ""
     # The StorageClass of the PVC. If it is empty, the default class is used. You cannot change it in an upgrade.
     className: ""
@@ -157,8 +169,9 @@ worker:
   # The number of workers. They share the work.
   replicas: 2
   storage:
-    # The size of the PVC of each replica. Kubernetes does not allow you to change it in an upgrade. If it is empty, a new
-    # release gets 4Gi, an upgrade keeps the size, and `helm template` renders 2Gi.
+    # The size of the PVC of each replica. Kubernetes does not allow you to change it in an upgrade. If it is empty, a
+    # new release gets 4Gi, an upgrade keeps the size, and `helm template` renders 2Gi. To find the existing size, Helm
+    # needs the permission to list StatefulSets.
     size: ""
     # The StorageClass of the PVC. If it is empty, the default class is used. You cannot change it in an upgrade.
     className: ""
@@ -195,12 +208,15 @@ webhook:
   port: 10250
   # The HTTP port of the pods for probes and metrics.
   healthPort: 8081
-  # Whether the pods use the network of their nodes, which the EKS control plane needs if pods are on an overlay network.
-  # `port` and `healthPort` must then be free on the nodes, so `port` cannot be 10250.
+  # Whether the pods use the network of their nodes, which the EKS control plane needs if pods are on an overlay
+  # network. `port` and `healthPort` must then be free on the nodes, so `port` cannot be 10250. Each replica needs its
+  # own node, and an upgrade may stop one replica before its replacement is ready.
   hostNetwork: false
   # `Fail` rejects changes to GitOpsKafka resources while no replica is available. `Ignore` admits them.
   failurePolicy: Fail
   # Your own Secret with `tls.crt` and `tls.key`. If it is empty, the webhook or cert-manager issues the certificate.
+  # With this Secret or cert-manager, the webhook does not write its CA Secret or the webhook configurations, and loads
+  # a renewed certificate without a restart.
   certificateSecret: ""
   # The PEM-encoded CA of `certificateSecret`.
   caCertificate: ""
@@ -239,7 +255,8 @@ console:
   url: ""
   # The number of replicas. They need no sticky sessions.
   replicas: 1
-  # Your Secret with `session-key`, which is at least 32 random characters, and `client-secret`.
+  # Your Secret with `session-key`, which is at least 32 random characters, and `client-secret`. Only a change of
+  # `session-key` needs a restart.
   secretName: gitopskafka-console
   oidc:
     # The `https://` URL of the OIDC provider, exactly as in the `iss` claim of its tokens.
@@ -277,7 +294,9 @@ console:
     className: ""
     # The annotations of the Ingress.
     annotations: {}
-    # The Secret with the certificate of the host. If it is empty, the ingress controller's default is used.
+    # The Secret with the certificate of the host. If it is empty, the ingress controller's default is used. On
+    # OpenShift, the chart then requests edge termination. If you render it without access to the cluster, or use
+    # another IngressClass than `openshift-default`, add the annotation `route.openshift.io/termination: edge` yourself.
     tlsSecretName: ""
   # The Secret with read-only credentials for an external event topic. If it is empty, `events.secretName` is used.
   eventsSecretName: ""
@@ -340,7 +359,8 @@ monitoring:
   podMonitor:
     # Whether to create PodMonitors for GitOpsKafka and for the pods of backups and restores.
     enabled: false
-    # Whether to also create a PodMonitor for the JMX exporters of Kafka nodes, which the broker dashboard needs.
+    # Whether to also create a PodMonitor for the JMX exporters of Kafka nodes, which the broker dashboard needs. Leave
+    # it off if you already scrape them.
     kafka: false
     # The scrape interval. If it is empty, the default of Prometheus is used.
     interval: ""

@@ -56,7 +56,7 @@ spec:
             type: object
             properties:
               allowDeletion:
-                description: If true, deleting a Schema or KafkaConnector can delete its subject or connector on the server. If false, only the resource is deleted.
+                description: If true, deleting a Schema or KafkaConnector can delete its subject or connector on the server. If false, only the resource is deleted. A subject is soft-deleted, and only if the schema was registered in it. A connector is kept if it was only observed or never matched its manifest.
                 default: false
                 type: boolean
               connection:
@@ -106,7 +106,7 @@ spec:
                             minLength: 1
                             maxLength: 1024
                           tokenEndpoint:
-                            description: HTTPS URL of the identity provider's token endpoint.
+                            description: HTTPS URL of the identity provider's token endpoint. GitOpsKafka uses the client credentials grant, with the secret in the Authorization header, or in the body if the provider rejects the header. It uses `HTTPS_PROXY` and follows no redirects.
                             type: string
                             minLength: 1
                             maxLength: 2048
@@ -174,7 +174,7 @@ spec:
                         minLength: 1
                         maxLength: 253
                   url:
-                    description: HTTP or HTTPS URL of the REST API. It can have a path, such as `/apis/ccompat/v7`.
+                    description: HTTP or HTTPS URL of the REST API. It can have a path, such as `/apis/ccompat/v7`. Only an HTTPS URL uses `HTTPS_PROXY` and `NO_PROXY`. GitOpsKafka detects another registry behind the same URL by its schema IDs, but cannot detect another Connect cluster.
                     type: string
                     minLength: 1
                     maxLength: 2048
@@ -187,7 +187,7 @@ spec:
                 maxLength: 32
                 pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               mode:
-                description: Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing.
+                description: Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. In Observe mode, a failed connector is not restarted, and a Schema differs unless it is the latest version of its subject. Lookups and validations still use POST and PUT requests.
                 default: Manage
                 type: string
                 enum:
@@ -239,7 +239,7 @@ spec:
                 maxItems: 256
                 x-kubernetes-list-type: atomic
               undeclaredChanges:
-                description: Configures the reports about subjects or connectors that no resource declares. By default, each change within spec.ownership is reported once. It is never reverted.
+                description: Configures the reports about subjects or connectors that no resource declares. By default, each change within spec.ownership is reported once. It is never reverted. The versions of such a subject are not compared. An object that GitOpsKafka may no longer list is reported as deleted.
                 type: object
                 properties:
                   ignoreNames:

@@ -65,7 +65,7 @@ spec:
             type: object
             properties:
               clusterRef:
-                description: The cluster to connect to, in the same namespace. Immutable.
+                description: The cluster to connect to, in the same namespace. For an external cluster, the pods reread its Secrets and check its ID for each connection. A change of its connection, mode or ownership restarts them. Immutable.
                 type: object
                 properties:
                   kind:
@@ -83,7 +83,7 @@ spec:
                 required:
                 - name
               compression:
-                description: "Compression of the stored records: zstd or none."
+                description: "Compression of the records that their producers did not compress: zstd or none. The compression of the producers is always kept."
                 default: zstd
                 type: string
                 enum:
@@ -136,7 +136,7 @@ spec:
                     maxItems: 32
                     x-kubernetes-list-type: atomic
               drill:
-                description: Schedules trial restores into scratch topics of the same cluster. Disabled by default.
+                description: Schedules trial restores into scratch topics of the same cluster. Disabled by default. An external cluster must be in Manage mode, own the prefix `gitopskafka-drill.`, and grant Create, Write, Read, DescribeConfigs and Delete on it. The scratch topics are deleted even without allowDeletion.
                 type: object
                 properties:
                   interval:
@@ -214,7 +214,7 @@ spec:
                     maxItems: 256
                     x-kubernetes-list-type: atomic
               image:
-                description: GitOpsKafka image with a fixed tag or digest. Defaults to the image of the worker.
+                description: GitOpsKafka image with a fixed tag or digest. Defaults to the image of the worker. With that default, an upgrade of GitOpsKafka restarts the pods.
                 type: string
                 minLength: 1
                 maxLength: 512
@@ -226,7 +226,7 @@ spec:
                 maxLength: 32
                 pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               maxBytesPerSecond:
-                description: Limit on the record bytes per second, for example 50Mi. Unlimited by default.
+                description: Limit on the record bytes per second, for example 50Mi. Unlimited by default. The shards of a backup share the limit, and its samples add a tenth.
                 anyOf:
                 - type: integer
                 - type: string
@@ -278,13 +278,13 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
               retention:
-                description: How long a checkpoint stays recoverable, such as 30d. If omitted, nothing expires.
+                description: How long a checkpoint stays recoverable, such as 30d. If omitted, nothing expires. Records that Kafka still had at the oldest checkpoint are kept, and compacted topics are copied again once per period. Expiry pauses while a restore is unfinished or the backup fails.
                 type: string
                 minLength: 2
                 maxLength: 32
                 pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               shards:
-                description: Number of pods that share the partitions, from 1 to 64.
+                description: Number of pods that share the partitions, from 1 to 64. You can change it at any time.
                 default: 1
                 type: integer
                 format: int32
@@ -383,7 +383,7 @@ spec:
                         - accessKeyId
                         - secretAccessKey
                       endpoint:
-                        description: URL of the server, such as https://s3.example.com. Defaults to Amazon S3.
+                        description: URL of the server, such as https://s3.example.com. Defaults to Amazon S3. The server must support conditional writes. For Google Cloud Storage, use https://storage.googleapis.com with an HMAC key as the credentials.
                         type: string
                         minLength: 1
                         maxLength: 512
@@ -391,7 +391,7 @@ spec:
                         description: If true, the bucket is part of the URL path instead of the host name. Defaults to true if endpoint is set.
                         type: boolean
                       kmsKeyId:
-                        description: ID, ARN or alias of the KMS key with which the server encrypts new objects.
+                        description: ID, ARN or alias of the KMS key with which the server encrypts new objects. The credentials need kms:GenerateDataKey and kms:Decrypt on it.
                         type: string
                         minLength: 1
                         maxLength: 2048
@@ -419,7 +419,7 @@ spec:
                     type: object
                     properties:
                       accessMode:
-                        description: "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany."
+                        description: "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany. With ReadWriteOnce, a restore that references the backup runs on the Kubernetes node of the backup's pod."
                         default: ReadWriteOnce
                         type: string
                         enum:
@@ -456,10 +456,10 @@ spec:
                       type: string
                     maxProperties: 64
                   arbitraryUserId:
-                    description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                    description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a non-numeric user then does not start.
                     type: boolean
                   containerSecurityContext:
-                    description: Security context of all containers except sidecars, merged into the defaults field by field.
+                    description: Security context of all containers except sidecars, merged into the defaults field by field. The defaults forbid privilege escalation, make the root file system read-only and drop all capabilities.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   extraEnv:
@@ -625,7 +625,7 @@ spec:
                             minimum: 1
                             maximum: 3600
                   securityContext:
-                    description: Security context of the pod, merged into the defaults field by field.
+                    description: Security context of the pod, merged into the defaults field by field. A list replaces the default list. The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy OnRootMismatch and the seccomp profile RuntimeDefault.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   serviceAccountName:
@@ -758,7 +758,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               defectCount:
-                description: Number of offset ranges in which the newest recovery point is damaged or differs from Kafka.
+                description: Number of offset ranges in which the newest recovery point is damaged or differs from Kafka. Each defect makes the condition RecoveryPointHealthy false. So do ten failed samples in a row and, for at most an hour, a damaged object that costs no record.
                 type: integer
                 format: int32
               defects:
@@ -806,7 +806,7 @@ spec:
                     type: integer
                     format: int64
                   commit:
-                    description: The Git commit that was active at that time.
+                    description: The Git commit that was active at that time. It comes from the source of the KafkaBackup or else of its cluster, and may not have been applied completely.
                     type: string
                   hash:
                     description: SHA-256 hash of the stored checkpoint.
@@ -876,7 +876,7 @@ spec:
                     type: integer
                     format: int64
                   durationMs:
-                    description: The measured recovery time in milliseconds, including the verification.
+                    description: The measured recovery time in milliseconds, including the verification. It excludes the comparison of the backup with Kafka.
                     type: integer
                     format: int64
                   finishedAt:
@@ -908,7 +908,7 @@ spec:
                     type: integer
                     format: int64
                   commit:
-                    description: The Git commit that was active at that time.
+                    description: The Git commit that was active at that time. It comes from the source of the KafkaBackup or else of its cluster, and may not have been applied completely.
                     type: string
                   hash:
                     description: SHA-256 hash of the stored checkpoint.

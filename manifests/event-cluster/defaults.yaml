@@ -1,5 +1,5 @@
 # The default manifests of the cluster that holds the event topic. To manage one of these resources from Git, copy its
-# whole manifest to your repository. See docs/guides/event-cluster.md.
+# whole manifest to your repository. See docs/guides/production.md#event-cluster.
 apiVersion: gitopskafka.io/v1alpha1
 kind: KafkaCluster
 metadata:

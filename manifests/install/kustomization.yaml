@@ -1,5 +1,5 @@
 # Install with: kubectl apply --server-side -k manifests/install
-# Use an overlay to set the repository and the image. See docs/install-kustomize.md.
+# Use an overlay to set the repository and the image. See docs/install.md#install-with-kustomize.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: gitopskafka

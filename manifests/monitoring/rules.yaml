@@ -91,7 +91,7 @@ groups:
           description: Follow the message of the condition to prevent an outage.
 
   # The worker computes the burn rates from the stored results of the canary. The long window shows that a burn is
-  # significant, and the short window ends the alert soon after the fault. See docs/guides/sla.md.
+  # significant, and the short window ends the alert soon after the fault. See docs/guides/monitoring.md#service-levels.
   - name: gitopskafka-service-levels
     rules:
       - alert: KafkaErrorBudgetBurn
@@ -286,7 +286,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $value }} resources of kind {{ $labels.kind }} in namespace {{ $labels.resource_namespace }} were deleted outside Git'
-          description: Git still declares these resources, and they could not be recreated. Run "gitopskafka status -A". If their namespace was deleted, follow docs/guides/disaster-recovery.md before you create it again.
+          description: Git still declares these resources, and they could not be recreated. Run "gitopskafka status -A". If their namespace was deleted, follow docs/guides/restore.md#disaster-recovery before you create it again.
       # A suspended source creates nothing on purpose.
       - alert: GitOpsKafkaResourcesNotCreated
         expr: sum by (namespace, source, resource_namespace, kind) (max by (namespace, source, resource_namespace, kind, reason) (gitopskafka_source_missing_resources{reason!~"ResourceDeleted|Paused"})) > 0

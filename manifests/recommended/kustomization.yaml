@@ -1,5 +1,5 @@
 # A Kustomize component for manifests/install, for every new installation. The base lacks these settings only because
-# they can break an existing installation. To add them to one, see "Upgrade" in docs/install-kustomize.md.
+# they can break an existing installation. To add them to one, see docs/install.md#upgrade.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 # Kubernetes 1.20 does not serve policy/v1.

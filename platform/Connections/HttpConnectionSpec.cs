@@ -10,7 +10,11 @@ namespace GitOpsKafka.Platform.Connections;
 public sealed record HttpConnectionSpec
 {
     [Required, MinLength(1), MaxLength(2048)]
-    [Description("HTTP or HTTPS URL of the REST API. It can have a path, such as `/apis/ccompat/v7`.")]
+    [Description(
+        "HTTP or HTTPS URL of the REST API. It can have a path, such as `/apis/ccompat/v7`. Only an HTTPS URL "
+            + "uses `HTTPS_PROXY` and `NO_PROXY`. GitOpsKafka detects another registry behind the same URL by its "
+            + "schema IDs, but cannot detect another Connect cluster."
+    )]
     public string Url { get; init; } = "";
 
     [Description("Certificates for an HTTPS URL. If omitted, the system's CAs are trusted.")]

@@ -16,7 +16,10 @@ public sealed record KafkaConnectionSpec
     [Description("Enables TLS with host name verification. Use `{}` to trust the system's CAs. Omit it for plaintext.")]
     public ConnectionTlsSpec? Tls { get; init; }
 
-    [Description("How GitOpsKafka authenticates. Omit it for a listener without authentication.")]
+    [Description(
+        "How GitOpsKafka authenticates. Omit it for a listener without authentication. If it uses a password, "
+            + "the Secret of each KafkaUser with a generated password has client.properties for the same listener."
+    )]
     public KafkaAuthenticationSpec? Authentication { get; init; }
 
     /// <summary>Returns the names of the referenced Secrets, without duplicates.</summary>

@@ -7,7 +7,12 @@ namespace GitOpsKafka.Platform.Connections;
 /// <summary>A token request with the client credentials grant (RFC 6749, section 4.4). Immutable.</summary>
 public sealed record OAuthClientSpec
 {
-    [Required, MinLength(1), MaxLength(2048), Description("HTTPS URL of the identity provider's token endpoint.")]
+    [Required, MinLength(1), MaxLength(2048)]
+    [Description(
+        "HTTPS URL of the identity provider's token endpoint. GitOpsKafka uses the client credentials grant, "
+            + "with the secret in the Authorization header, or in the body if the provider rejects the header. It uses "
+            + "`HTTPS_PROXY` and follows no redirects."
+    )]
     public string TokenEndpoint { get; init; } = "";
 
     [MinLength(1), MaxLength(1024), Description("Space-separated scopes to request.")]

@@ -44,8 +44,8 @@ internal static class KindPages
             - An immutable field cannot be changed after the resource is created.
             - A resource with a validation error cannot be applied, and a commit that contains such a resource is rejected.
               A warning is reported but does not block the change.
-            - [Profiles](../guides/profiles.md) turn some warnings into errors. Exceptions exempt a resource from some
-              rules for a limited time.
+            - [Profiles](../guides/ci-checks.md#profiles-and-exceptions) turn some warnings into errors. Exceptions
+              exempt a resource from some rules for a limited time.
             - Run `gitopskafka validate` to [find all errors before you commit](../guides/ci-checks.md). Each error has a
               location and an ID. The ID is a rule ID, or `SCHEMA` and a number if a value has the wrong type or is out of
               range.

@@ -44,7 +44,7 @@ public record Policy
     [DefaultValue(false), Description("If true, a change with the risk data loss must be acknowledged explicitly.")]
     public bool AcknowledgeDataLoss { get; init; }
 
-    [Description("Requirements for schemas.")]
+    [Description("Requirements for schemas. For an ExternalSchemaRegistry, put the policy in that resource.")]
     public SchemaPolicy? Schemas { get; init; }
 }
 

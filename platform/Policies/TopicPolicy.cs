@@ -11,7 +11,10 @@ public sealed record TopicPolicy
     [Description("The topics that these requirements apply to. Defaults to all topics.")]
     public NameSelection? Select { get; init; }
 
-    [MinLength(1), MaxLength(512), Description("Regular expression that the whole name of a topic must match.")]
+    [MinLength(1), MaxLength(512)]
+    [Description(
+        "Regular expression that the whole name of a topic must match. It cannot have lookarounds or backreferences."
+    )]
     public string? NamePattern { get; init; }
 
     [Description("Allowed numbers of partitions.")]
@@ -23,7 +26,11 @@ public sealed record TopicPolicy
     [MaxLength(64), Description("Allowed effective values by topic configuration key.")]
     public IReadOnlyDictionary<string, ValueRange>? Config { get; init; }
 
-    [DefaultValue(false), Description("If true, a KafkaBackup that is not suspended must select each topic.")]
+    [DefaultValue(false)]
+    [Description(
+        "If true, a KafkaBackup that is not suspended must select each topic. Keep the backup in the same "
+            + "repository as the cluster."
+    )]
     public bool RequireBackup { get; init; }
 
     /// <remarks>This is no <see cref="Quantity"/>, because Kubernetes 1.20 mishandles int-or-string fields.</remarks>

@@ -12,7 +12,9 @@ public sealed record AutoRebalancePolicy
 
     [DefaultValue(20), Range(10, 100)]
     [Description(
-        "How far the bytes, the leaders or the traffic of a broker, or the bytes of one of its volumes, may deviate from their share."
+        "How far the bytes, the leaders or the traffic of a broker, or the bytes of one of its volumes, may "
+            + "deviate from their share. Brokers have equal shares as far as racks and disks allow, and a volume's "
+            + "share follows its size. One leader, 1 MiB/s and 1 GiB, or less on a small broker, are always tolerated."
     )]
     public int ThresholdPercent { get; init; } = 20;
 
@@ -22,7 +24,10 @@ public sealed record AutoRebalancePolicy
         MaxLength(16),
         RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
     ]
-    [Description("How long the load must be skewed before a rebalance.")]
+    [Description(
+        "How long the load must be skewed before a rebalance. Traffic is averaged over half of this time, or 25 "
+            + "minutes at most."
+    )]
     public string After { get; init; } = "30m";
 
     [

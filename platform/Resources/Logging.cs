@@ -19,10 +19,17 @@ public sealed partial record Logging
     public LoggerLevel? Level { get; init; }
 
     [MaxLength(64)]
-    [Description("Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.")]
+    [Description(
+        "Levels by logger name, such as kafka.controller. A level also applies to the loggers below it. However, "
+            + "kafka.request.logger goes beyond INFO only if you name it."
+    )]
     public IReadOnlyDictionary<string, LoggerLevel>? Loggers { get; init; }
 
-    [Description("Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.")]
+    [Description(
+        "Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods. A JSON "
+            + "line has time, level, logger, thread, message and any exception. The start script and the JVM still "
+            + "write some plain text."
+    )]
     public LogFormat? Format { get; init; }
 
     /// <summary>

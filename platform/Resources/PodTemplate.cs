@@ -55,15 +55,23 @@ public sealed record PodTemplate
     [Description("Overrides the timing of the probes of the main container.")]
     public PodProbeSettings? Probes { get; init; }
 
-    [Description("Security context of the pod, merged into the defaults field by field.")]
+    [Description(
+        "Security context of the pod, merged into the defaults field by field. A list replaces the default list. "
+            + "The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy "
+            + "OnRootMismatch and the seccomp profile RuntimeDefault."
+    )]
     public FreeFormObject? SecurityContext { get; init; }
 
-    [Description("Security context of all containers except sidecars, merged into the defaults field by field.")]
+    [Description(
+        "Security context of all containers except sidecars, merged into the defaults field by field. The "
+            + "defaults forbid privilege escalation, make the root file system read-only and drop all capabilities."
+    )]
     public FreeFormObject? ContainerSecurityContext { get; init; }
 
     [Description(
-        "Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. "
-            + "Set it to true for OpenShift's restricted-v2 SCC."
+        "Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set "
+            + "it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a "
+            + "non-numeric user then does not start."
     )]
     public bool? ArbitraryUserId { get; init; }
 

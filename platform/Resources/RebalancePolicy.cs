@@ -21,7 +21,11 @@ public sealed record RebalancePolicy
     )]
     public Quantity ThrottleBytesPerSecond { get; init; } = Quantity.Parse("50Mi");
 
-    [Description("Rebalances the cluster when its disk usage, leaders or traffic are skewed. Disabled if omitted.")]
+    [Description(
+        "Rebalances the cluster when its disk usage, leaders or traffic are skewed. Disabled if omitted. Reads "
+            + "are estimated from committed offsets and attributed to the leader, so share groups and consumers that "
+            + "commit no offsets do not count."
+    )]
     public AutoRebalancePolicy? Automatic { get; init; }
 }
 

@@ -31,7 +31,9 @@ public sealed record Tenant
     public IReadOnlyList<string> ReadableTopicPrefixes { get; init; } = [];
 
     [MaxLength(MaxItems)]
-    [Description("Name prefixes of the consumer groups that the tenant can use in ACLs. If omitted, there are none.")]
+    [Description(
+        "Name prefixes of the consumer groups that the tenant can manage and use in ACLs. If omitted, there are none."
+    )]
     public IReadOnlyList<string> GroupPrefixes { get; init; } = [];
 
     [MaxLength(MaxItems)]

@@ -23,7 +23,9 @@ public sealed record AutomaticActionResult
     [Description("Why the action has failed.")]
     public string? Message { get; init; }
 
-    [Description("What the canary measured during the change that took the action.")]
+    [Description(
+        "What the canary measured during the change that took the action. It can be absent after a crash of the worker."
+    )]
     public string? ClientImpact { get; init; }
 
     [Description("When the action has ended. Absent while the change that took it is still in progress.")]

@@ -49,7 +49,8 @@ public sealed class NamespaceCheck(IKubernetesApi api)
                 {
                     Message = $"{finding.Message}; {problem}",
                     Remedy =
-                        "If the namespace held data, follow docs/guides/disaster-recovery.md before you create it. "
+                        "If the namespace held data, follow docs/guides/restore.md#disaster-recovery "
+                        + "before you create it. "
                         + "Otherwise create it, and run 'gitopskafka reconcile'.",
                 }
                 : finding

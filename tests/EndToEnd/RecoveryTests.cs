@@ -18,8 +18,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>
-/// Follows docs/guides/disaster-recovery.md with real backup pods and a real S3 server. Under soak, it first undoes a
-/// topic deletion as in docs/guides/restore.md, and finally removes that topic under a deletion delay.
+/// Follows docs/guides/restore.md with real backup pods and a real S3 server. Under soak, it first undoes a
+/// topic deletion, and finally removes that topic under a deletion delay.
 /// </summary>
 [Collection(RealPlatformCollection.Name)]
 public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper output) : IAsyncLifetime

@@ -43,7 +43,7 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
                 "QuorumHealthy"
             );
 
-            // Follow the procedure in docs/guides/controller-recovery.md.
+            // Follow the procedure in docs/guides/node-maintenance.md#controller-recovery.
             await express.Pods.ExecAsync(
                 "express-controllers-1",
                 null,

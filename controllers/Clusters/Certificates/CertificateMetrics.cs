@@ -21,7 +21,12 @@ internal sealed class CertificateMetrics
         _time = time;
         meters
             .Create(Name)
-            .CreateObservableGauge("gitopskafka.certificate.expiry", Measure, "s", "Time until a certificate expires");
+            .CreateObservableGauge(
+                "gitopskafka.certificate.expiry",
+                Measure,
+                "s",
+                "Time until a certificate expires, which is negative after it has expired"
+            );
     }
 
     /// <returns>The last value that was set for the cluster; null if there is none.</returns>

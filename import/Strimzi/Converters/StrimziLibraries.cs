@@ -73,7 +73,10 @@ internal static class StrimziLibraries
         (spec["pluginImages"] ??= new JsonArray())
             .AsArray()
             .Add(Json.Object(("name", name), ("image", image), ("path", path)));
-        conversion.Note($"The image {image} must have the JAR files of {name} in {path}; see docs/guides/strimzi.md.");
+        conversion.Note(
+            $"The image {image} must have the JAR files of {name} in {path}; "
+                + "see docs/guides/migration.md#keep-strimzis-libraries."
+        );
     }
 
     private static bool NeedsOtherProvider(string text) =>

@@ -1,5 +1,6 @@
 # Makes the API server call the webhook before it creates, updates or deletes a GitOpsKafka resource.
-# The webhook sets and renews clientConfig.caBundle. To use your own certificate, see docs/install-kustomize.md.
+# The webhook sets and renews clientConfig.caBundle. To use your own certificate, see
+# docs/guides/production.md#use-your-own-certificate-or-cert-manager.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:

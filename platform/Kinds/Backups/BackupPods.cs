@@ -10,15 +10,26 @@ namespace GitOpsKafka.Platform.Kinds.Backups;
 /// </summary>
 public abstract record BackupPods
 {
-    [Required, Description("The cluster to connect to, in the same namespace. Immutable.")]
+    [Required]
+    [Description(
+        "The cluster to connect to, in the same namespace. For an external cluster, the pods reread its Secrets "
+            + "and check its ID for each connection. A change of its connection, mode or ownership restarts them. "
+            + "Immutable."
+    )]
     public LocalClusterRef ClusterRef { get; init; } = new();
 
     [MaxLength(32)]
-    [Description("Limit on the record bytes per second, for example 50Mi. Unlimited by default.")]
+    [Description(
+        "Limit on the record bytes per second, for example 50Mi. Unlimited by default. The shards of a backup "
+            + "share the limit, and its samples add a tenth."
+    )]
     public Quantity? MaxBytesPerSecond { get; init; }
 
     [MinLength(1), MaxLength(512)]
-    [Description("GitOpsKafka image with a fixed tag or digest. Defaults to the image of the worker.")]
+    [Description(
+        "GitOpsKafka image with a fixed tag or digest. Defaults to the image of the worker. With that default, "
+            + "an upgrade of GitOpsKafka restarts the pods."
+    )]
     public string? Image { get; init; }
 
     [Description(
@@ -72,6 +83,9 @@ public sealed record RecoveryPoint
     [Required, Description("SHA-256 hash of the stored checkpoint.")]
     public string Hash { get; init; } = "";
 
-    [Description("The Git commit that was active at that time.")]
+    [Description(
+        "The Git commit that was active at that time. It comes from the source of the KafkaBackup or else of its "
+            + "cluster, and may not have been applied completely."
+    )]
     public string? Commit { get; init; }
 }

@@ -24,7 +24,11 @@ public sealed record S3Storage
     public string? Prefix { get; init; }
 
     [MinLength(1), MaxLength(512)]
-    [Description("URL of the server, such as https://s3.example.com. Defaults to Amazon S3.")]
+    [Description(
+        "URL of the server, such as https://s3.example.com. Defaults to Amazon S3. The server must support "
+            + "conditional writes. For Google Cloud Storage, use https://storage.googleapis.com with an HMAC key as "
+            + "the credentials."
+    )]
     public string? Endpoint { get; init; }
 
     [MinLength(1), MaxLength(64), Description("Region of the bucket, such as eu-central-1.")]
@@ -44,7 +48,10 @@ public sealed record S3Storage
 
     [MinLength(1), MaxLength(2048)]
     [RegularExpression("^[!-~]+$", ErrorMessage = "must be the ID, ARN or alias of a KMS key, without spaces")]
-    [Description("ID, ARN or alias of the KMS key with which the server encrypts new objects.")]
+    [Description(
+        "ID, ARN or alias of the KMS key with which the server encrypts new objects. The credentials need "
+            + "kms:GenerateDataKey and kms:Decrypt on it."
+    )]
     public string? KmsKeyId { get; init; }
 
     [Description("CA certificates that verify the server, in PEM format. Defaults to the public CAs.")]
@@ -78,7 +85,9 @@ public sealed record VolumeStorage
 
     [DefaultValue(VolumeAccessMode.ReadWriteOnce)]
     [Description(
-        "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany."
+        "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany. "
+            + "With ReadWriteOnce, a restore that references the backup runs on the Kubernetes node of the backup's "
+            + "pod."
     )]
     public VolumeAccessMode AccessMode { get; init; }
 }

@@ -41,10 +41,18 @@ public sealed record KafkaBackupSpec : BackupPods
     public string Interval { get; init; } = "1m";
 
     [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
-    [Description("How long a checkpoint stays recoverable, such as 30d. If omitted, nothing expires.")]
+    [Description(
+        "How long a checkpoint stays recoverable, such as 30d. If omitted, nothing expires. Records that Kafka "
+            + "still had at the oldest checkpoint are kept, and compacted topics are copied again once per period. "
+            + "Expiry pauses while a restore is unfinished or the backup fails."
+    )]
     public string? Retention { get; init; }
 
-    [DefaultValue(BackupCompression.Zstd), Description("Compression of the stored records: zstd or none.")]
+    [DefaultValue(BackupCompression.Zstd)]
+    [Description(
+        "Compression of the records that their producers did not compress: zstd or none. The compression of the "
+            + "producers is always kept."
+    )]
     public BackupCompression Compression { get; init; }
 
     [Description(
@@ -52,10 +60,15 @@ public sealed record KafkaBackupSpec : BackupPods
     )]
     public BackupEncryption? Encryption { get; init; }
 
-    [DefaultValue(1), Range(1, 64), Description("Number of pods that share the partitions, from 1 to 64.")]
+    [DefaultValue(1), Range(1, 64)]
+    [Description("Number of pods that share the partitions, from 1 to 64. You can change it at any time.")]
     public int Shards { get; init; } = 1;
 
-    [Description("Schedules trial restores into scratch topics of the same cluster. Disabled by default.")]
+    [Description(
+        "Schedules trial restores into scratch topics of the same cluster. Disabled by default. An external "
+            + "cluster must be in Manage mode, own the prefix `gitopskafka-drill.`, and grant Create, Write, Read, "
+            + "DescribeConfigs and Delete on it. The scratch topics are deleted even without allowDeletion."
+    )]
     public BackupDrill? Drill { get; init; }
 
     [DefaultValue(false), Description("If true, the pods are stopped. Nothing is backed up, and nothing expires.")]
@@ -109,7 +122,11 @@ public sealed record KafkaBackupStatus : BackupPodsStatus
     [Description("The latest gaps, at most 20.")]
     public IReadOnlyList<GapStatus> Gaps { get; init; } = [];
 
-    [Description("Number of offset ranges in which the newest recovery point is damaged or differs from Kafka.")]
+    [Description(
+        "Number of offset ranges in which the newest recovery point is damaged or differs from Kafka. Each "
+            + "defect makes the condition RecoveryPointHealthy false. So do ten failed samples in a row and, for at "
+            + "most an hour, a damaged object that costs no record."
+    )]
     public int? DefectCount { get; init; }
 
     [Description("The oldest of those ranges, at most 20. The backup copies their partitions again.")]
@@ -148,7 +165,11 @@ public sealed record DrillStatus
     [Description("Sequence number of the restored checkpoint.")]
     public long? Checkpoint { get; init; }
 
-    [Required, Description("The measured recovery time in milliseconds, including the verification.")]
+    [Required]
+    [Description(
+        "The measured recovery time in milliseconds, including the verification. It excludes the comparison of "
+            + "the backup with Kafka."
+    )]
     public long DurationMs { get; init; }
 
     [Required, Description("Number of restored records.")]

@@ -44,8 +44,10 @@ public sealed record KafkaRestoreSpec : BackupPods
     public BackupEncryption? Encryption { get; init; }
 
     [Description(
-        "Where the restore records its progress, if the store of the backup is full or read-only. "
-            + "Set either s3 or volume. It can be added at any time, but not moved after the restore has started."
+        "Where the restore records its progress, if the store of the backup is full or read-only. Set either s3 "
+            + "or volume. It can be added at any time, but not moved after the restore has started. Use one location "
+            + "for all restores of a backup, so that they recognize each other's locks. A restore with this field "
+            + "cannot pause the expiry of the backup, so choose a recent checkpoint or suspend the backup."
     )]
     public BackupStorage? Journal { get; init; }
 
@@ -55,28 +57,49 @@ public sealed record KafkaRestoreSpec : BackupPods
     )]
     public RestorePointSelector? Point { get; init; }
 
-    [Description("The topics to restore, by their names in the backup. Defaults to all topics. Immutable.")]
+    [Description(
+        "The topics to restore, by their names in the backup. Defaults to all topics. A new topic gets the "
+            + "replication factor and the overrides from the backup, and an existing empty topic keeps its own. With "
+            + "too few brokers, the restore lowers the factor and min.insync.replicas, and warns. Immutable."
+    )]
     public NameSelection Topics { get; init; } = new();
 
-    [MaxLength(256), Description("New names for restored topics. The first matching entry applies. Immutable.")]
+    [MaxLength(256)]
+    [Description(
+        "New names for restored topics. The first matching entry applies. The offsets in the renamed topics are "
+            + "committed to the same groups. Immutable."
+    )]
     public IReadOnlyList<TopicRename> Rename { get; init; } = [];
 
     [Description(
-        "The consumer groups whose offsets in the restored topics are set. Defaults to all groups. Immutable."
+        "The consumer groups whose offsets in the restored topics are set. Defaults to all groups. Each group "
+            + "also gets the configuration values that it lacks. A group that reads no topic of the backup is restored "
+            + "only with all topics or with groups.include, and never on an external cluster. Immutable."
     )]
     public NameSelection Groups { get; init; } = new();
 
     [DefaultValue(ActiveGroups.Wait)]
     [Description(
         "What to do about a consumer group that has members. Wait waits until its consumers have stopped. "
-            + "RemoveMembers removes them from the group, and sets the offsets before they rejoin."
+            + "RemoveMembers removes them from the group, and sets the offsets before they rejoin. That rebalances the "
+            + "whole group. The members of share groups and streams groups cannot be removed."
     )]
     public ActiveGroups ActiveGroups { get; init; }
 
-    [DefaultValue(false), Description("If true, the backed-up ACLs are created. No ACL is removed. Immutable.")]
+    [DefaultValue(false)]
+    [Description(
+        "If true, all backed-up ACLs are created, whichever topics are selected. No ACL is removed. On an "
+            + "external cluster, this needs Describe and Alter on the cluster, and fails while lockoutCheck is true. "
+            + "It omits users outside the ownership, and ACLs that deny access to GitOpsKafka. Immutable."
+    )]
     public bool Acls { get; init; }
 
-    [DefaultValue(false), Description("If true, the backed-up quotas are set. Immutable.")]
+    [DefaultValue(false)]
+    [Description(
+        "If true, the backed-up quotas are set. On an external cluster, this needs AlterConfigs on the cluster, "
+            + "and omits users outside the ownership. The restore fails if the backup could not read the quotas. "
+            + "Immutable."
+    )]
     public bool Quotas { get; init; }
 
     [DefaultValue(true)]
@@ -88,14 +111,17 @@ public sealed record KafkaRestoreSpec : BackupPods
 
     [Description(
         "If true, the restore runs although the retention or the cleanup policy of a target topic would delete "
-            + "restored records. Otherwise it waits with the reason RecordsWouldBeLost, and writes nothing."
+            + "restored records. Otherwise it waits with the reason RecordsWouldBeLost, and writes nothing. The check "
+            + "ignores delete.retention.ms and segment.index.bytes. Batches that are compressed again can grow by 5%, "
+            + "so leave room in retention.bytes."
     )]
     public bool? AcceptRecordLoss { get; init; }
 
     [AllowedValues("gzip", "snappy", "lz4", "zstd")]
     [Description(
-        "Codec with which the brokers compress the restored records: gzip, snappy, lz4 or zstd. "
-            + "If omitted, they are stored uncompressed unless the topic's compression.type is a codec."
+        "Codec with which the brokers compress the restored records: gzip, snappy, lz4 or zstd. If omitted, "
+            + "records keep their codec unless the topic's compression.type names another. Records that were copied in "
+            + "backup format 1 have no codec."
     )]
     public string? Compression { get; init; }
 }
@@ -110,7 +136,10 @@ public sealed record RestorePointSelector
 
     [MaxLength(64)]
     [RegularExpression("^[0-9a-f]{7,64}$", ErrorMessage = "must be a commit hash of at least 7 lower-case hex digits")]
-    [Description("Selects the last checkpoint that was taken while this Git commit was active. A prefix is enough.")]
+    [Description(
+        "Selects the last checkpoint that was taken while this Git commit was active. A prefix is enough. To "
+            + "undo a deletion, omit the point instead, because the previous commit can lack the last records."
+    )]
     public string? Commit { get; init; }
 }
 
@@ -161,7 +190,10 @@ public sealed record KafkaRestoreStatus : BackupPodsStatus
     [Description("Why the restore failed.")]
     public RestoreFailure? Failure { get; init; }
 
-    [Description("The first 100 ranges of offsets that are not restored, because the backup lacks them.")]
+    [Description(
+        "The first 100 ranges of offsets that are not restored, because the backup lacks them. A group whose "
+            + "next record is missing continues after the range."
+    )]
     public IReadOnlyList<MissingRange>? Missing { get; init; }
 
     [Description("Number of all ranges that are not restored. Absent if there is none.")]

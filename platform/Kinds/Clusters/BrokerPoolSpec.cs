@@ -9,7 +9,10 @@ public sealed record BrokerPoolSpec : NodeRole
 {
     [ListKey, Required, MinLength(1), MaxLength(32)]
     [RegularExpression("^[a-z]([-a-z0-9]*[a-z0-9])?$", ErrorMessage = "must be a lowercase name such as fast")]
-    [Description("Name of the pool. Its pods are named <cluster>-brokers-<name>-<number>.")]
+    [Description(
+        "Name of the pool. Its pods are named <cluster>-brokers-<name>-<number>. A retained volume stores its "
+            + "broker's ID, so delete the PVCs before you reuse a name with another firstId."
+    )]
     public string Name { get; init; } = "";
 
     [Required, Range(1, 99_999)]

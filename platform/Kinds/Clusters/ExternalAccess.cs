@@ -38,8 +38,9 @@ public sealed record ExternalAccess
 
     [Range(1, 65535)]
     [Description(
-        "Node port of the first broker of a nodeport listener. "
-            + "The other brokers use the following ports in order. If omitted, Kubernetes assigns the ports."
+        "Node port of broker 0 of a nodeport listener. Each broker uses this port plus its ID. If omitted, "
+            + "Kubernetes assigns the ports. A new value restarts the brokers. If you remove it, the Services keep "
+            + "their ports, but Kubernetes 1.20 and 1.21 may assign new ones, which also restarts the brokers."
     )]
     public int? BrokerNodePort { get; init; }
 
@@ -72,17 +73,27 @@ public sealed record ExternalAccess
 
     [Description(
         "Server certificate to use instead of those issued by the cluster CA, such as a certificate from a "
-            + "public CA. Requires tls."
+            + "public CA. Requires tls. The worker creates or restarts no broker for the listener until the Secret "
+            + "exists. If the Secret is deleted later, the brokers keep their certificate, and CertificatesHealthy "
+            + "becomes False."
     )]
     public CertificateAndKey? CertificateAndKey { get; init; }
 
     [MaxLength(64), Description("Address that the bootstrap Service of a loadbalancer listener requests.")]
     public string? LoadBalancerIP { get; init; }
 
-    [MaxLength(32), Description("The gateways that serve the routes of a tlsroute listener.")]
+    [MaxLength(32)]
+    [Description(
+        "The gateways that serve the routes of a tlsroute listener. The worker uses the newest of the TLSRoute "
+            + "versions v1, v1alpha3 and v1alpha2 that Kubernetes serves, and waits if it serves none."
+    )]
     public IReadOnlyList<GatewayRef>? ParentRefs { get; init; }
 
-    [MaxLength(1000), Description("Values for single brokers, which take precedence over the other fields.")]
+    [MaxLength(1000)]
+    [Description(
+        "Values for single brokers, which take precedence over the other fields. An entry can precede its "
+            + "broker. Remove it only after the broker is gone, because clients use the address during the drain."
+    )]
     public IReadOnlyList<BrokerAccess>? Brokers { get; init; }
 
     internal BrokerAccess? FindBroker(int id) => Brokers?.FirstOrDefault(broker => broker?.Id == id);

@@ -84,7 +84,8 @@ public sealed record KafkaClusterSpec
     [MaxLength(16)]
     [Description(
         "Further groups of brokers, each with its own size, resources, storage and scheduling. A pool inherits "
-            + "nothing from spec.brokers. The brokers of a removed pool are drained first."
+            + "nothing from spec.brokers. The brokers of a removed pool are drained first. The Secret with its "
+            + "certificates stays until you delete it or the cluster."
     )]
     public IReadOnlyList<BrokerPoolSpec>? BrokerPools { get; init; }
 
@@ -129,7 +130,9 @@ public sealed record KafkaClusterSpec
     public bool? IsolateInternalPrincipals { get; init; }
 
     [Description(
-        "Broker and controller configuration (server.properties). " + "Keys that the operator manages are rejected."
+        "Broker and controller configuration (server.properties). Keys that the operator manages are rejected. "
+            + "Validation is stricter than Kafka's: a list cannot have duplicates, a number must be a plain decimal, "
+            + "and a number or a boolean cannot come from a config provider."
     )]
     public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();
 
@@ -140,7 +143,12 @@ public sealed record KafkaClusterSpec
     )]
     public IReadOnlyList<PluginImage>? PluginImages { get; init; }
 
-    [Description("Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default.")]
+    [Description(
+        "Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default. "
+            + "Brokers list the remote segments in the topic __remote_log_metadata, which has three replicas unless "
+            + "offsets.topic.replication.factor is lower. Keys with the prefix rlmm.config. in spec.config override "
+            + "that."
+    )]
     public TieredStorageSpec? TieredStorage { get; init; }
 
     [Description("Configures rolling restarts.")]
@@ -152,7 +160,10 @@ public sealed record KafkaClusterSpec
     [Description("Configures partition rebalancing when brokers are added or removed.")]
     public RebalancePolicy Rebalance { get; init; } = new();
 
-    [Description("Replaces nodes whose disks are gone, and drains brokers that stay down. Disabled by default.")]
+    [Description(
+        "Replaces nodes whose disks are gone, and drains brokers that stay down. Disabled by default. A restart "
+            + "of the worker starts the delays again."
+    )]
     public SelfHealingPolicy? SelfHealing { get; init; }
 
     [Description("Configures Prometheus metrics for the nodes. Disabled by default.")]
@@ -243,17 +254,29 @@ public sealed record Volume
     )]
     public int Id { get; init; }
 
-    [Required, MaxLength(32), Description("Size as a Kubernetes quantity, such as 100Gi. Cannot be decreased.")]
+    [Required, MaxLength(32)]
+    [Description("Size as a Kubernetes quantity, such as 100Gi. To decrease it, give the volume a new ID.")]
     public Quantity Size { get; init; } = Quantity.Zero;
 
     [MaxLength(253)]
-    [Description("StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.")]
+    [Description(
+        "StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. An empty string "
+            + "selects PersistentVolumes without a class. To change the class, give the volume a new ID."
+    )]
     public string? Class { get; init; }
 
-    [Description("Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.")]
+    [Description(
+        "Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. The pod stays "
+            + "Pending until a matching volume has the class, the size and the mode ReadWriteOnce. To change the "
+            + "selector, give the volume a new ID."
+    )]
     public LabelSelector? Selector { get; init; }
 
-    [Description("Expands each node's PVC before it is full. If omitted, only a larger size expands it.")]
+    [Description(
+        "Expands each node's PVC before it is full. If omitted, only a larger size expands it. Growth waits if "
+            + "the StorageClass forbids expansion or other volumes share the file system. A new broker starts with the "
+            + "declared size, and a replaced broker gets its previous size."
+    )]
     public GrowthPolicy? Growth { get; init; }
 }
 
@@ -273,8 +296,9 @@ public sealed record RollingPolicy
         RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
     ]
     [Description(
-        "Progress deadline for the restart of one node, such as 10m. "
-            + "If there is no progress for this long, the rolling restart is reported as failed."
+        "Progress deadline for the restart of one node, such as 10m. If there is no progress for this long, the "
+            + "rolling restart is reported as failed. Scaling also fails, and is retried, if no data moves for this "
+            + "long."
     )]
     public string DeadlinePerNode { get; init; } = "10m";
 
@@ -311,7 +335,8 @@ public sealed record KafkaClusterStatus
 
     [Description(
         "Lowest Kafka version that any node runs. If the version that the brokers report conflicts with "
-            + "spec.version and the image tag, only the release line is shown, such as 4.2."
+            + "spec.version and the image tag, only the release line is shown, such as 4.2. The patch number comes "
+            + "from the image tag or spec.version, and is not verified."
     )]
     public string? Version { get; init; }
 
@@ -322,8 +347,8 @@ public sealed record KafkaClusterStatus
     public IReadOnlyList<ObservedRelease>? Releases { get; init; }
 
     [Description(
-        "Metadata version, such as 4.2-IV1, or the inter-broker protocol version in ZooKeeper mode. "
-            + "The cluster cannot be downgraded below this version."
+        "Metadata version, such as 4.2-IV1, or the inter-broker protocol version in ZooKeeper mode. The cluster "
+            + "cannot be downgraded below this version. A release without a catalog is shown as a level, such as 31."
     )]
     public string? MetadataVersion { get; init; }
 
@@ -338,7 +363,11 @@ public sealed record KafkaClusterStatus
     [Description("The commit that was last applied.")]
     public string? Commit { get; init; }
 
-    [Description("Kafka cluster ID, which is also stored on the cluster's volumes.")]
+    [Description(
+        "Kafka cluster ID, which is also stored on the cluster's volumes. With ZooKeeper, Kafka generates it, "
+            + "and it is reported when a broker is ready. The worker applies dynamic configuration only to the cluster "
+            + "with this ID."
+    )]
     public string? ClusterId { get; init; }
 
     [Description("Bootstrap addresses of each listener.")]
@@ -358,7 +387,10 @@ public sealed record KafkaClusterStatus
     [Description("The actions of self-healing, volume growth and automatic rebalancing.")]
     public AutomationStatus? Automation { get; init; }
 
-    [Description("The broker volume that will be full first. Absent if none will be full within seven days.")]
+    [Description(
+        "The broker volume that will be full first. Absent if none will be full within seven days, and for ten "
+            + "minutes after the worker starts."
+    )]
     public DiskForecast? DiskForecast { get; init; }
 
     [Description("The migration from ZooKeeper to KRaft, or its rollback. Absent if neither is in progress.")]

@@ -27,7 +27,9 @@ public sealed record Listener
 
     [DefaultValue(ListenerType.Internal)]
     [Description(
-        "How the listener is exposed: internal, cluster-ip, nodeport, loadbalancer, ingress, route or tlsroute."
+        "How the listener is exposed: internal, cluster-ip, nodeport, loadbalancer, ingress, route or tlsroute. "
+            + "The type cluster-ip suits a service mesh or your own proxy. If an exception from KC-037 allows a new "
+            + "type, no broker restarts until the new addresses exist."
     )]
     public ListenerType Type { get; init; }
 

@@ -9,13 +9,17 @@ public sealed record ListenerAuthentication
     [Required, Description("Authentication type: mtls, scram-sha-512, oauth or custom.")]
     public ListenerAuthenticationType Type { get; init; }
 
-    [Description("How the brokers validate access tokens. Required for the type oauth.")]
+    [Description(
+        "How the brokers validate access tokens. Required for the type oauth. A token must have the claims exp "
+            + "and iat, and Kafka allows a clock difference of 30 seconds."
+    )]
     public ListenerOAuth? Oauth { get; init; }
 
     [MaxLength(128)]
     [Description(
         "Kafka's settings for the type custom, without the prefix listener.name.<name>. They must set "
-            + "sasl.enabled.mechanisms, or ssl.client.auth: required. Use config providers for secrets."
+            + "sasl.enabled.mechanisms, or ssl.client.auth: required and a truststore. Use config providers for "
+            + "secrets."
     )]
     public IReadOnlyDictionary<string, ConfigValue>? Config { get; init; }
 }

@@ -15,7 +15,8 @@ public sealed record ListenerOAuth
     [Required, MinLength(1), MaxLength(2048)]
     [Description(
         "URL of the JSON Web Key Set with the issuer's signing keys. A broker does not start while this URL is "
-            + "unreachable."
+            + "unreachable. It fetches the keys every hour, and in the background after a token with an unknown key, "
+            + "so it can reject the first tokens of a new key."
     )]
     public string JwksUrl { get; init; } = "";
 
@@ -28,15 +29,17 @@ public sealed record ListenerOAuth
     public string? UserNameClaim { get; init; }
 
     [Description(
-        "Secret key that contains the CA certificates of jwksUrl, in PEM format. Defaults to the CAs of the image's "
-            + "Java runtime. Brokers read it when they start."
+        "Secret key that contains the CA certificates of jwksUrl, in PEM format. Defaults to the CAs of the "
+            + "image's Java runtime. Brokers read it when they start, and do not start without it. Add a new CA and "
+            + "restart the brokers before the issuer uses it."
     )]
     public SecretKeyRef? CaSecretRef { get; init; }
 
     [Range(0, 2_592_000)]
     [Description(
-        "Maximum number of seconds before a connection must authenticate again. It must also do so when its token "
-            + "expires. Defaults to 3600. With 0, an open connection outlives its token."
+        "Maximum number of seconds before a connection must authenticate again. It must also do so when its "
+            + "token expires. Clients before Kafka 2.2 or librdkafka 2.2 are disconnected instead. Defaults to 3600. "
+            + "With 0, an open connection outlives its token."
     )]
     public int? ReauthenticationSeconds { get; init; }
 }

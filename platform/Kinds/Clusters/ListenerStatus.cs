@@ -13,6 +13,9 @@ public sealed record ListenerStatus
     [Description("Value for the bootstrap.servers client property. Not set until Kubernetes assigns an address.")]
     public string? BootstrapServers { get; init; }
 
-    [Description("Why clients cannot use the listener yet, such as a route that was rejected. Absent if they can.")]
+    [Description(
+        "Why clients cannot use the listener yet, such as a route that was rejected. Absent if they can. If a "
+            + "route is rejected later, the cluster stays Ready."
+    )]
     public string? Message { get; init; }
 }

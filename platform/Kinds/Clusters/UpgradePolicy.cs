@@ -10,9 +10,9 @@ public sealed record UpgradePolicy
     [MaxLength(16)]
     [Description(
         "KafkaClusters that must be upgraded first, as NAME or NAMESPACE/NAME. A cluster in another namespace "
-            + "must list this namespace in visibleTo. The upgrade starts when the listed clusters run the "
-            + "new version on "
-            + "all nodes, are healthy and are finalized. If omitted, it starts immediately."
+            + "must list this namespace in visibleTo. The upgrade starts when the listed clusters run the new version "
+            + "on all nodes, are healthy and are finalized. If omitted, it starts immediately. Listing a cluster does "
+            + "not protect it from deletion."
     )]
     public IReadOnlyList<string> After { get; init; } = [];
 
@@ -43,8 +43,8 @@ public sealed record UpgradePolicy
 
     [MaxLength(64)]
     [Description(
-        "Other namespaces whose KafkaClusters can list this cluster in upgrade.after, which reveals its "
-            + "version and health to them. Defaults to none."
+        "Other namespaces whose KafkaClusters can list this cluster in upgrade.after, which reveals its version "
+            + "and health to them. Defaults to none. For any other namespace, this cluster counts as missing."
     )]
     public IReadOnlyList<string> VisibleTo { get; init; } = [];
 }

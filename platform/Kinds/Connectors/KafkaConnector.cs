@@ -71,7 +71,8 @@ public sealed record KafkaConnectorSpec
     [MaxLength(64)]
     [Description(
         "Configuration keys that keep the values that Kafka Connect has, such as the passwords of an adopted "
-            + "connector. GitOpsKafka never compares, reports or logs these values. The connector must already exist."
+            + "connector. GitOpsKafka never compares, reports or logs these values, and redacts them in the error "
+            + "messages of Kafka Connect. The connector must already exist."
     )]
     public IReadOnlyList<string>? PreservedConfig { get; init; }
 

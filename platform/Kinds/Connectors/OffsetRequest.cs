@@ -33,7 +33,10 @@ public sealed record RequestedOffset
     [Required, Description("The source partition, or kafka_topic and kafka_partition for a sink connector.")]
     public FreeFormObject Partition { get; init; } = FreeFormObject.Parse("{}");
 
-    [Description("The new offset, such as kafka_offset for a sink connector. If omitted, the offset is deleted.")]
+    [Description(
+        "The new offset, such as kafka_offset for a sink connector. If omitted, the offset is deleted. The live "
+            + "resource shows a number that JSON tools would round as an object with the key $number."
+    )]
     public FreeFormObject? Offset { get; init; }
 }
 

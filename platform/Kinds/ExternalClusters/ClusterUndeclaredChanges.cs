@@ -7,10 +7,18 @@ namespace GitOpsKafka.Platform.Kinds.ExternalClusters;
 public sealed record ClusterUndeclaredChanges
 {
     [DefaultValue(UndeclaredChangePolicy.Report)]
-    [Description("Either Report, which publishes each change once as drift, or Ignore.")]
+    [Description(
+        "Either Report, which publishes each change once as drift, or Ignore. If several resources refer to one "
+            + "cluster, set Ignore on all but one to avoid duplicate reports."
+    )]
     public UndeclaredChangePolicy Policy { get; init; }
 
-    [MaxLength(256), Description("Topics whose changes are not reported. An asterisk (*) matches any text.")]
+    [MaxLength(256)]
+    [Description(
+        "Topics whose changes are not reported. An asterisk (*) matches any text. Kafka's internal topics, "
+            + "replication throttles, and the topics that a drill, restore, mirror or KafkaConnect creates need no "
+            + "entry."
+    )]
     public IReadOnlyList<string>? IgnoreTopics { get; init; }
 
     [MaxLength(256)]

@@ -116,11 +116,19 @@ public sealed record ExternalKafkaClusterSpec
     public string? ClusterId { get; init; }
 
     [DefaultValue(ManagementMode.Manage)]
-    [Description("Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing.")]
+    [Description(
+        "Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. After a "
+            + "switch to Manage, a topic whose first change waits or fails has the condition Adopted with the status "
+            + "False."
+    )]
     public ManagementMode Mode { get; init; }
 
     [DefaultValue(KafkaProvider.Generic)]
-    [Description("The service that runs the cluster. GitOpsKafka blocks the changes that it is known to reject.")]
+    [Description(
+        "The service that runs the cluster. GitOpsKafka blocks the changes that it is known to reject. A "
+            + "manifest can always declare a value that the topic already has. Generic and Redpanda block nothing in "
+            + "advance."
+    )]
     public KafkaProvider Provider { get; init; }
 
     [Description("Limits the topics and users that resources can manage. If omitted, they can manage any name.")]
@@ -128,14 +136,18 @@ public sealed record ExternalKafkaClusterSpec
 
     [Description(
         "Configures the reports about topics, settings, ACLs, passwords and quotas that no resource declares. By "
-            + "default, each change within spec.ownership is reported once. It is never reverted."
+            + "default, each change within spec.ownership is reported once. It is never reverted. A topic is reported "
+            + "as new when GitOpsKafka may first describe it. A setting that is added between the creation of a "
+            + "declared topic and the next scan is not reported."
     )]
     public ClusterUndeclaredChanges? UndeclaredChanges { get; init; }
 
     [DefaultValue(false)]
     [Description(
-        "If true, deleting a KafkaTopic or KafkaUser can delete the topic or user in Kafka. "
-            + "If false, only the resource is deleted."
+        "If true, deleting a KafkaTopic or KafkaUser can delete the topic or user in Kafka. If false, only the "
+            + "resource is deleted. For a user, GitOpsKafka deletes the ACLs, the declared quotas and the managed "
+            + "password. It keeps its own principal, and each topic or user that was only observed or has been blocked "
+            + "since its creation."
     )]
     public bool AllowDeletion { get; init; }
 
@@ -151,8 +163,10 @@ public sealed record ExternalKafkaClusterSpec
         RegularExpression(KafkaPrincipal.Pattern, ErrorMessage = KafkaPrincipal.PatternHint)
     ]
     [Description(
-        "The principal that the brokers assign to GitOpsKafka, whose permissions it never removes. "
-            + "Set it if status.principals does not list that principal."
+        "The principal that the brokers assign to GitOpsKafka, whose permissions it never removes. Set it if "
+            + "status.principals does not list that principal. That is the case with a custom principal builder, "
+            + "another token claim, mapping rules that do not yield the common name, or a listener that does not "
+            + "request the certificate."
     )]
     public string? Principal { get; init; }
 
@@ -185,7 +199,11 @@ public sealed record ExternalKafkaClusterStatus : ResourceStatus
     [Description("Number of brokers at the last successful connection.")]
     public int? Brokers { get; init; }
 
-    [Description("The principals that GitOpsKafka may have on the cluster, as derived from its credentials.")]
+    [Description(
+        "The principals that GitOpsKafka may have on the cluster, as derived from its credentials. They are the "
+            + "SASL user name, the OAuth client ID and the token's sub claim, or the subject and the first common name "
+            + "of the certificate."
+    )]
     public IReadOnlyList<string>? Principals { get; init; }
 
     [Description("The default of spec.lockoutCheck for this cluster.")]

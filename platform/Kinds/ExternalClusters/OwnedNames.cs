@@ -14,12 +14,17 @@ public sealed record OwnedNames
 
     [MaxLength(MaxPrefixes)]
     [Description(
-        "Name prefixes of the users that can be managed, without \"User:\". Omit it for all users, or use [] for none."
+        "Name prefixes of the users that can be managed, without \"User:\". Omit it for all users, or use [] for "
+            + "none. It limits whose ACLs are managed, but not the resources that those ACLs name. If it is set, "
+            + "undeclared quotas without a user name are not reported."
     )]
     public IReadOnlyList<string>? UserPrefixes { get; init; }
 
     [MaxLength(MaxPrefixes)]
-    [Description("ID prefixes of the groups that can be managed. Omit it for all groups, or use [] for none.")]
+    [Description(
+        "ID prefixes of the groups that can be managed. Omit it for all groups, or use [] for none. It does not "
+            + "limit a KafkaRestore."
+    )]
     public IReadOnlyList<string>? GroupPrefixes { get; init; }
 
     public bool HasGroup(string id) => Matches(GroupPrefixes, id);

@@ -55,7 +55,11 @@ public abstract record ExternalServiceSpec
     public HttpConnectionSpec Connection { get; init; } = new();
 
     [DefaultValue(ManagementMode.Manage)]
-    [Description("Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing.")]
+    [Description(
+        "Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. In "
+            + "Observe mode, a failed connector is not restarted, and a Schema differs unless it is the latest version "
+            + "of its subject. Lookups and validations still use POST and PUT requests."
+    )]
     public ManagementMode Mode { get; init; }
 
     [Description("Limits the names that resources can manage. If omitted, they can manage any name.")]
@@ -63,14 +67,16 @@ public abstract record ExternalServiceSpec
 
     [Description(
         "Configures the reports about subjects or connectors that no resource declares. By default, each change "
-            + "within spec.ownership is reported once. It is never reverted."
+            + "within spec.ownership is reported once. It is never reverted. The versions of such a subject are not "
+            + "compared. An object that GitOpsKafka may no longer list is reported as deleted."
     )]
     public ServiceUndeclaredChanges? UndeclaredChanges { get; init; }
 
     [DefaultValue(false)]
     [Description(
-        "If true, deleting a Schema or KafkaConnector can delete its subject or connector on the server. "
-            + "If false, only the resource is deleted."
+        "If true, deleting a Schema or KafkaConnector can delete its subject or connector on the server. If "
+            + "false, only the resource is deleted. A subject is soft-deleted, and only if the schema was registered "
+            + "in it. A connector is kept if it was only observed or never matched its manifest."
     )]
     public bool AllowDeletion { get; init; }
 

@@ -84,7 +84,11 @@ public sealed record HttpExposure
     [MaxLength(253), Description("Host name that clients connect to. Required for ingress.")]
     public string? Host { get; init; }
 
-    [MaxLength(253), Description("Load balancer class or ingress class.")]
+    [MaxLength(253)]
+    [Description(
+        "Load balancer class or ingress class. To change the class of a load balancer, remove spec.expose in "
+            + "one commit and add it again in the next."
+    )]
     public string? Class { get; init; }
 
     [MaxLength(64), Description("CIDR ranges from which the load balancer accepts connections, such as 10.0.0.0/8.")]

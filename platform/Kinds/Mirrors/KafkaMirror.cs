@@ -39,7 +39,11 @@ public sealed record KafkaMirrorSpec
     [Description("The KafkaConnect whose workers run MirrorMaker. Its KafkaCluster is the target. Immutable.")]
     public ObjectRef ConnectRef { get; init; } = new();
 
-    [Required, Description("The cluster to copy from. The mirror never writes to it. Immutable.")]
+    [Required]
+    [Description(
+        "The cluster to copy from. The mirror never writes to it. GitOpsKafka checks the ID of an external "
+            + "cluster, but MirrorMaker does not check it again when it reconnects. Immutable."
+    )]
     public LocalClusterRef SourceRef { get; init; } = new();
 
     [Description(
@@ -55,14 +59,25 @@ public sealed record KafkaMirrorSpec
     )]
     public string? SourceAlias { get; init; }
 
-    [Required, Description("The topics to copy. The include list must not be empty. Internal topics are never copied.")]
+    [Required]
+    [Description(
+        "The topics to copy. The include list must not be empty. Internal topics are never copied. To copy "
+            + "`_schemas`, `_confluent*`, `_redpanda*` or `gitopskafka.changes`, include exactly that entry. Workers "
+            + "with Kafka 3.9 skip names that end in .internal or -internal, and always copy the topic heartbeats."
+    )]
     public NameSelection Topics { get; init; } = new();
 
-    [Description("The consumer groups whose offsets are translated and set in the target. Defaults to all groups.")]
+    [Description(
+        "The consumer groups whose offsets are translated and set in the target. Defaults to all groups. "
+            + "MirrorMaker cannot copy a group whose ID contains a comma."
+    )]
     public NameSelection Groups { get; init; } = new();
 
     [DefaultValue(MirrorNaming.Identity)]
-    [Description("Identity keeps the topic names. Prefixed adds the source alias, as in legacy.orders. Immutable.")]
+    [Description(
+        "Identity keeps the topic names. Prefixed adds the source alias, as in legacy.orders. A topic whose name "
+            + "ends in heartbeats always gets the prefix. Immutable."
+    )]
     public MirrorNaming Naming { get; init; }
 
     [Range(1, 100)]
@@ -79,7 +94,12 @@ public sealed record KafkaMirrorSpec
     [Description("Desired state: running, paused (tasks are suspended) or stopped (tasks are shut down).")]
     public ConnectorState State { get; init; }
 
-    [MaxLength(64), Description("MirrorMaker's intervals and client tuning. Rule MR-04 lists the supported keys.")]
+    [MaxLength(64)]
+    [Description(
+        "MirrorMaker's intervals and client tuning. Rule MR-04 lists the supported keys. By default, topics and "
+            + "groups are refreshed every 60 seconds, group offsets are synced every 10 seconds, and records are "
+            + "compressed with lz4."
+    )]
     public IReadOnlyDictionary<string, ConfigValue> Config { get; init; } = new Dictionary<string, ConfigValue>();
 
     [DefaultValue(false), Description("If true, the mirror cannot be deleted.")]

@@ -26,7 +26,11 @@ public sealed record KafkaMirrorStatus : ResourceStatus
     [Description("Why the generated Secret cannot be updated. The connectors keep their previous settings.")]
     public string? ConnectionError { get; init; }
 
-    [Description("Number of offsets in the source that have not been copied yet. Absent while it is unknown.")]
+    [Description(
+        "Number of offsets in the source that have not been copied yet. Absent while it is unknown. It is "
+            + "updated every 5 seconds, and includes new partitions within a minute. Transaction markers and aborted "
+            + "records count only while a partition receives records."
+    )]
     public long? Lag { get; init; }
 
     [Description("Sum of the source offsets up to which all partitions have been copied.")]
@@ -41,10 +45,17 @@ public sealed record KafkaMirrorStatus : ResourceStatus
     [Description("Number of gaps that have not been accepted. Absent if there are none.")]
     public int? GapCount { get; init; }
 
-    [Description("Up to 100 ranges of source offsets that were not copied, or may not have been copied.")]
+    [Description(
+        "Up to 100 ranges of source offsets that were not copied, or may not have been copied. Records that were "
+            + "removed before the mirror started are no gap. A single record that is removed before the first check is "
+            + "missed, because it looks like a transaction marker."
+    )]
     public IReadOnlyList<MirrorGap> Gaps { get; init; } = [];
 
-    [Description("The value of the annotation gitopskafka.io/accept-gaps that accepts all current gaps.")]
+    [Description(
+        "The value of the annotation gitopskafka.io/accept-gaps that accepts all current gaps. It changes "
+            + "whenever a gap appears or grows."
+    )]
     public string? GapsId { get; init; }
 
     [Description("The 20 topics with the highest lag.")]
@@ -84,10 +95,16 @@ public sealed record MirrorConnection
     [Description("The storage topics of the KafkaConnect, which are never copied.")]
     public IReadOnlyList<string> StorageTopics { get; init; } = [];
 
-    [Description("Version of the connector defaults with which the mirror was created. Absent for version 1.")]
+    [Description(
+        "Version of the connector defaults with which the mirror was created. Absent for version 1. With that "
+            + "version, set producer.override.compression.type and use.defaults.from yourself."
+    )]
     public int? DefaultsVersion { get; init; }
 
-    [Description("Whether new topics get the source's default values, unless spec.config sets use.defaults.from.")]
+    [Description(
+        "Whether new topics get the source's default values, unless spec.config sets use.defaults.from. It is "
+            + "false if the target's spec.config had its own default for a copied setting when the mirror was created."
+    )]
     public bool? CopiesTopicDefaults { get; init; }
 }
 
@@ -108,7 +125,11 @@ public sealed record MirroredGroup
     [Description("Whether the target has an offset that skips no record for every partition that the group has read.")]
     public bool Synced { get; init; }
 
-    [Description("GroupAheadInTarget or GroupTypeUnsupported, if that is why the group is not synced.")]
+    [Description(
+        "GroupAheadInTarget or GroupTypeUnsupported, if that is why the group is not synced. In a transactional "
+            + "or compacted topic, a lagging group is GroupAheadInTarget until its records are counted. A rewind can "
+            + "stay hidden until the lag is 0, or if the target has additional records."
+    )]
     public string? Reason { get; init; }
 
     [Description("Estimated number of records that the group would read again if it moved to the target now.")]

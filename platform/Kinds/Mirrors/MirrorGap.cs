@@ -19,7 +19,10 @@ public sealed record MirrorGap
     public long LastOffset { get; init; }
 
     [Required]
-    [Description("Skipped if the range was not copied. With any other reason, the target may have its records.")]
+    [Description(
+        "Skipped if the range was not copied. With any other reason, the target may have its records. Skipped "
+            + "and TopicRecreated make the condition CaughtUp false, and the others make it unknown."
+    )]
     public MirrorGapReason Reason { get; init; }
 
     [Required, Description("Time when the gap was detected.")]

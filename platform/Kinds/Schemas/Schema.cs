@@ -64,7 +64,8 @@ public sealed record SchemaSpec
     [MinLength(1), MaxLength(1024)]
     [Description(
         "Path to an .avsc, .proto or .json file that contains the schema, relative to the manifest, or to the "
-            + "repository root if it starts with /. Supported only for manifests in Git."
+            + "repository root if it starts with /. Supported only for manifests in Git. The extension does not set "
+            + "spec.type. A byte order mark is removed, and line endings become LF."
     )]
     public string? SchemaFile { get; init; }
 

@@ -32,22 +32,32 @@ public sealed record CommitStatusSpec
 
     [Required]
     [Description(
-        "Secret with the API token in the key token, and optionally the CA certificates of the API in ca.crt."
+        "Secret with the API token in the key token, and optionally the CA certificates of the API in ca.crt. "
+            + "It is read for every request. Without ca.crt, spec.trustedCertificates applies to an API on the host "
+            + "of the repository."
     )]
     public ObjectRef SecretRef { get; init; } = new();
 
     [MaxLength(2048), RegularExpression(ApiUrlPattern, ErrorMessage = ApiUrlHint)]
     [Description(
-        "Base URL of the API, such as https://git.example.com/api/v4. By default, it is derived from spec.url."
+        "Base URL of the API, such as https://git.example.com/api/v4. By default, it is derived from spec.url. "
+            + "Set it if SSH has its own host name, if GitLab is installed under a path, or if the repository has an "
+            + "http:// or git:// URL."
     )]
     public string? ApiUrl { get; init; }
 
     [MaxLength(MaxTextLength), RegularExpression(ContextPattern, ErrorMessage = ContextHint)]
-    [Description("Name of the status. Defaults to gitopskafka/NAMESPACE/NAME.")]
+    [Description(
+        "Name of the status. Defaults to gitopskafka/NAMESPACE/NAME. If several Kubernetes clusters track one "
+            + "repository, give each its own name."
+    )]
     public string? Context { get; init; }
 
     [MaxLength(MaxTextLength), RegularExpression(TargetUrlPattern, ErrorMessage = TargetUrlHint)]
-    [Description("Link of the status. It can contain {commit}, {branch}, {namespace} and {source}.")]
+    [Description(
+        "Link of the status. It can contain {commit}, {branch}, {namespace} and {source}. It replaces the link "
+            + "to the console."
+    )]
     public string? TargetUrl { get; init; }
 }
 

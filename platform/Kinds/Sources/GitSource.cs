@@ -27,8 +27,9 @@ public sealed record GitSourceSpec
     )]
     [Description(
         "The clone URL of the repository, for example https://git.example.com/platform.git, "
-            + "ssh://git@git.example.com/platform.git or git@git.example.com:team/platform.git. "
-            + "It must not contain a password or token."
+            + "ssh://git@git.example.com/platform.git or git@git.example.com:team/platform.git. It must not contain a "
+            + "password or token. A user name in an HTTPS URL needs separate credentials, except for Azure DevOps and "
+            + "Bitbucket. Repositories with SHA-256 object names are not supported."
     )]
     public string Url { get; init; } = "";
 
@@ -59,7 +60,8 @@ public sealed record GitSourceSpec
 
     [Description(
         "Secret with the Git credentials: username and password, or token, for HTTPS; ssh-privatekey and "
-            + "known_hosts for SSH. Omit it for a public HTTPS repository."
+            + "known_hosts for SSH. Omit it for a public HTTPS repository. For a Bitbucket Cloud token, the "
+            + "reconciler chooses the required user name."
     )]
     public ObjectRef? Credentials { get; init; }
 
@@ -67,8 +69,10 @@ public sealed record GitSourceSpec
     public SecretValue? TrustedCertificates { get; init; }
 
     [Description(
-        "Trusted signing keys, as an ssh-keygen allowed signers file or as ASCII-armored OpenPGP public keys. "
-            + "A commit that is not signed by one of these keys is rejected. If omitted, signatures are not verified."
+        "Trusted signing keys, as an ssh-keygen allowed signers file or as ASCII-armored OpenPGP public keys. A "
+            + "commit that is not signed by one of these keys is rejected. If omitted, signatures are not verified. "
+            + "Ed25519, ECDSA, RSA and FIDO keys and certificates are supported, but DSA keys and SHA-1 signatures "
+            + "are not."
     )]
     public SecretValue? Signers { get; init; }
 

@@ -18,7 +18,11 @@ public sealed record UserAuthentication
     )]
     public ListenerAuthenticationType Type { get; init; }
 
-    [Description("Password for scram-sha-512. If omitted, the operator generates a password.")]
+    [Description(
+        "Password for scram-sha-512. If omitted, the operator generates a password. The Secret is read only "
+            + "when the KafkaUser changes or is rotated. If you remove this field, the user keeps the password until "
+            + "the next rotation."
+    )]
     public SecretValue? Password { get; init; }
 
     [Range(4096, 16_384)]
@@ -27,8 +31,8 @@ public sealed record UserAuthentication
 
     [Range(1, 3650)]
     [Description(
-        "Validity period of the mtls certificate in days. Must be set together with renewalDays. "
-            + "Defaults to the validity period of the cluster's other certificates."
+        "Validity period of the mtls certificate in days. Must be set together with renewalDays. Defaults to "
+            + "the validity period of the cluster's other certificates. A new value applies to the next certificate."
     )]
     public int? ValidityDays { get; init; }
 
@@ -40,8 +44,10 @@ public sealed record UserAuthentication
     public int? RenewalDays { get; init; }
 
     [Description(
-        "Enables graceful rotation: a new credential gets another name in Kafka, and the previous credential keeps "
-            + "working for a grace period. If omitted, a rotation replaces a password immediately."
+        "Enables graceful rotation: a new credential gets another name in Kafka, and the previous credential "
+            + "keeps working for a grace period. If omitted, a rotation replaces a password immediately. The user "
+            + "reserves its name with the suffix _alt, and with an underscore and eight hexadecimal digits. Removing "
+            + "this field can cause one more rotation, back to the user's own name."
     )]
     public CredentialRotation? Rotation { get; init; }
 }

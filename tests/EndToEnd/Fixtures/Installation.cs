@@ -122,7 +122,7 @@ internal sealed class Installation(
 
     private Task WriteAsync(string file, string text) => File.WriteAllTextAsync(Path.Combine(Overlay, file), text);
 
-    /// <summary>Returns the kustomization from docs/install-kustomize.md, with generators for the Secrets.</summary>
+    /// <summary>Returns the kustomization from docs/install.md, with generators for the Secrets.</summary>
     private string Kustomization() =>
         $$"""
             apiVersion: kustomize.config.k8s.io/v1beta1

@@ -4,7 +4,7 @@ namespace GitOpsKafka.Tests.Integration.Fixtures;
 
 /// <summary>
 /// The Kustomize overlay that installs the product with the CEL validation for newer API servers, as described in
-/// docs/install-kustomize.md.
+/// docs/install.md#validation-with-cel.
 /// </summary>
 internal static class CelOverlay
 {

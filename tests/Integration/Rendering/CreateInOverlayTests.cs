@@ -13,7 +13,7 @@ public sealed class CreateInOverlayTests : IDisposable
         var dependencies = TestDependencies.Current;
         Skip.If(dependencies.RenderToolsSkipReason is not null, dependencies.RenderToolsSkipReason);
         _repository = new SampleRepository(dependencies.RenderToolPath);
-        _repository.Write("platform/cluster.yaml", CodeBlock.Read("docs/guides/policies.md")[0].Text);
+        _repository.Write("platform/cluster.yaml", CodeBlock.Read("docs/guides/tenants.md")[0].Text);
         _repository.Write("base/kustomization.yaml", "resources: [orders.yaml]\n");
         _repository.Write(
             "base/orders.yaml",

@@ -16,7 +16,7 @@ public sealed class SelfServiceGuideTests(OldServerPlatform platform, ITestOutpu
     private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(3);
 
     private static string GuideCommands =>
-        CodeBlock.Read("docs/guides/self-service.md").First(block => block.Heading == "Create a topic and a user").Text;
+        CodeBlock.Read("docs/guides/tenants.md").First(block => block.Heading == "Create a topic and a user").Text;
 
     [SkippableFact]
     public Task Java_dotnet_and_kcat_produce_and_consume_with_the_Connect_card() =>

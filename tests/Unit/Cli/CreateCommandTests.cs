@@ -304,7 +304,7 @@ public sealed class CreateCommandTests : IDisposable
     public async Task Commands_of_the_manual_satisfy_the_policy_of_the_manual(bool isExternal)
     {
         UseClusterOfTheManual(isExternal);
-        var script = FirstBlockOf("self-service.md").Replace("\\\n", "", StringComparison.Ordinal);
+        var script = FirstBlockOf("tenants.md", "sh").Replace("\\\n", "", StringComparison.Ordinal);
 
         foreach (var line in script.Split('\n', StringSplitOptions.RemoveEmptyEntries))
         {
@@ -328,8 +328,8 @@ public sealed class CreateCommandTests : IDisposable
         Assert.Contains($"spec.config[{key}]: ", denial, StringComparison.Ordinal);
     }
 
-    private static string FirstBlockOf(string guide) =>
-        CodeBlock.InManual().First(block => block.Page == $"docs/guides/{guide}").Text;
+    private static string FirstBlockOf(string guide, string language) =>
+        CodeBlock.InManual().First(block => block.Page == $"docs/guides/{guide}" && block.Language == language).Text;
 
     private void UseClusterOfTheManual(bool isExternal)
     {
@@ -341,7 +341,7 @@ public sealed class CreateCommandTests : IDisposable
               connection: {bootstrapServers: "kafka.example.com:9092"}
 
             """;
-        var cluster = FirstBlockOf("policies.md");
+        var cluster = FirstBlockOf("tenants.md", "yaml");
         var grants = cluster[cluster.IndexOf("  tenants:", StringComparison.Ordinal)..];
         _cli.Write("platform/cluster.yaml", isExternal ? External + grants : cluster);
     }

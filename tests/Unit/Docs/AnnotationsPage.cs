@@ -34,40 +34,43 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/clients-ca-secret",
             "KafkaCluster",
-            "The name of the Secret with a user-provided [clients CA](../guides/tls.md).",
+            "The name of the Secret with a user-provided [clients CA](../guides/listeners.md#tls-certificates).",
         ],
         [
             "gitopskafka.io/cluster-ca-secret",
             "KafkaCluster",
-            "The name of the Secret with a user-provided [cluster CA](../guides/tls.md).",
+            "The name of the Secret with a user-provided [cluster CA](../guides/listeners.md#tls-certificates).",
         ],
         [
             "gitopskafka.io/delete-at",
             "KafkaTopic, Schema, KafkaConnector, KafkaMirror",
-            "The end of a [deletion delay](../guides/topics.md#deletion-delay), which the worker sets. To change it,"
-                + " set another RFC 3339 time or `now`. It has no effect outside a delay, or in a manifest in Git.",
+            "The end of a [deletion delay](../guides/deletion.md#deletion-delay), which the worker sets. To "
+                + "change it, set another RFC 3339 time or `now`. It has no effect outside a delay, or in a manifest "
+                + "in Git. An invalid time, or one before the removal, keeps the object until you correct it.",
         ],
         [
             "gitopskafka.io/finalize",
             "KafkaCluster",
-            "The version whose [upgrade](../guides/upgrades.md) may be finalized if `spec.upgrade.finalize`"
-                + " is `Manual`.",
+            "The version whose [upgrade](../guides/upgrades.md) may be finalized if `spec.upgrade.finalize` is "
+                + "`Manual`. During a [migration](../guides/zookeeper.md#migrate-to-kraft) to KRaft, `kraft` approves "
+                + "the finalization, and `zookeeper` forces a rollback without the controllers.",
         ],
         [
             "gitopskafka.io/hold",
             "KafkaCluster",
-            "A comma-separated list of pods that a [rolling restart](../guides/rolling-restarts.md) must "
+            "A comma-separated list of pods that a [rolling restart](../guides/upgrades.md#rolling-restarts) must "
                 + "not restart.",
         ],
         [
             "gitopskafka.io/paused",
             "KafkaCluster",
-            "`true` pauses all [rolling restarts](../guides/rolling-restarts.md) of the cluster.",
+            "`true` pauses all [rolling restarts](../guides/upgrades.md#rolling-restarts) of the cluster. "
+                + "`false` resumes them.",
         ],
         [
             "gitopskafka.io/rebalance",
             "KafkaCluster",
-            "Requests one [rebalance](../guides/rebalancing.md): `all`, `drain=3` or `fill=4,5`. "
+            "Requests one [rebalance](../guides/scaling.md#rebalance-partitions): `all`, `drain=3` or `fill=4,5`. "
                 + "GitOpsKafka removes the annotation when the replicas have moved.",
         ],
         [
@@ -95,21 +98,21 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/rotate-ca",
             "KafkaCluster, CA Secret of the webhook",
-            "Each new value [rotates a CA](../guides/tls.md#rotate-a-ca) once. On a KafkaCluster, the value "
+            "Each new value [rotates a CA](../guides/listeners.md#rotate-a-ca) once. On a KafkaCluster, the value "
                 + "is `cluster`, `clients` or both, separated by a comma. To rotate again, add a suffix, such as "
                 + "`cluster:2027-01`.",
         ],
         [
             "gitopskafka.io/acknowledge-data-loss",
             "Resource",
-            "Each new value [acknowledges](../guides/policies.md#guard-against-data-loss) one change with the risk "
+            "Each new value [acknowledges](../guides/deletion.md#guard-against-data-loss) one change with the risk "
                 + "data loss. The value `delete` allows a deletion with kubectl.",
         ],
         [
             "gitopskafka.io/delete",
             "Manifest in Git",
             "With the value `acknowledge-data-loss`, the manifest counts as removed, and its "
-                + "[deletion](../guides/policies.md#guard-against-data-loss) is acknowledged.",
+                + "[deletion](../guides/deletion.md#guard-against-data-loss) is acknowledged.",
         ],
         [
             "gitopskafka.io/suspend",
@@ -138,7 +141,9 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/unused",
             "PVC",
-            "You set it to `true` on a new PVC that [could never be mounted](../guides/storage.md#replace-add-or-remove-a-volume).",
+            "You set it to `true` on a new PVC that [could never be "
+                + "mounted](../guides/storage.md#replace-add-or-remove-a-volume). A commit that uses the volume's ID "
+                + "again is blocked until you remove the annotation.",
         ],
         [
             "gitopskafka.io/grown-offline",
@@ -284,7 +289,9 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/sequence",
             "Resource",
-            "The sequence number of the last applied commit. Workers drop older requests.",
+            "The sequence number of the last applied commit. Workers drop older requests. The number counts "
+                + "commits, or is the time of the fetch in Unix milliseconds if the history is shallow. It never "
+                + "decreases.",
         ],
         [
             "gitopskafka.io/taken-from",
@@ -333,7 +340,7 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/teardown",
             "KafkaCluster, KafkaUser, KafkaConnector, KafkaMirror, KafkaRestore, KafkaTopic with `deletionPolicy: Delete`",
-            "Delays the deletion until the nodes have [shut down in order](../guides/deleting-clusters.md),"
+            "Delays the deletion until the nodes have [shut down in order](../guides/deletion.md#delete-a-cluster),"
                 + " until the topic, user or connector has been removed from Kafka, or until a restore has removed its ACLs.",
         ],
     ];
@@ -422,7 +429,7 @@ internal static class AnnotationsPage
         page.Add("## Annotations that GitOpsKafka sets");
         page.Add(
             "Do not edit these annotations or copy them to your manifests. On resources, the webhook accepts them "
-                + "[only from workers and administrators](../guides/policies.md#who-is-trusted)."
+                + "[only from workers and administrators](../guides/tenants.md#who-is-trusted)."
         );
         page.AddTable(["Annotation", "Object", "Description"], Records.Select(Row));
         page.Add("## Labels");

@@ -70,7 +70,8 @@ internal static class BackupReasonRows
         ],
         [
             "GapsDetected",
-            "Kafka deleted records before the backup copied them.",
+            "Kafka deleted records before the backup copied them. Records that Kafka deletes before the first "
+                + "copy of their partition are not reported.",
             "Raise the retention of the topics, shorten the interval or add shards.",
         ],
         [
@@ -149,7 +150,8 @@ internal static class BackupReasonRows
         ],
         [
             "RestoreIncomplete",
-            "The restore has completed without the records in `status.missing`, because the backup lacks them.",
+            "The restore has completed without the records in `status.missing`, because the backup lacks them. "
+                + "A range without an end means that a newer checkpoint is lost.",
             "Delete the resource to accept the loss, or repair the backup and restore those topics again.",
         ],
         [
@@ -215,7 +217,12 @@ internal static class BackupReasonRows
             "Kubernetes rejected the last change of a KafkaBackup or KafkaRestore, so the previous spec is still active.",
             "Correct the field that the message names, or revert the commit.",
         ],
-        ["WaitingForCheckpoint", "The deletion of a topic waits for a final checkpoint of its backup.", "None."],
+        [
+            "WaitingForCheckpoint",
+            "The deletion of a topic waits for a final checkpoint of its backup. An open transaction or an "
+                + "unrepaired defect in that topic delays it.",
+            "None.",
+        ],
         [
             "WaitingForRestore",
             "The resource [waits for a KafkaRestore](../guides/restore.md#what-waits-for-a-restore).",

@@ -15,7 +15,7 @@ internal static class CliPage
         var page = new MarkdownPage("CLI reference", nameof(CliPage));
         page.Add(
             "This page lists every command and flag of `gitopskafka`. For an introduction, see\n"
-                + "[Use the command line](../guides/command-line.md)."
+                + "[Use the command line](../try-it.md#use-the-command-line)."
         );
         foreach (var command in commands)
             AddCommand(page, command);

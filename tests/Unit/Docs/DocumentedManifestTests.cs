@@ -22,14 +22,12 @@ public sealed class DocumentedManifestTests
     private static readonly Dictionary<string, string[]> FragmentKinds = new(StringComparer.Ordinal)
     {
         ["docs/guides/backup.md"] = ["KafkaBackup"],
-        ["docs/guides/git-access.md"] = ["GitSource"],
-        ["docs/guides/groups.md"] = ["KafkaGroup"],
+        ["docs/guides/ci-checks.md"] = ["KafkaCluster", "GitSource"],
+        ["docs/guides/git-sources.md"] = ["GitSource"],
         ["docs/guides/kafka-connect.md"] = ["KafkaConnect", "KafkaConnector"],
         ["docs/guides/mirroring.md"] = ["KafkaMirror"],
-        ["docs/guides/policies.md"] = ["KafkaCluster", "KafkaTopic"],
-        ["docs/guides/rest-proxy.md"] = ["RestProxy"],
         ["docs/guides/schemas.md"] = ["SchemaRegistry"],
-        ["docs/guides/topics.md"] = ["KafkaTopic", "KafkaCluster"],
+        ["docs/guides/topics.md"] = ["KafkaGroup"],
         ["docs/guides/users.md"] = ["KafkaUser", "KafkaCluster"],
     };
 

@@ -90,10 +90,12 @@ internal static class EventsPage
         page.Add("## Events");
         foreach (var (name, type) in EventTypes.ByName.OrderBy(entry => entry.Key, StringComparer.Ordinal))
         {
-            page.Add($"### {string.Join('.', name.Split('.')[2..^1])}");
+            var shortName = string.Join('.', name.Split('.')[2..^1]);
+            page.Add($"### {shortName}");
             page.Add($"Type: `{name}`");
             page.Add(Docs.Summary(type));
             AddFields(page, type, objects);
+            AddNotes(page, shortName);
         }
 
         // An object can contain further objects, so the set grows during the loop.
@@ -104,9 +106,16 @@ internal static class EventsPage
             written.Add(next);
             page.Add($"### {Objects[next.Name]}");
             AddFields(page, next, objects);
+            AddNotes(page, Objects[next.Name]);
         }
 
         return page.ToString();
+    }
+
+    private static void AddNotes(MarkdownPage page, string heading)
+    {
+        if (EventNotes.ByHeading.TryGetValue(heading, out var notes))
+            page.Add(notes);
     }
 
     private static void AddFields(MarkdownPage page, Type type, HashSet<Type> objects)

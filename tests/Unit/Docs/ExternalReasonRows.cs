@@ -12,7 +12,7 @@ internal static class ExternalReasonRows
         ],
         [
             "AuthenticationFailed",
-            "The server rejected the password, the token or the client certificate.",
+            "The server rejected the password, the token or the client certificate. This includes HTTP 401.",
             "Correct the Secret. GitOpsKafka reads it again without a restart.",
         ],
         [
@@ -65,7 +65,8 @@ internal static class ExternalReasonRows
         ["Observed", "The mode is `Observe`. The condition `Blocked` reports any drift.", "None."],
         [
             "ParentChangePending",
-            "The same commit changes `mode`, `ownership` or `allowDeletion` of the cluster, which is applied first.",
+            "The same commit changes `mode`, `ownership` or `allowDeletion` of the cluster, which is applied "
+                + "first. The same applies to the URL of a registry or Connect cluster.",
             "None.",
         ],
         [
@@ -76,7 +77,8 @@ internal static class ExternalReasonRows
         ],
         [
             "PermissionDenied",
-            "The principal of GitOpsKafka lacks a permission. The message names the operation.",
+            "The principal of GitOpsKafka lacks a permission. The message names the operation. This includes "
+                + "HTTP 403.",
             "Grant the [permission](../guides/external-clusters.md#permissions). The change is retried within 5 minutes.",
         ],
         [

@@ -18,7 +18,7 @@ internal sealed partial class MarkdownPage(string title, string generator)
     public static string FromPlainText(string text)
     {
         var escaped = Markup().Replace(text, @"\$0");
-        return PagePaths().Replace(Flags().Replace(escaped, "`$0`"), "[${page}](../${page})");
+        return PagePaths().Replace(Flags().Replace(escaped, "`$0`"), "[${page}](../${page}${anchor})");
     }
 
     public void Add(string block) => _blocks.Add(block);
@@ -53,6 +53,6 @@ internal sealed partial class MarkdownPage(string title, string generator)
     [GeneratedRegex(@"(?<![\w`-])--[a-z][a-z-]*(=\w+)?", RegexOptions.ExplicitCapture)]
     private static partial Regex Flags();
 
-    [GeneratedRegex(@"docs/(?<page>[\w/-]+\.md)", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(@"docs/(?<page>[\w/-]+\.md)(?<anchor>#[\w-]+)?", RegexOptions.ExplicitCapture)]
     private static partial Regex PagePaths();
 }

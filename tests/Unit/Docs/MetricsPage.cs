@@ -103,26 +103,35 @@ internal static class MetricsPage
     public static string Generate(ProcessInventory inventory)
     {
         Assert.Empty(Labels.Keys.Except(inventory.Instruments.Select(ShortName)));
+        Assert.Empty(MetricNotes.ByHeading.Keys.Except(Headings.Values));
         var page = new MarkdownPage("Metrics", nameof(MetricsPage));
         page.Add(
             """
             Each process serves its metrics at `/metrics`. [Monitoring](../guides/monitoring.md) explains how to scrape
             them and which alerts to load. A histogram has the series `_bucket`, `_sum` and `_count`. A counter may be
             absent until its first increment.
+
+            The webhook and the console serve `/metrics`, `/healthz` and `/readyz` on port 8081, which is named
+            `health`. The other processes use port 8080, which is named `http`.
             """
         );
         foreach (var group in inventory.Instruments.GroupBy(instrument => Headings[instrument.Name.Split('.')[1]]))
         {
             page.Add($"## {group.Key}");
             page.AddTable(["Metric", "Type", "Unit", "Labels", "Description"], group.Select(Row));
+            if (MetricNotes.ByHeading.TryGetValue(group.Key, out var notes))
+                page.Add(notes);
         }
 
         page.Add("## Consumer lag (worker)");
-        page.Add("[Consumer lag](../guides/consumer-lag.md) explains these gauges and their limit.");
+        page.Add("[Consumer lag](../guides/monitoring.md#consumer-lag) explains how to configure these gauges.");
         page.AddTable(
             ["Metric", "Labels", "Description"],
             LagGauges.All.Select(gauge => new[] { Code(gauge.Name), Code(gauge.Labels), gauge.Help })
         );
+        page.Add(MetricNotes.ConsumerLag);
+        page.Add("## Traces");
+        page.Add(MetricNotes.Traces);
         return page.ToString();
     }
 

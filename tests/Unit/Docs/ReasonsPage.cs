@@ -45,7 +45,7 @@ internal static class ReasonsPage
         [
             "AuthorityNotFound",
             "The certificate of a KafkaUser cannot be issued, because the cluster has no usable clients CA.",
-            "Wait for the cluster, or see [TLS certificates](../guides/tls.md).",
+            "Wait for the cluster, or see [TLS certificates](../guides/listeners.md#tls-certificates).",
         ],
         [
             "CredentialNotPropagated",
@@ -75,7 +75,9 @@ internal static class ReasonsPage
         ],
         [
             "ConfigurationPending",
-            "A change of the dynamic configuration or of a registry's compatibility level timed out before the running servers confirmed it.",
+            "A change of the dynamic configuration or of a registry's compatibility level timed out before the "
+                + "running servers confirmed it. If another change replaces the waiting one, the retry counts as "
+                + "drift, so it is not applied while drift is only reported.",
             "Check that the worker can connect to the brokers or the registry. GitOpsKafka retries the change.",
         ],
         [
@@ -92,7 +94,8 @@ internal static class ReasonsPage
         ],
         [
             "NoTasks",
-            "The connector has been running for a minute without tasks, so it copies no records.",
+            "The connector has been running for a minute without tasks, so it copies no records. MirrorMaker's "
+                + "connectors are exempt.",
             "Search the log of the Connect workers for `Failed to reconfigure connector's tasks`, and check that the "
                 + "connector selects any tables or files.",
         ],
@@ -186,7 +189,9 @@ internal static class ReasonsPage
         ],
         [
             "RefusedByKafka",
-            "Kafka or Kafka Connect rejected the request. The message contains the error.",
+            "Kafka or Kafka Connect rejected the request. The message contains the error. The rejected deletion "
+                + "of a user is retried every minute, and that of a topic whose resource is already deleted every 5 "
+                + "minutes. A connector is retried after the next rolling restart of its KafkaConnect.",
             "Correct the manifest and commit.",
         ],
         [
@@ -199,7 +204,8 @@ internal static class ReasonsPage
         [
             "RegistryUnreachable",
             "A request to the registry failed with a temporary error, a referenced schema is not registered "
-                + "yet, or the admin user cannot access the subject.",
+                + "yet, or the admin user cannot access the subject. After two failed checks of a registry, `Ready` "
+                + "of its Schemas is `Unknown`.",
             "Follow the message. Check the pods of the registry, the referenced Schema or the permissions of "
                 + "the admin user.",
         ],
@@ -227,7 +233,9 @@ internal static class ReasonsPage
         ],
         [
             "Unreadable",
-            "The live resource does not match the schema of its kind. This can also block a change.",
+            "The live resource does not match the schema of its kind. This can also block a change. It was "
+                + "written while the webhook was bypassed, or before the schema became stricter. Its pods keep "
+                + "running.",
             "Apply a valid manifest.",
         ],
     ];
@@ -250,23 +258,23 @@ internal static class ReasonsPage
             "The remaining brokers are too few, or have too little free disk space, for the replicas of the "
                 + "drained brokers.",
             "Keep more brokers, expand the volumes of the remaining brokers, or lower the replication factor "
-                + "of the topics in the message. See [Scaling](../guides/scaling.md).",
+                + "of the topics in the message. See [Scaling](../guides/scaling.md#add-or-remove-brokers).",
         ],
         [
             "DeclaredTwice",
             "An older resource manages the same topic, user, subject or connector on the same server.",
             "If the message names a connection, fix it. Remove a manifest only if Git has both, "
                 + "because removing the only one deletes the topic or other object on the server. "
-                + "See [Duplicates](../guides/retries.md#duplicates).",
+                + "See [Duplicates](../guides/operations.md#duplicates).",
         ],
         [
             "DelayedDeletionPending",
-            "The change follows the [delayed deletion](../guides/topics.md#deletion-delay) of another resource.",
+            "The change follows the [delayed deletion](../guides/deletion.md#deletion-delay) of another resource.",
             "Wait, or end the delay of that resource.",
         ],
         [
             "DeletionDelayed",
-            "Git lacks the resource, and its [deletion delay](../guides/topics.md#deletion-delay) is running.",
+            "Git lacks the resource, and its [deletion delay](../guides/deletion.md#deletion-delay) is running.",
             "To keep the data, restore the manifest before the time in the message.",
         ],
         [
@@ -283,12 +291,14 @@ internal static class ReasonsPage
         ],
         [
             "DriftReportOnly",
-            "The resource has [drifted](../guides/drift.md), and drift is only reported.",
+            "The resource has [drifted](../guides/kubectl.md#drift-detection), and drift is only reported.",
             "Commit the change, or revert it in the cluster.",
         ],
         [
             "EventClusterRequirement",
-            "The change would make the [event cluster](../guides/event-cluster.md) unusable or unprotected.",
+            "The change would make the [event cluster](../guides/production.md#event-cluster) unusable or "
+                + "unprotected. Its resources must keep deletion protection, the listener `events` with mTLS, "
+                + "authorization, retained volumes, unlimited retention, and the default Secret names and ACLs.",
             "Set the fields that the message names.",
         ],
         [
@@ -301,7 +311,7 @@ internal static class ReasonsPage
             "All nodes run the new Kafka version, but `spec.upgrade.finalize` is `Manual`, so the metadata "
                 + "version is not raised yet.",
             "Set the annotation `gitopskafka.io/finalize` to the new version. See [Kafka "
-                + "upgrades](../guides/upgrades.md).",
+                + "upgrades](../guides/upgrades.md#delay-finalization).",
         ],
         [
             "HandoverPending",
@@ -355,7 +365,7 @@ internal static class ReasonsPage
         [
             "MigrationInProgress",
             "The change is not possible during a migration to KRaft.",
-            "Follow the message. See [ZooKeeper clusters](../guides/zookeeper.md).",
+            "Follow the message. See [ZooKeeper clusters](../guides/zookeeper.md#migrate-to-kraft).",
         ],
         [
             "NameChange",
@@ -406,8 +416,9 @@ internal static class ReasonsPage
         ],
         [
             "SourceUnread",
-            "The manifest may be in a source whose newest commit is unread or has errors.",
-            "Fix or delete [that " + "GitSource](../guides/git-sources.md#deletions-while-a-source-is-unreadable).",
+            "The manifest may be in a source whose newest commit is unread or has errors. This includes a "
+                + "GitSource that Git declares and that has not been read with its current spec.",
+            "Fix or delete [that " + "GitSource](../guides/deletion.md#pruning).",
         ],
         [
             "StaticQuorum",
@@ -418,12 +429,13 @@ internal static class ReasonsPage
             "StillWanted",
             "Another resource declares or may declare the same topic, user, subject or connector, and cannot take "
                 + "it over yet.",
-            "See [Renamed resources](../guides/retries.md#renamed-resources).",
+            "See [Renamed resources](../guides/operations.md#rename-or-move-a-resource).",
         ],
         [
             "StorageChange",
             "The commit changes a volume in a way that its existing PVCs cannot follow.",
-            "Give the volume a new `id`, or revert the change. See [Storage](../guides/storage.md).",
+            "Give the volume a new `id`, or revert the change. "
+                + "See [Storage](../guides/storage.md#replace-add-or-remove-a-volume).",
         ],
         [
             "TenantDeletionPending",
@@ -439,7 +451,8 @@ internal static class ReasonsPage
         [
             "UpgradeWaits",
             "A cluster in `spec.upgrade.after` is missing, has not completed its upgrade or is not healthy.",
-            "Wait, or check the cluster that the message names. See [Kafka " + "upgrades](../guides/upgrades.md).",
+            "Wait, or check the cluster that the message names. "
+                + "See [Kafka upgrades](../guides/upgrades.md#upgrade-several-clusters-in-waves).",
         ],
         [
             "VolumesCannotGrow",
@@ -449,13 +462,14 @@ internal static class ReasonsPage
         [
             "VolumesTooSmall",
             "The replicas of a removed volume do not fit on the other volumes of their broker.",
-            "Commit a larger size or another volume. See [Storage](../guides/storage.md).",
+            "Commit a larger size or another volume. "
+                + "See [Storage](../guides/storage.md#replace-add-or-remove-a-volume).",
         ],
         [
             "VoterChange",
             "The commit changes the number of ZooKeeper servers or combined nodes, or resizes a controller "
                 + "quorum from or to fewer than 3 voters.",
-            "Revert the change. See [Scaling](../guides/scaling.md).",
+            "Revert the change. See [Scaling](../guides/scaling.md#add-or-remove-controllers).",
         ],
     ];
 
@@ -464,7 +478,7 @@ internal static class ReasonsPage
         [
             "AuthenticationFailed",
             "The Git server denied access, or the credentials are missing or cannot be used.",
-            "Check the [credentials](../guides/git-access.md).",
+            "Check the [credentials](../guides/git-sources.md#add-a-repository).",
         ],
         [
             "BranchNotFound",
@@ -473,7 +487,8 @@ internal static class ReasonsPage
         ],
         [
             "CacheUnusable",
-            "The reconciler cannot use its local copy of the repository.",
+            "The reconciler cannot use its local copy of the repository. The copy must belong to the "
+                + "reconciler's user, except on a volume that gives every file one owner, such as EFS or Azure Files.",
             "Check the free space and permissions of `Git:CacheDirectory`.",
         ],
         [
@@ -636,14 +651,14 @@ internal static class ReasonsPage
             "QuorumSilent",
             "`QuorumHealthy=Unknown`",
             "The state of the quorum cannot be read.",
-            "If it persists, see [Controller recovery](../guides/controller-recovery.md).",
+            "If it persists, see [Controller recovery](../guides/node-maintenance.md#controller-recovery).",
         ],
         ["DiskSpaceLeft", "`DiskHealthy=True`", "Disk usage is below the threshold on all brokers.", "None."],
         [
             "DiskNearlyFull",
             "`DiskHealthy=False`",
             "The disk usage of a log directory has reached `HealthChecks:MaxDiskUsage`.",
-            "[Expand the volumes](../guides/storage.md).",
+            "[Expand the volumes](../guides/storage.md#expand-volumes).",
         ],
         [
             "LogDirOffline",
@@ -668,7 +683,7 @@ internal static class ReasonsPage
             "CertificateExpired",
             "`CertificatesHealthy=False`",
             "A certificate has expired.",
-            "Replace it. See [TLS certificates](../guides/tls.md).",
+            "Replace it. See [TLS certificates](../guides/listeners.md#tls-certificates).",
         ],
         [
             "CertificateExpires",
@@ -705,13 +720,15 @@ internal static class ReasonsPage
             "ErrorBudgetBurning",
             "`SlaHealthy=False`",
             "Too many canary probes fail or are slow.",
-            "Check the other health conditions and the last change. See [Service levels](../guides/sla.md).",
+            "Check the other health conditions and the last change. "
+                + "See [Service levels](../guides/monitoring.md#service-levels).",
         ],
         [
             "ErrorBudgetExhausted",
             "`SlaHealthy=False`",
             "An objective is missed for its window.",
-            "Postpone risky changes until the budget has recovered, or [change the objective](../guides/sla.md).",
+            "Postpone risky changes until the budget has recovered, or "
+                + "[change the objective](../guides/monitoring.md#service-levels).",
         ],
         [
             "RecordsLost",
@@ -743,7 +760,8 @@ internal static class ReasonsPage
     [
         [
             "AddressPending",
-            "A broker waits for the load balancer to assign its [external address](../guides/listeners.md).",
+            "A broker waits for the load balancer to assign its "
+                + "[external address](../guides/listeners.md#listener-types).",
             "If it persists, check the Service in the message.",
         ],
         [
@@ -793,7 +811,7 @@ internal static class ReasonsPage
         [
             "NodeHasNoRack",
             "A broker cannot start, because its Kubernetes node has no rack label.",
-            "Label the node, or remove `spec.rack`. See [Rack awareness](../guides/pods.md#rack-awareness).",
+            "Label the node, or remove `spec.rack`. See [Rack awareness](../guides/clusters.md#rack-awareness).",
         ],
         [
             "QuotasNotSet",
@@ -804,7 +822,7 @@ internal static class ReasonsPage
             "NoteLostKey",
             "The Secret with the key of a CA was deleted, so a rotation to a new CA begins.",
             "Restore the Secret from a backup. Otherwise, if the cluster CA was lost, configure clients to "
-                + "trust the new CA. See [TLS certificates](../guides/tls.md).",
+                + "trust the new CA. See [TLS certificates](../guides/listeners.md#tls-certificates).",
         ],
         [
             "ObjectsWritten",
@@ -814,7 +832,7 @@ internal static class ReasonsPage
         [
             "PrepareAuthority",
             "A CA rotation began. The new CA does not issue certificates yet.",
-            "See [Rotate a CA](../guides/tls.md#rotate-a-ca).",
+            "See [Rotate a CA](../guides/listeners.md#rotate-a-ca).",
         ],
         [
             "Progressing",
@@ -892,7 +910,7 @@ internal static class ReasonsPage
             """
             These reasons appear in the conditions `Ready`, `Reconciling`, `RetryPending` and `Stalled`, and in
             `change.failed`. If the Kubernetes API server rejects a write, the failure has the reason that the API server
-            returned, such as `Forbidden` or `Invalid`. See [Retries](../guides/retries.md#retries).
+            returned, such as `Forbidden` or `Invalid`. See [Retries](../guides/operations.md#retries).
             """
         );
         page.AddTable(header, Failures.Select(Row));
@@ -902,7 +920,9 @@ internal static class ReasonsPage
         page.Add("## External clusters");
         page.Add(
             "These reasons describe an [external cluster](../guides/external-clusters.md), an "
-                + "[external registry or Connect cluster](../guides/external-services.md), and the resources on them."
+                + "[external registry or Connect "
+                + "cluster](../guides/external-clusters.md#schema-registries-and-kafka-connect), "
+                + "and the resources on them."
         );
         page.AddTable(
             header,

@@ -14,7 +14,8 @@ internal static class RulesPage
             """
             A validation message ends with a rule id, such as `[KT-08]`. This page lists every id, grouped by prefix.
             `gitopskafka rules ID` prints the same information. Some warnings become errors with a
-            [validation profile](../guides/profiles.md), and some rules that report errors also report warnings.
+            [validation profile](../guides/ci-checks.md#profiles-and-exceptions), and some rules that report errors also
+            report warnings.
             """
         );
 

@@ -7,7 +7,8 @@ internal static class ServiceReasonRows
     [
         [
             "AddressNotAllowed",
-            "The host of the URL is link-local, or GitOpsKafka runs it for another namespace.",
+            "The host of the URL is link-local, or GitOpsKafka runs it for another namespace. The check does "
+                + "not apply to the CLI, to port forwarding, or to a host that an HTTPS proxy resolves.",
             "Use the exposed address of the server.",
         ],
         [

@@ -7,8 +7,9 @@ internal static class TeamReasonRows
     [
         [
             "DataLossNotAcknowledged",
-            "A policy requires that this change with the risk data loss is acknowledged.",
-            "Add the [line](../guides/policies.md#guard-against-data-loss) that the message or `gitopskafka plan` "
+            "A policy requires that this change with the risk data loss is acknowledged. A change from another "
+                + "repository stays blocked after the guard is removed, until its author acknowledges or reverts it.",
+            "Add the [line](../guides/deletion.md#guard-against-data-loss) that the message or `gitopskafka plan` "
                 + "gives, or revert the change.",
         ],
         [
@@ -23,7 +24,7 @@ internal static class TeamReasonRows
         ],
         [
             "PolicyViolated",
-            "The manifest violates a [policy](../guides/policies.md), or exceeds a storage budget.",
+            "The manifest violates a [policy](../guides/tenants.md#policies), or exceeds a storage budget.",
             "Correct the field that the message or `gitopskafka plan` names, or add an exception.",
         ],
         [
@@ -38,7 +39,7 @@ internal static class TeamReasonRows
         ],
         [
             "ResetUnconfirmed",
-            "A reset was [interrupted](../guides/groups.md#how-a-reset-runs-once), and its result is unknown.",
+            "A reset was [interrupted](../guides/topics.md#how-a-reset-runs-once), and its result is unknown.",
             "Check the offsets. Then remove the reset, or give it a new ID.",
         ],
         [

@@ -33,11 +33,9 @@ public sealed partial class AlertTests
     [Theory]
     [InlineData(Rules)]
     [InlineData("docs/guides/audit-log.md")]
-    [InlineData("docs/guides/consumer-lag.md")]
-    [InlineData("docs/guides/event-topic.md")]
     [InlineData("docs/guides/monitoring.md")]
     [InlineData("docs/troubleshooting.md")]
-    [InlineData("docs/guides/helm-chart.md")]
+    [InlineData("docs/guides/production.md")]
     public async Task Every_referenced_metric_is_exported(string file)
     {
         await using var services = new ServiceCollection().AddMetrics().BuildServiceProvider();
@@ -103,6 +101,6 @@ public sealed partial class AlertTests
         + (instrument.Unit == "s" ? "_seconds" : "")
         + (instrument.GetType().Name.Contains("Counter", StringComparison.Ordinal) ? "_total" : "");
 
-    [GeneratedRegex("(gitopskafka|kafka_consumergroup|kafka_topic_partition)_[a-z0-9_]+")]
+    [GeneratedRegex(@"\b(gitopskafka|kafka_consumergroup|kafka_topic_partition)_[a-z0-9_]+")]
     private static partial Regex MetricNames();
 }

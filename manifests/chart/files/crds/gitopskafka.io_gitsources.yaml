@@ -68,12 +68,12 @@ spec:
                 type: object
                 properties:
                   apiUrl:
-                    description: Base URL of the API, such as https://git.example.com/api/v4. By default, it is derived from spec.url.
+                    description: Base URL of the API, such as https://git.example.com/api/v4. By default, it is derived from spec.url. Set it if SSH has its own host name, if GitLab is installed under a path, or if the repository has an http:// or git:// URL.
                     type: string
                     maxLength: 2048
                     pattern: ^https://[A-Za-z0-9._-]+(:[0-9]{1,5})?(/[A-Za-z0-9._~-]+)*/?$
                   context:
-                    description: Name of the status. Defaults to gitopskafka/NAMESPACE/NAME.
+                    description: Name of the status. Defaults to gitopskafka/NAMESPACE/NAME. If several Kubernetes clusters track one repository, give each its own name.
                     type: string
                     maxLength: 255
                     pattern: ^[A-Za-z0-9]([A-Za-z0-9 ._:/-]*[A-Za-z0-9])?$
@@ -85,7 +85,7 @@ spec:
                     - gitlab
                     - gitea
                   secretRef:
-                    description: Secret with the API token in the key token, and optionally the CA certificates of the API in ca.crt.
+                    description: Secret with the API token in the key token, and optionally the CA certificates of the API in ca.crt. It is read for every request. Without ca.crt, spec.trustedCertificates applies to an API on the host of the repository.
                     type: object
                     properties:
                       name:
@@ -97,7 +97,7 @@ spec:
                     required:
                     - name
                   targetUrl:
-                    description: Link of the status. It can contain {commit}, {branch}, {namespace} and {source}.
+                    description: Link of the status. It can contain {commit}, {branch}, {namespace} and {source}. It replaces the link to the console.
                     type: string
                     maxLength: 255
                     pattern: ^https?://([A-Za-z0-9._~:/?#!$&()*+,;=%-]|[{](commit|branch|namespace|source)[}])+$
@@ -105,7 +105,7 @@ spec:
                 - provider
                 - secretRef
               credentials:
-                description: "Secret with the Git credentials: username and password, or token, for HTTPS; ssh-privatekey and known_hosts for SSH. Omit it for a public HTTPS repository."
+                description: "Secret with the Git credentials: username and password, or token, for HTTPS; ssh-privatekey and known_hosts for SSH. Omit it for a public HTTPS repository. For a Bitbucket Cloud token, the reconciler chooses the required user name."
                 type: object
                 properties:
                   name:
@@ -198,7 +198,7 @@ spec:
                 default: true
                 type: boolean
               signers:
-                description: Trusted signing keys, as an ssh-keygen allowed signers file or as ASCII-armored OpenPGP public keys. A commit that is not signed by one of these keys is rejected. If omitted, signatures are not verified.
+                description: Trusted signing keys, as an ssh-keygen allowed signers file or as ASCII-armored OpenPGP public keys. A commit that is not signed by one of these keys is rejected. If omitted, signatures are not verified. Ed25519, ECDSA, RSA and FIDO keys and certificates are supported, but DSA keys and SHA-1 signatures are not.
                 type: object
                 properties:
                   secretKeyRef:
@@ -250,7 +250,7 @@ spec:
                 required:
                 - secretKeyRef
               url:
-                description: The clone URL of the repository, for example https://git.example.com/platform.git, ssh://git@git.example.com/platform.git or git@git.example.com:team/platform.git. It must not contain a password or token.
+                description: The clone URL of the repository, for example https://git.example.com/platform.git, ssh://git@git.example.com/platform.git or git@git.example.com:team/platform.git. It must not contain a password or token. A user name in an HTTPS URL needs separate credentials, except for Azure DevOps and Bitbucket. Repositories with SHA-256 object names are not supported.
                 type: string
                 maxLength: 2048
                 pattern: ^(((https?|git)://|https://([A-Za-z0-9._+-]{1,39}|[A-Za-z0-9._+-]+%40[A-Za-z0-9.-]+)@|ssh://([A-Za-z0-9._-]+@)?)[A-Za-z0-9._~:/%+()!-]+|https://[A-Za-z0-9-]{1,50}@dev[.]azure[.]com/[A-Za-z0-9._~:/%+()!-]+|([A-Za-z0-9._-]+@[A-Za-z0-9._-]+|\[[A-Za-z0-9._-]+@[A-Za-z0-9._-]+:[0-9]+\]):[A-Za-z0-9._~:/%+()!-]+)$

@@ -87,7 +87,7 @@ spec:
                     - simple
                     - custom
               brokerPools:
-                description: Further groups of brokers, each with its own size, resources, storage and scheduling. A pool inherits nothing from spec.brokers. The brokers of a removed pool are drained first.
+                description: Further groups of brokers, each with its own size, resources, storage and scheduling. A pool inherits nothing from spec.brokers. The brokers of a removed pool are drained first. The Secret with its certificates stays until you delete it or the cluster.
                 type: array
                 items:
                   type: object
@@ -111,7 +111,7 @@ spec:
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-int-or-string: true
                         options:
-                          description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                          description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults, and another garbage collector replaces G1. They cannot size the heap. For a password, mount a Secret and pass -XX:VMOptionsFile=PATH.
                           type: array
                           items:
                             type: string
@@ -122,7 +122,7 @@ spec:
                       type: object
                       properties:
                         format:
-                          description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                          description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods. A JSON line has time, level, logger, thread, message and any exception. The start script and the JVM still write some plain text.
                           type: string
                           enum:
                           - text
@@ -138,7 +138,7 @@ spec:
                           - DEBUG
                           - TRACE
                         loggers:
-                          description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                          description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it. However, kafka.request.logger goes beyond INFO only if you name it.
                           type: object
                           additionalProperties:
                             type: string
@@ -151,7 +151,7 @@ spec:
                             - TRACE
                           maxProperties: 64
                     name:
-                      description: Name of the pool. Its pods are named <cluster>-brokers-<name>-<number>.
+                      description: Name of the pool. Its pods are named <cluster>-brokers-<name>-<number>. A retained volume stores its broker's ID, so delete the PVCs before you reuse a name with another firstId.
                       type: string
                       minLength: 1
                       maxLength: 32
@@ -231,11 +231,11 @@ spec:
                             type: object
                             properties:
                               class:
-                                description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
+                                description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. An empty string selects PersistentVolumes without a class. To change the class, give the volume a new ID.
                                 type: string
                                 maxLength: 253
                               growth:
-                                description: Expands each node's PVC before it is full. If omitted, only a larger size expands it.
+                                description: Expands each node's PVC before it is full. If omitted, only a larger size expands it. Growth waits if the StorageClass forbids expansion or other volumes share the file system. A new broker starts with the declared size, and a replaced broker gets its previous size.
                                 type: object
                                 properties:
                                   maxSize:
@@ -269,7 +269,7 @@ spec:
                                 minimum: 0
                                 maximum: 999
                               selector:
-                                description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.
+                                description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. The pod stays Pending until a matching volume has the class, the size and the mode ReadWriteOnce. To change the selector, give the volume a new ID.
                                 type: object
                                 properties:
                                   matchExpressions:
@@ -310,7 +310,7 @@ spec:
                                       type: string
                                     maxProperties: 64
                               size:
-                                description: Size as a Kubernetes quantity, such as 100Gi. Cannot be decreased.
+                                description: Size as a Kubernetes quantity, such as 100Gi. To decrease it, give the volume a new ID.
                                 anyOf:
                                 - type: integer
                                 - type: string
@@ -342,10 +342,10 @@ spec:
                             type: string
                           maxProperties: 64
                         arbitraryUserId:
-                          description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                          description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a non-numeric user then does not start.
                           type: boolean
                         containerSecurityContext:
-                          description: Security context of all containers except sidecars, merged into the defaults field by field.
+                          description: Security context of all containers except sidecars, merged into the defaults field by field. The defaults forbid privilege escalation, make the root file system read-only and drop all capabilities.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         extraEnv:
@@ -511,7 +511,7 @@ spec:
                                   minimum: 1
                                   maximum: 3600
                         securityContext:
-                          description: Security context of the pod, merged into the defaults field by field.
+                          description: Security context of the pod, merged into the defaults field by field. A list replaces the default list. The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy OnRootMismatch and the seccomp profile RuntimeDefault.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         serviceAccountName:
@@ -599,7 +599,7 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       options:
-                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults, and another garbage collector replaces G1. They cannot size the heap. For a password, mount a Secret and pass -XX:VMOptionsFile=PATH.
                         type: array
                         items:
                           type: string
@@ -610,7 +610,7 @@ spec:
                     type: object
                     properties:
                       format:
-                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods. A JSON line has time, level, logger, thread, message and any exception. The start script and the JVM still write some plain text.
                         type: string
                         enum:
                         - text
@@ -626,7 +626,7 @@ spec:
                         - DEBUG
                         - TRACE
                       loggers:
-                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it. However, kafka.request.logger goes beyond INFO only if you name it.
                         type: object
                         additionalProperties:
                           type: string
@@ -713,11 +713,11 @@ spec:
                           type: object
                           properties:
                             class:
-                              description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
+                              description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. An empty string selects PersistentVolumes without a class. To change the class, give the volume a new ID.
                               type: string
                               maxLength: 253
                             growth:
-                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it.
+                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it. Growth waits if the StorageClass forbids expansion or other volumes share the file system. A new broker starts with the declared size, and a replaced broker gets its previous size.
                               type: object
                               properties:
                                 maxSize:
@@ -751,7 +751,7 @@ spec:
                               minimum: 0
                               maximum: 999
                             selector:
-                              description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.
+                              description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. The pod stays Pending until a matching volume has the class, the size and the mode ReadWriteOnce. To change the selector, give the volume a new ID.
                               type: object
                               properties:
                                 matchExpressions:
@@ -792,7 +792,7 @@ spec:
                                     type: string
                                   maxProperties: 64
                             size:
-                              description: Size as a Kubernetes quantity, such as 100Gi. Cannot be decreased.
+                              description: Size as a Kubernetes quantity, such as 100Gi. To decrease it, give the volume a new ID.
                               anyOf:
                               - type: integer
                               - type: string
@@ -824,10 +824,10 @@ spec:
                           type: string
                         maxProperties: 64
                       arbitraryUserId:
-                        description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                        description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a non-numeric user then does not start.
                         type: boolean
                       containerSecurityContext:
-                        description: Security context of all containers except sidecars, merged into the defaults field by field.
+                        description: Security context of all containers except sidecars, merged into the defaults field by field. The defaults forbid privilege escalation, make the root file system read-only and drop all capabilities.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       extraEnv:
@@ -993,7 +993,7 @@ spec:
                                 minimum: 1
                                 maximum: 3600
                       securityContext:
-                        description: Security context of the pod, merged into the defaults field by field.
+                        description: Security context of the pod, merged into the defaults field by field. A list replaces the default list. The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy OnRootMismatch and the seccomp profile RuntimeDefault.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       serviceAccountName:
@@ -1058,7 +1058,7 @@ spec:
                         maxItems: 16
                         x-kubernetes-list-type: atomic
               config:
-                description: Broker and controller configuration (server.properties). Keys that the operator manages are rejected.
+                description: "Broker and controller configuration (server.properties). Keys that the operator manages are rejected. Validation is stricter than Kafka's: a list cannot have duplicates, a number must be a plain decimal, and a number or a boolean cannot come from a config provider."
                 type: object
                 additionalProperties:
                   maxItems: 0
@@ -1081,7 +1081,7 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       options:
-                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults, and another garbage collector replaces G1. They cannot size the heap. For a password, mount a Secret and pass -XX:VMOptionsFile=PATH.
                         type: array
                         items:
                           type: string
@@ -1092,7 +1092,7 @@ spec:
                     type: object
                     properties:
                       format:
-                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods. A JSON line has time, level, logger, thread, message and any exception. The start script and the JVM still write some plain text.
                         type: string
                         enum:
                         - text
@@ -1108,7 +1108,7 @@ spec:
                         - DEBUG
                         - TRACE
                       loggers:
-                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it. However, kafka.request.logger goes beyond INFO only if you name it.
                         type: object
                         additionalProperties:
                           type: string
@@ -1195,11 +1195,11 @@ spec:
                           type: object
                           properties:
                             class:
-                              description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
+                              description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. An empty string selects PersistentVolumes without a class. To change the class, give the volume a new ID.
                               type: string
                               maxLength: 253
                             growth:
-                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it.
+                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it. Growth waits if the StorageClass forbids expansion or other volumes share the file system. A new broker starts with the declared size, and a replaced broker gets its previous size.
                               type: object
                               properties:
                                 maxSize:
@@ -1233,7 +1233,7 @@ spec:
                               minimum: 0
                               maximum: 999
                             selector:
-                              description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.
+                              description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. The pod stays Pending until a matching volume has the class, the size and the mode ReadWriteOnce. To change the selector, give the volume a new ID.
                               type: object
                               properties:
                                 matchExpressions:
@@ -1274,7 +1274,7 @@ spec:
                                     type: string
                                   maxProperties: 64
                             size:
-                              description: Size as a Kubernetes quantity, such as 100Gi. Cannot be decreased.
+                              description: Size as a Kubernetes quantity, such as 100Gi. To decrease it, give the volume a new ID.
                               anyOf:
                               - type: integer
                               - type: string
@@ -1306,10 +1306,10 @@ spec:
                           type: string
                         maxProperties: 64
                       arbitraryUserId:
-                        description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                        description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a non-numeric user then does not start.
                         type: boolean
                       containerSecurityContext:
-                        description: Security context of all containers except sidecars, merged into the defaults field by field.
+                        description: Security context of all containers except sidecars, merged into the defaults field by field. The defaults forbid privilege escalation, make the root file system read-only and drop all capabilities.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       extraEnv:
@@ -1475,7 +1475,7 @@ spec:
                                 minimum: 1
                                 maximum: 3600
                       securityContext:
-                        description: Security context of the pod, merged into the defaults field by field.
+                        description: Security context of the pod, merged into the defaults field by field. A list replaces the default list. The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy OnRootMismatch and the seccomp profile RuntimeDefault.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       serviceAccountName:
@@ -1648,7 +1648,7 @@ spec:
                       type: object
                       properties:
                         config:
-                          description: "Kafka's settings for the type custom, without the prefix listener.name.<name>. They must set sasl.enabled.mechanisms, or ssl.client.auth: required. Use config providers for secrets."
+                          description: "Kafka's settings for the type custom, without the prefix listener.name.<name>. They must set sasl.enabled.mechanisms, or ssl.client.auth: required and a truststore. Use config providers for secrets."
                           type: object
                           additionalProperties:
                             maxItems: 0
@@ -1656,7 +1656,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                           maxProperties: 128
                         oauth:
-                          description: How the brokers validate access tokens. Required for the type oauth.
+                          description: How the brokers validate access tokens. Required for the type oauth. A token must have the claims exp and iat, and Kafka allows a clock difference of 30 seconds.
                           type: object
                           properties:
                             audiences:
@@ -1668,7 +1668,7 @@ spec:
                               maxItems: 16
                               x-kubernetes-list-type: atomic
                             caSecretRef:
-                              description: Secret key that contains the CA certificates of jwksUrl, in PEM format. Defaults to the CAs of the image's Java runtime. Brokers read it when they start.
+                              description: Secret key that contains the CA certificates of jwksUrl, in PEM format. Defaults to the CAs of the image's Java runtime. Brokers read it when they start, and do not start without it. Add a new CA and restart the brokers before the issuer uses it.
                               type: object
                               properties:
                                 key:
@@ -1691,12 +1691,12 @@ spec:
                               minLength: 1
                               maxLength: 2048
                             jwksUrl:
-                              description: URL of the JSON Web Key Set with the issuer's signing keys. A broker does not start while this URL is unreachable.
+                              description: URL of the JSON Web Key Set with the issuer's signing keys. A broker does not start while this URL is unreachable. It fetches the keys every hour, and in the background after a token with an unknown key, so it can reject the first tokens of a new key.
                               type: string
                               minLength: 1
                               maxLength: 2048
                             reauthenticationSeconds:
-                              description: Maximum number of seconds before a connection must authenticate again. It must also do so when its token expires. Defaults to 3600. With 0, an open connection outlives its token.
+                              description: Maximum number of seconds before a connection must authenticate again. It must also do so when its token expires. Clients before Kafka 2.2 or librdkafka 2.2 are disconnected instead. Defaults to 3600. With 0, an open connection outlives its token.
                               type: integer
                               format: int32
                               minimum: 0
@@ -1760,13 +1760,13 @@ spec:
                           type: string
                           maxLength: 253
                         brokerNodePort:
-                          description: Node port of the first broker of a nodeport listener. The other brokers use the following ports in order. If omitted, Kubernetes assigns the ports.
+                          description: Node port of broker 0 of a nodeport listener. Each broker uses this port plus its ID. If omitted, Kubernetes assigns the ports. A new value restarts the brokers. If you remove it, the Services keep their ports, but Kubernetes 1.20 and 1.21 may assign new ones, which also restarts the brokers.
                           type: integer
                           format: int32
                           minimum: 1
                           maximum: 65535
                         brokers:
-                          description: Values for single brokers, which take precedence over the other fields.
+                          description: Values for single brokers, which take precedence over the other fields. An entry can precede its broker. Remove it only after the broker is gone, because clients use the address during the drain.
                           type: array
                           items:
                             type: object
@@ -1811,7 +1811,7 @@ spec:
                           x-kubernetes-list-map-keys:
                           - id
                         certificateAndKey:
-                          description: Server certificate to use instead of those issued by the cluster CA, such as a certificate from a public CA. Requires tls.
+                          description: Server certificate to use instead of those issued by the cluster CA, such as a certificate from a public CA. Requires tls. The worker creates or restarts no broker for the listener until the Secret exists. If the Secret is deleted later, the brokers keep their certificate, and CertificatesHealthy becomes False.
                           type: object
                           properties:
                             certificate:
@@ -1849,7 +1849,7 @@ spec:
                           minimum: 1
                           maximum: 65535
                         parentRefs:
-                          description: The gateways that serve the routes of a tlsroute listener.
+                          description: The gateways that serve the routes of a tlsroute listener. The worker uses the newest of the TLSRoute versions v1, v1alpha3 and v1alpha2 that Kubernetes serves, and waits if it serves none.
                           type: array
                           items:
                             type: object
@@ -2004,7 +2004,7 @@ spec:
                       default: false
                       type: boolean
                     type:
-                      description: "How the listener is exposed: internal, cluster-ip, nodeport, loadbalancer, ingress, route or tlsroute."
+                      description: "How the listener is exposed: internal, cluster-ip, nodeport, loadbalancer, ingress, route or tlsroute. The type cluster-ip suits a service mesh or your own proxy. If an exception from KC-037 allows a new type, no broker restarts until the new addresses exist."
                       default: internal
                       type: string
                       enum:
@@ -2193,7 +2193,7 @@ spec:
                   type: object
                   properties:
                     delivery:
-                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35 or the feature gate ImageVolume.
+                      description: Either InitContainer, which copies the files with the image's own cp command, or ImageVolume, which mounts the image and needs Kubernetes 1.35, or 1.33 with the feature gate ImageVolume. An image volume also needs support in the container runtime, and can be built FROM scratch.
                       default: InitContainer
                       type: string
                       enum:
@@ -2265,7 +2265,7 @@ spec:
                       maxItems: 16
                       x-kubernetes-list-type: atomic
                     schemas:
-                      description: Requirements for schemas.
+                      description: Requirements for schemas. For an ExternalSchemaRegistry, put the policy in that resource.
                       type: object
                       properties:
                         compatibility:
@@ -2333,7 +2333,7 @@ spec:
                                 x-kubernetes-list-type: atomic
                           maxProperties: 64
                         namePattern:
-                          description: Regular expression that the whole name of a topic must match.
+                          description: Regular expression that the whole name of a topic must match. It cannot have lookarounds or backreferences.
                           type: string
                           minLength: 1
                           maxLength: 512
@@ -2386,7 +2386,7 @@ spec:
                               maxItems: 64
                               x-kubernetes-list-type: atomic
                         requireBackup:
-                          description: If true, a KafkaBackup that is not suspended must select each topic.
+                          description: If true, a KafkaBackup that is not suspended must select each topic. Keep the backup in the same repository as the cluster.
                           default: false
                           type: boolean
                         select:
@@ -2568,11 +2568,11 @@ spec:
                 type: object
                 properties:
                   automatic:
-                    description: Rebalances the cluster when its disk usage, leaders or traffic are skewed. Disabled if omitted.
+                    description: Rebalances the cluster when its disk usage, leaders or traffic are skewed. Disabled if omitted. Reads are estimated from committed offsets and attributed to the leader, so share groups and consumers that commit no offsets do not count.
                     type: object
                     properties:
                       after:
-                        description: How long the load must be skewed before a rebalance.
+                        description: How long the load must be skewed before a rebalance. Traffic is averaged over half of this time, or 25 minutes at most.
                         default: "30m"
                         type: string
                         minLength: 2
@@ -2593,7 +2593,7 @@ spec:
                         - Apply
                         - Recommend
                       thresholdPercent:
-                        description: How far the bytes, the leaders or the traffic of a broker, or the bytes of one of its volumes, may deviate from their share.
+                        description: How far the bytes, the leaders or the traffic of a broker, or the bytes of one of its volumes, may deviate from their share. Brokers have equal shares as far as racks and disks allow, and a volume's share follows its size. One leader, 1 MiB/s and 1 GiB, or less on a small broker, are always tolerated.
                         default: 20
                         type: integer
                         format: int32
@@ -2629,7 +2629,7 @@ spec:
                 type: object
                 properties:
                   deadlinePerNode:
-                    description: Progress deadline for the restart of one node, such as 10m. If there is no progress for this long, the rolling restart is reported as failed.
+                    description: Progress deadline for the restart of one node, such as 10m. If there is no progress for this long, the rolling restart is reported as failed. Scaling also fails, and is retried, if no data moves for this long.
                     default: "10m"
                     type: string
                     minLength: 2
@@ -2682,11 +2682,11 @@ spec:
                     maxItems: 16
                     x-kubernetes-list-type: atomic
               selfHealing:
-                description: Replaces nodes whose disks are gone, and drains brokers that stay down. Disabled by default.
+                description: Replaces nodes whose disks are gone, and drains brokers that stay down. Disabled by default. A restart of the worker starts the delays again.
                 type: object
                 properties:
                   drainAfter:
-                    description: How long a broker must be down before its replicas move to the other brokers. After it has been up again for as long, it gets its share back.
+                    description: How long a broker must be down before its replicas move to the other brokers. After it has been up again for as long, it gets its share back. A partition without another replica does not move.
                     default: "30m"
                     type: string
                     minLength: 2
@@ -2700,7 +2700,7 @@ spec:
                     - Apply
                     - Recommend
                   replaceAfter:
-                    description: How long the machine or a disk of a node must be gone before the node gets new, empty volumes.
+                    description: How long the machine or a disk of a node must be gone before the node gets new, empty volumes. A disk is gone if its PVC is Lost, its log directory is offline despite free space, or the node crashes on I/O errors or a read-only file system. A network volume first gets a new pod, and is replaced only if it fails again within an hour. If it cannot be mounted, replace the node yourself.
                     default: "10m"
                     type: string
                     minLength: 2
@@ -2713,7 +2713,7 @@ spec:
                   type: object
                   properties:
                     groupPrefixes:
-                      description: Name prefixes of the consumer groups that the tenant can use in ACLs. If omitted, there are none.
+                      description: Name prefixes of the consumer groups that the tenant can manage and use in ACLs. If omitted, there are none.
                       type: array
                       items:
                         type: string
@@ -2766,7 +2766,7 @@ spec:
                 maxItems: 256
                 x-kubernetes-list-type: atomic
               tieredStorage:
-                description: Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default.
+                description: Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default. Brokers list the remote segments in the topic __remote_log_metadata, which has three replicas unless offsets.topic.replication.factor is lower. Keys with the prefix rlmm.config. in spec.config override that.
                 type: object
                 properties:
                   className:
@@ -2800,7 +2800,7 @@ spec:
                 type: object
                 properties:
                   after:
-                    description: KafkaClusters that must be upgraded first, as NAME or NAMESPACE/NAME. A cluster in another namespace must list this namespace in visibleTo. The upgrade starts when the listed clusters run the new version on all nodes, are healthy and are finalized. If omitted, it starts immediately.
+                    description: KafkaClusters that must be upgraded first, as NAME or NAMESPACE/NAME. A cluster in another namespace must list this namespace in visibleTo. The upgrade starts when the listed clusters run the new version on all nodes, are healthy and are finalized. If omitted, it starts immediately. Listing a cluster does not protect it from deletion.
                     type: array
                     items:
                       type: string
@@ -2826,7 +2826,7 @@ spec:
                     maxLength: 16
                     pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   visibleTo:
-                    description: Other namespaces whose KafkaClusters can list this cluster in upgrade.after, which reveals its version and health to them. Defaults to none.
+                    description: Other namespaces whose KafkaClusters can list this cluster in upgrade.after, which reveals its version and health to them. Defaults to none. For any other namespace, this cluster counts as missing.
                     type: array
                     items:
                       type: string
@@ -2861,7 +2861,7 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       options:
-                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults.
+                        description: Further JVM options, one per entry and without spaces, such as -XX:MaxGCPauseMillis=50 or -Dname=value. They take precedence over Kafka's defaults, and another garbage collector replaces G1. They cannot size the heap. For a password, mount a Secret and pass -XX:VMOptionsFile=PATH.
                         type: array
                         items:
                           type: string
@@ -2872,7 +2872,7 @@ spec:
                     type: object
                     properties:
                       format:
-                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods.
+                        description: Either text, which is the default, or json, which needs Kafka 4. A change restarts the pods. A JSON line has time, level, logger, thread, message and any exception. The start script and the JVM still write some plain text.
                         type: string
                         enum:
                         - text
@@ -2888,7 +2888,7 @@ spec:
                         - DEBUG
                         - TRACE
                       loggers:
-                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it.
+                        description: Levels by logger name, such as kafka.controller. A level also applies to the loggers below it. However, kafka.request.logger goes beyond INFO only if you name it.
                         type: object
                         additionalProperties:
                           type: string
@@ -2975,11 +2975,11 @@ spec:
                           type: object
                           properties:
                             class:
-                              description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. Immutable.
+                              description: StorageClass name. Defaults to the default StorageClass of the Kubernetes cluster. An empty string selects PersistentVolumes without a class. To change the class, give the volume a new ID.
                               type: string
                               maxLength: 253
                             growth:
-                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it.
+                              description: Expands each node's PVC before it is full. If omitted, only a larger size expands it. Growth waits if the StorageClass forbids expansion or other volumes share the file system. A new broker starts with the declared size, and a replaced broker gets its previous size.
                               type: object
                               properties:
                                 maxSize:
@@ -3013,7 +3013,7 @@ spec:
                               minimum: 0
                               maximum: 999
                             selector:
-                              description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. Immutable.
+                              description: Label selector for existing PersistentVolumes to bind to, as in a PersistentVolumeClaim. The pod stays Pending until a matching volume has the class, the size and the mode ReadWriteOnce. To change the selector, give the volume a new ID.
                               type: object
                               properties:
                                 matchExpressions:
@@ -3054,7 +3054,7 @@ spec:
                                     type: string
                                   maxProperties: 64
                             size:
-                              description: Size as a Kubernetes quantity, such as 100Gi. Cannot be decreased.
+                              description: Size as a Kubernetes quantity, such as 100Gi. To decrease it, give the volume a new ID.
                               anyOf:
                               - type: integer
                               - type: string
@@ -3086,10 +3086,10 @@ spec:
                           type: string
                         maxProperties: 64
                       arbitraryUserId:
-                        description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                        description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a non-numeric user then does not start.
                         type: boolean
                       containerSecurityContext:
-                        description: Security context of all containers except sidecars, merged into the defaults field by field.
+                        description: Security context of all containers except sidecars, merged into the defaults field by field. The defaults forbid privilege escalation, make the root file system read-only and drop all capabilities.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       extraEnv:
@@ -3255,7 +3255,7 @@ spec:
                                 minimum: 1
                                 maximum: 3600
                       securityContext:
-                        description: Security context of the pod, merged into the defaults field by field.
+                        description: Security context of the pod, merged into the defaults field by field. A list replaces the default list. The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy OnRootMismatch and the seccomp profile RuntimeDefault.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       serviceAccountName:
@@ -3384,7 +3384,7 @@ spec:
                           description: What the worker has requested, such as replace orders-brokers-1.
                           type: string
                         clientImpact:
-                          description: What the canary measured during the change that took the action.
+                          description: What the canary measured during the change that took the action. It can be absent after a crash of the worker.
                           type: string
                         endedAt:
                           description: When the action has ended. Absent while the change that took it is still in progress.
@@ -3416,7 +3416,7 @@ spec:
                           format: date-time
                     x-kubernetes-list-type: atomic
               clusterId:
-                description: Kafka cluster ID, which is also stored on the cluster's volumes.
+                description: Kafka cluster ID, which is also stored on the cluster's volumes. With ZooKeeper, Kafka generates it, and it is reported when a broker is ready. The worker applies dynamic configuration only to the cluster with this ID.
                 type: string
               commit:
                 description: The commit that was last applied.
@@ -3460,7 +3460,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
               diskForecast:
-                description: The broker volume that will be full first. Absent if none will be full within seven days.
+                description: The broker volume that will be full first. Absent if none will be full within seven days, and for ten minutes after the worker starts.
                 type: object
                 properties:
                   fullAt:
@@ -3484,7 +3484,7 @@ spec:
                       description: Value for the bootstrap.servers client property. Not set until Kubernetes assigns an address.
                       type: string
                     message:
-                      description: Why clients cannot use the listener yet, such as a route that was rejected. Absent if they can.
+                      description: Why clients cannot use the listener yet, such as a route that was rejected. Absent if they can. If a route is rejected later, the cluster stays Ready.
                       type: string
                     name:
                       description: Name of the listener.
@@ -3495,7 +3495,7 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
               metadataVersion:
-                description: Metadata version, such as 4.2-IV1, or the inter-broker protocol version in ZooKeeper mode. The cluster cannot be downgraded below this version.
+                description: Metadata version, such as 4.2-IV1, or the inter-broker protocol version in ZooKeeper mode. The cluster cannot be downgraded below this version. A release without a catalog is shown as a level, such as 31.
                 type: string
               migration:
                 description: The migration from ZooKeeper to KRaft, or its rollback. Absent if neither is in progress.
@@ -3623,7 +3623,7 @@ spec:
                     description: Period that the figures cover, such as 30d.
                     type: string
               version:
-                description: Lowest Kafka version that any node runs. If the version that the brokers report conflicts with spec.version and the image tag, only the release line is shown, such as 4.2.
+                description: Lowest Kafka version that any node runs. If the version that the brokers report conflicts with spec.version and the image tag, only the release line is shown, such as 4.2. The patch number comes from the image tag or spec.version, and is not verified.
                 type: string
               voters:
                 description: Node IDs of the voters in the metadata quorum.

@@ -62,14 +62,14 @@ spec:
             type: object
             properties:
               acceptRecordLoss:
-                description: If true, the restore runs although the retention or the cleanup policy of a target topic would delete restored records. Otherwise it waits with the reason RecordsWouldBeLost, and writes nothing.
+                description: If true, the restore runs although the retention or the cleanup policy of a target topic would delete restored records. Otherwise it waits with the reason RecordsWouldBeLost, and writes nothing. The check ignores delete.retention.ms and segment.index.bytes. Batches that are compressed again can grow by 5%, so leave room in retention.bytes.
                 type: boolean
               acls:
-                description: If true, the backed-up ACLs are created. No ACL is removed. Immutable.
+                description: If true, all backed-up ACLs are created, whichever topics are selected. No ACL is removed. On an external cluster, this needs Describe and Alter on the cluster, and fails while lockoutCheck is true. It omits users outside the ownership, and ACLs that deny access to GitOpsKafka. Immutable.
                 default: false
                 type: boolean
               activeGroups:
-                description: What to do about a consumer group that has members. Wait waits until its consumers have stopped. RemoveMembers removes them from the group, and sets the offsets before they rejoin.
+                description: What to do about a consumer group that has members. Wait waits until its consumers have stopped. RemoveMembers removes them from the group, and sets the offsets before they rejoin. That rebalances the whole group. The members of share groups and streams groups cannot be removed.
                 default: Wait
                 type: string
                 enum:
@@ -88,7 +88,7 @@ spec:
                 required:
                 - name
               clusterRef:
-                description: The cluster to connect to, in the same namespace. Immutable.
+                description: The cluster to connect to, in the same namespace. For an external cluster, the pods reread its Secrets and check its ID for each connection. A change of its connection, mode or ownership restarts them. Immutable.
                 type: object
                 properties:
                   kind:
@@ -106,7 +106,7 @@ spec:
                 required:
                 - name
               compression:
-                description: "Codec with which the brokers compress the restored records: gzip, snappy, lz4 or zstd. If omitted, they are stored uncompressed unless the topic's compression.type is a codec."
+                description: "Codec with which the brokers compress the restored records: gzip, snappy, lz4 or zstd. If omitted, records keep their codec unless the topic's compression.type names another. Records that were copied in backup format 1 have no codec."
                 type: string
                 enum:
                 - gzip
@@ -186,7 +186,7 @@ spec:
                 required:
                 - key
               groups:
-                description: The consumer groups whose offsets in the restored topics are set. Defaults to all groups. Immutable.
+                description: The consumer groups whose offsets in the restored topics are set. Defaults to all groups. Each group also gets the configuration values that it lacks. A group that reads no topic of the backup is restored only with all topics or with groups.include, and never on an external cluster. Immutable.
                 type: object
                 properties:
                   exclude:
@@ -204,12 +204,12 @@ spec:
                     maxItems: 256
                     x-kubernetes-list-type: atomic
               image:
-                description: GitOpsKafka image with a fixed tag or digest. Defaults to the image of the worker.
+                description: GitOpsKafka image with a fixed tag or digest. Defaults to the image of the worker. With that default, an upgrade of GitOpsKafka restarts the pods.
                 type: string
                 minLength: 1
                 maxLength: 512
               journal:
-                description: Where the restore records its progress, if the store of the backup is full or read-only. Set either s3 or volume. It can be added at any time, but not moved after the restore has started.
+                description: Where the restore records its progress, if the store of the backup is full or read-only. Set either s3 or volume. It can be added at any time, but not moved after the restore has started. Use one location for all restores of a backup, so that they recognize each other's locks. A restore with this field cannot pause the expiry of the backup, so choose a recent checkpoint or suspend the backup.
                 type: object
                 properties:
                   s3:
@@ -301,7 +301,7 @@ spec:
                         - accessKeyId
                         - secretAccessKey
                       endpoint:
-                        description: URL of the server, such as https://s3.example.com. Defaults to Amazon S3.
+                        description: URL of the server, such as https://s3.example.com. Defaults to Amazon S3. The server must support conditional writes. For Google Cloud Storage, use https://storage.googleapis.com with an HMAC key as the credentials.
                         type: string
                         minLength: 1
                         maxLength: 512
@@ -309,7 +309,7 @@ spec:
                         description: If true, the bucket is part of the URL path instead of the host name. Defaults to true if endpoint is set.
                         type: boolean
                       kmsKeyId:
-                        description: ID, ARN or alias of the KMS key with which the server encrypts new objects.
+                        description: ID, ARN or alias of the KMS key with which the server encrypts new objects. The credentials need kms:GenerateDataKey and kms:Decrypt on it.
                         type: string
                         minLength: 1
                         maxLength: 2048
@@ -337,7 +337,7 @@ spec:
                     type: object
                     properties:
                       accessMode:
-                        description: "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany."
+                        description: "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany. With ReadWriteOnce, a restore that references the backup runs on the Kubernetes node of the backup's pod."
                         default: ReadWriteOnce
                         type: string
                         enum:
@@ -356,7 +356,7 @@ spec:
                     required:
                     - claimName
               maxBytesPerSecond:
-                description: Limit on the record bytes per second, for example 50Mi. Unlimited by default.
+                description: Limit on the record bytes per second, for example 50Mi. Unlimited by default. The shards of a backup share the limit, and its samples add a tenth.
                 anyOf:
                 - type: integer
                 - type: string
@@ -374,7 +374,7 @@ spec:
                     minimum: 0
                     maximum: 2147483647
                   commit:
-                    description: Selects the last checkpoint that was taken while this Git commit was active. A prefix is enough.
+                    description: Selects the last checkpoint that was taken while this Git commit was active. A prefix is enough. To undo a deletion, omit the point instead, because the previous commit can lack the last records.
                     type: string
                     maxLength: 64
                     pattern: ^[0-9a-f]{7,64}$
@@ -383,11 +383,11 @@ spec:
                     type: string
                     format: date-time
               quotas:
-                description: If true, the backed-up quotas are set. Immutable.
+                description: If true, the backed-up quotas are set. On an external cluster, this needs AlterConfigs on the cluster, and omits users outside the ownership. The restore fails if the backup could not read the quotas. Immutable.
                 default: false
                 type: boolean
               rename:
-                description: New names for restored topics. The first matching entry applies. Immutable.
+                description: New names for restored topics. The first matching entry applies. The offsets in the renamed topics are committed to the same groups. Immutable.
                 type: array
                 items:
                   type: object
@@ -548,7 +548,7 @@ spec:
                         - accessKeyId
                         - secretAccessKey
                       endpoint:
-                        description: URL of the server, such as https://s3.example.com. Defaults to Amazon S3.
+                        description: URL of the server, such as https://s3.example.com. Defaults to Amazon S3. The server must support conditional writes. For Google Cloud Storage, use https://storage.googleapis.com with an HMAC key as the credentials.
                         type: string
                         minLength: 1
                         maxLength: 512
@@ -556,7 +556,7 @@ spec:
                         description: If true, the bucket is part of the URL path instead of the host name. Defaults to true if endpoint is set.
                         type: boolean
                       kmsKeyId:
-                        description: ID, ARN or alias of the KMS key with which the server encrypts new objects.
+                        description: ID, ARN or alias of the KMS key with which the server encrypts new objects. The credentials need kms:GenerateDataKey and kms:Decrypt on it.
                         type: string
                         minLength: 1
                         maxLength: 2048
@@ -584,7 +584,7 @@ spec:
                     type: object
                     properties:
                       accessMode:
-                        description: "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany."
+                        description: "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany. With ReadWriteOnce, a restore that references the backup runs on the Kubernetes node of the backup's pod."
                         default: ReadWriteOnce
                         type: string
                         enum:
@@ -617,10 +617,10 @@ spec:
                       type: string
                     maxProperties: 64
                   arbitraryUserId:
-                    description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC.
+                    description: Omits the default runAsUser, runAsGroup and fsGroup (1000), so that the platform can assign them. Set it to true for OpenShift's restricted-v2 SCC. On a platform that assigns no IDs, an image with a non-numeric user then does not start.
                     type: boolean
                   containerSecurityContext:
-                    description: Security context of all containers except sidecars, merged into the defaults field by field.
+                    description: Security context of all containers except sidecars, merged into the defaults field by field. The defaults forbid privilege escalation, make the root file system read-only and drop all capabilities.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   extraEnv:
@@ -786,7 +786,7 @@ spec:
                             minimum: 1
                             maximum: 3600
                   securityContext:
-                    description: Security context of the pod, merged into the defaults field by field.
+                    description: Security context of the pod, merged into the defaults field by field. A list replaces the default list. The defaults are runAsUser, runAsGroup and fsGroup 1000, runAsNonRoot, fsGroupChangePolicy OnRootMismatch and the seccomp profile RuntimeDefault.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   serviceAccountName:
@@ -851,7 +851,7 @@ spec:
                     maxItems: 16
                     x-kubernetes-list-type: atomic
               topics:
-                description: The topics to restore, by their names in the backup. Defaults to all topics. Immutable.
+                description: The topics to restore, by their names in the backup. Defaults to all topics. A new topic gets the replication factor and the overrides from the backup, and an existing empty topic keeps its own. With too few brokers, the restore lowers the factor and min.insync.replicas, and warns. Immutable.
                 type: object
                 properties:
                   exclude:
@@ -942,7 +942,7 @@ spec:
                 type: integer
                 format: int32
               missing:
-                description: The first 100 ranges of offsets that are not restored, because the backup lacks them.
+                description: The first 100 ranges of offsets that are not restored, because the backup lacks them. A group whose next record is missing continues after the range.
                 type: array
                 items:
                   type: object
@@ -1002,7 +1002,7 @@ spec:
                     type: integer
                     format: int64
                   commit:
-                    description: The Git commit that was active at that time.
+                    description: The Git commit that was active at that time. It comes from the source of the KafkaBackup or else of its cluster, and may not have been applied completely.
                     type: string
                   hash:
                     description: SHA-256 hash of the stored checkpoint.
@@ -1149,7 +1149,7 @@ spec:
                             - accessKeyId
                             - secretAccessKey
                           endpoint:
-                            description: URL of the server, such as https://s3.example.com. Defaults to Amazon S3.
+                            description: URL of the server, such as https://s3.example.com. Defaults to Amazon S3. The server must support conditional writes. For Google Cloud Storage, use https://storage.googleapis.com with an HMAC key as the credentials.
                             type: string
                             minLength: 1
                             maxLength: 512
@@ -1157,7 +1157,7 @@ spec:
                             description: If true, the bucket is part of the URL path instead of the host name. Defaults to true if endpoint is set.
                             type: boolean
                           kmsKeyId:
-                            description: ID, ARN or alias of the KMS key with which the server encrypts new objects.
+                            description: ID, ARN or alias of the KMS key with which the server encrypts new objects. The credentials need kms:GenerateDataKey and kms:Decrypt on it.
                             type: string
                             minLength: 1
                             maxLength: 2048
@@ -1185,7 +1185,7 @@ spec:
                         type: object
                         properties:
                           accessMode:
-                            description: "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany."
+                            description: "Access mode of the claim: ReadWriteOnce or ReadWriteMany. More than one shard requires ReadWriteMany. With ReadWriteOnce, a restore that references the backup runs on the Kubernetes node of the backup's pod."
                             default: ReadWriteOnce
                             type: string
                             enum:

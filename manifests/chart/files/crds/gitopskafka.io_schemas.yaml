@@ -160,7 +160,7 @@ spec:
                 type: string
                 maxLength: 1000000
               schemaFile:
-                description: Path to an .avsc, .proto or .json file that contains the schema, relative to the manifest, or to the repository root if it starts with /. Supported only for manifests in Git.
+                description: Path to an .avsc, .proto or .json file that contains the schema, relative to the manifest, or to the repository root if it starts with /. Supported only for manifests in Git. The extension does not set spec.type. A byte order mark is removed, and line endings become LF.
                 type: string
                 minLength: 1
                 maxLength: 1024

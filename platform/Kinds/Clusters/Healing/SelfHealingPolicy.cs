@@ -17,7 +17,12 @@ public sealed record SelfHealingPolicy
         MaxLength(16),
         RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
     ]
-    [Description("How long the machine or a disk of a node must be gone before the node gets new, empty volumes.")]
+    [Description(
+        "How long the machine or a disk of a node must be gone before the node gets new, empty volumes. A disk "
+            + "is gone if its PVC is Lost, its log directory is offline despite free space, or the node crashes on I/O "
+            + "errors or a read-only file system. A network volume first gets a new pod, and is replaced only if it "
+            + "fails again within an hour. If it cannot be mounted, replace the node yourself."
+    )]
     public string ReplaceAfter { get; init; } = "10m";
 
     [
@@ -27,8 +32,8 @@ public sealed record SelfHealingPolicy
         RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)
     ]
     [Description(
-        "How long a broker must be down before its replicas move to the other brokers. "
-            + "After it has been up again for as long, it gets its share back."
+        "How long a broker must be down before its replicas move to the other brokers. After it has been up "
+            + "again for as long, it gets its share back. A partition without another replica does not move."
     )]
     public string DrainAfter { get; init; } = "30m";
 }

@@ -27,8 +27,8 @@ internal static class QuorumRules
                 "KC-001",
                 Severity.Deny,
                 "The number of voters is odd",
-                "An even number of voters tolerates no more failures than the next lower odd number. "
-                    + "Two voters tolerate no failure.",
+                "An even number of voters tolerates no more failures than the next lower odd number. Two voters "
+                    + "tolerate no failure. Without a profile, other even numbers cause only a warning.",
                 CheckOddVoters
             )
             .InPolicy(

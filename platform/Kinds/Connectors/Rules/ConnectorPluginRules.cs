@@ -12,7 +12,8 @@ internal static class ConnectorPluginRules
             "CT-07",
             Severity.Warn,
             "The connector class is installed on the Connect workers",
-            "The connector cannot start until the workers have the plugin. With a misspelled class, it never starts.",
+            "The connector cannot start until the workers have the plugin. With a misspelled class, it "
+                + "never starts. The rule does not apply to an ExternalKafkaConnect.",
             CheckClassIsInstalled
         ),
     ];

@@ -14,7 +14,9 @@ internal static partial class SecretReferenceRules
     private const string Title = "Secret references can be resolved";
 
     private const string Why =
-        "Connect passes an unresolved reference on as text, so authentication fails at run time.";
+        "Connect passes an unresolved reference on as text, so authentication fails at run time. The rule does "
+        + "not check that the Secret or the key exists. On an ExternalKafkaConnect, it warns about "
+        + "${secrets:NAME:KEY}, but not about Strimzi's form with a namespace.";
 
     public static IEnumerable<Rule> All { get; } =
     [

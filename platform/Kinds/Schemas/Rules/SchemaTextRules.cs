@@ -16,7 +16,8 @@ internal static class SchemaTextRules
             "SR-06",
             Severity.Deny,
             "The schema is valid for its type",
-            "The registry would reject the schema, and producers would find no schema for their records.",
+            "The registry would reject the schema, and producers would find no schema for their records. "
+                + "Protobuf options are not checked.",
             CheckSyntax
         ),
     ];

@@ -19,7 +19,8 @@ internal static class IneffectiveAclRules
             "KU-19",
             Severity.Deny,
             "The resource name of an ACL can match a resource",
-            "Kafka compares names as plain text, so a denial with a glob matches nothing and the user keeps access.",
+            "Kafka compares names as plain text, so a denial with a glob matches nothing and the user keeps "
+                + "access. For a grant, the rule only warns.",
             CheckNamesCanMatch
         ),
         Rule.State<KafkaUser>(

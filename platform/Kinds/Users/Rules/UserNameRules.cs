@@ -57,7 +57,8 @@ internal static class UserNameRules
             "KU-21",
             Severity.Warn,
             "The user name is the name that clients authenticate with",
-            "Otherwise the ACLs and quotas apply to no client, or to all of them.",
+            "Otherwise the ACLs and quotas apply to no client, or to all of them. Omit the prefix User:, "
+                + "and use only the common name of a certificate.",
             CheckMatchesClient
         ),
         ImmutableNameRule.Create<KafkaUser>(

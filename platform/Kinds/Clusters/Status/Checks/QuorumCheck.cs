@@ -46,7 +46,7 @@ internal static class QuorumCheck
                     Type,
                     "QuorumSilent",
                     $"{unknown.Reason}; if this persists and most controllers have lost their volumes, "
-                        + "recover the quorum manually (docs/guides/controller-recovery.md)"
+                        + "recover the quorum manually (docs/guides/node-maintenance.md#controller-recovery)"
                 )
             : null;
     }
