@@ -50,10 +50,55 @@ public sealed partial class ReadmeTests
         {
             var path = link.Groups["path"].Value;
             var target = path.Length == 0 ? file : Path.Combine(Path.GetDirectoryName(file)!, path);
-            var anchors = File.ReadLines(target).Where(line => line.StartsWith('#')).Select(AnchorOf);
-            Assert.True(anchors.Contains(link.Groups["anchor"].Value), $"{page}: {link.Value}");
+            Assert.True(HasAnchor(target, link.Groups["anchor"].Value), $"{page}: {link.Value}");
         }
     }
+
+    [Fact]
+    public void Every_page_and_anchor_in_messages_alerts_and_comments_exists()
+    {
+        var files = ProductFiles(Checkout.Root).ToList();
+
+        var problems = files.SelectMany(file =>
+            BrokenReferences(File.ReadAllText(file)).Select(reference => $"{file}: {reference} does not exist")
+        );
+
+        Assert.Contains(Path.Combine(Checkout.Root, "manifests", "monitoring", "rules.yaml"), files);
+        Assert.Contains(Path.Combine(Checkout.Root, "platform", "Status", "PodProblems.cs"), files);
+        ManualPages.AssertNoProblems([.. problems]);
+    }
+
+    [Fact]
+    public void Missing_pages_and_anchors_are_found_and_other_sites_are_ignored()
+    {
+        var broken = BrokenReferences(
+            "See docs/gone.md, (docs/limits.md#gone), https://example.com/docs/other.md and docs/limits.md#console."
+        );
+
+        Assert.Equal(["docs/gone.md", "docs/limits.md#gone"], broken);
+    }
+
+    /// <summary>Skips the tests, whose recordings name the pages of earlier releases, and build output.</summary>
+    private static IEnumerable<string> ProductFiles(string folder) =>
+        Directory
+            .GetDirectories(folder)
+            .Where(child => Path.GetFileName(child) is not ("tests" or "bin" or "obj" or ".git"))
+            .SelectMany(ProductFiles)
+            .Concat(Directory.GetFiles(folder).Where(file => SourceFile().IsMatch(file)));
+
+    private static IEnumerable<string> BrokenReferences(string text)
+    {
+        foreach (Match reference in PageReferences().Matches(text))
+        {
+            var page = Path.Combine(Checkout.Root, reference.Groups["path"].Value);
+            var anchor = reference.Groups["anchor"];
+            if (!File.Exists(page) || (anchor.Success && !HasAnchor(page, anchor.Value)))
+                yield return reference.Value;
+        }
+    }
+
+    private static bool HasAnchor(string page, string anchor) =>
+        File.ReadLines(page).Any(line => line.StartsWith('#') && AnchorOf(line) == anchor);
 
     /// <summary>Returns the anchor that GitHub generates for a heading.</summary>
     private static string AnchorOf(string heading) =>
@@ -67,6 +112,12 @@ public sealed partial class ReadmeTests
 
     [GeneratedRegex(@"\]\((?<path>[A-Za-z0-9/._-]*)#(?<anchor>[^)]+)\)", RegexOptions.ExplicitCapture)]
     private static partial Regex SectionLinks();
+
+    [GeneratedRegex(@"(?<![\w/])(?<path>docs/[\w/-]+\.md)(#(?<anchor>[\w-]+))?", RegexOptions.ExplicitCapture)]
+    private static partial Regex PageReferences();
+
+    [GeneratedRegex(@"(\.(cs|razor|js|json|ya?ml|tpl|txt|env|sh|md)|Kustomization)$", RegexOptions.ExplicitCapture)]
+    private static partial Regex SourceFile();
 
     /// <summary>Matches source file paths in backticks, relative to the root of the checkout.</summary>
     [GeneratedRegex("`(?<path>[a-zA-Z]+/[A-Za-z/]+\\.cs)`", RegexOptions.ExplicitCapture)]
