@@ -21,6 +21,7 @@ internal sealed class CredentialReconciler(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     PredecessorSecrets predecessors,
+    PrivilegedNameGuard names,
     WriteRecorder recorder,
     CertificateTimes times,
     TimeProvider time
@@ -132,7 +133,7 @@ internal sealed class CredentialReconciler(
         )
             return null;
         var credential = existing is UserCredential.WithCertificate certificate
-            ? Renew(user, certificate, access)!
+            ? (await RenewAsync(user, certificate, access, cancellationToken))!
             : existing;
         var rotation = secret.Annotation(MetadataKeys.Rotate);
         Task<CredentialInfo> WriteAsync() =>
@@ -203,7 +204,8 @@ internal sealed class CredentialReconciler(
     {
         if (user.Spec.Authentication!.Type == ListenerAuthenticationType.Mtls)
         {
-            if (Renew(user, existing as UserCredential.WithCertificate, access) is { } certificate)
+            var current = existing as UserCredential.WithCertificate;
+            if (await RenewAsync(user, current, access, cancellationToken) is { } certificate)
                 return new(certificate);
             return new StepResult.Requeue(
                 "AuthorityNotFound",
@@ -223,15 +225,26 @@ internal sealed class CredentialReconciler(
     }
 
     /// <inheritdoc cref="UserCertificates.KeepOrIssue"/>
-    public UserCredential.WithCertificate? Renew(
+    /// <exception cref="KubernetesApiException">A new certificate would make the user a super user.</exception>
+    public async Task<UserCredential.WithCertificate?> RenewAsync(
         KafkaUser user,
         UserCredential.WithCertificate? existing,
-        ClientAccess access
-    ) =>
-        UserCertificates.KeepOrIssue(existing?.Issued, user, access.ClientsCaSecret, times, time.GetUtcNow())
-            is { } issued
-            ? new UserCredential.WithCertificate(issued)
-            : null;
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var issued = UserCertificates.KeepOrIssue(
+            existing?.Issued,
+            user,
+            access.ClientsCaSecret,
+            times,
+            time.GetUtcNow()
+        );
+        if (issued is null || issued == existing?.Issued)
+            return existing;
+        await names.RequireAsync(user, access, cancellationToken);
+        return new UserCredential.WithCertificate(issued);
+    }
 
     /// <summary>The resource versions of one type are increasing integers.</summary>
     private static bool IsWrittenAfter(KubeObject secret, KubeObject other) =>

@@ -15,6 +15,7 @@ internal static class UserModule
             .AddSingleton<ClientAccessReader>()
             .AddSingleton<CredentialReconciler>()
             .AddSingleton<PredecessorSecrets>()
+            .AddSingleton<PrivilegedNameGuard>()
             .AddSingleton<ReconciledSecrets>()
             .AddSingleton<GracefulRotator>()
             .AddSingleton<RotationAccessWriter>()

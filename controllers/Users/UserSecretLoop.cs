@@ -109,6 +109,20 @@ internal sealed class UserSecretLoop(
         )
             return;
         using var writes = WriteScope.Begin(ResourceKinds.ResourceOf(live.Key));
+        try
+        {
+            await RefreshAsync(live, access, cancellationToken);
+        }
+        catch (KubernetesApiException rejection) when (rejection.Reason == PrivilegedNameGuard.PrivilegedName)
+        {
+            // The reconciler requests a change for a stalled user, and that change retries the renewal.
+            var stalled = UserStatus.Of(live, new Health.Stalled(rejection.Reason, rejection.Message), status.Now);
+            await status.WriteOrConflictAsync(live, stalled, cancellationToken);
+        }
+    }
+
+    private async Task RefreshAsync(KubeObject live, ClientAccess access, CancellationToken cancellationToken)
+    {
         var credential = CredentialsStatus.Read(live) is null
             ? await credentials.RefreshAsync(live, access, cancellationToken)
             : await rotator.RefreshAsync(live, access, cancellationToken);

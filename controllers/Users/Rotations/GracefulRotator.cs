@@ -94,7 +94,8 @@ internal sealed class GracefulRotator(
         if (state.Credential is UserCredential.WithCertificate certificate)
         {
             var current = RotationNames.Rename(user, state.UserName);
-            state = state with { Credential = credentials.Renew(current, certificate, access)! };
+            var renewed = await credentials.RenewAsync(current, certificate, access, cancellationToken);
+            state = state with { Credential = renewed! };
         }
 
         var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);

@@ -171,10 +171,6 @@ public sealed class ClusterKind
 
     public bool IsReservedUser(Resource cluster, string userName) =>
         Principals.IsReserved(userName)
-        || (
-            NodePrincipalNames.MayTrustUsers((KafkaCluster)cluster)
-            && NodePrincipalNames.Matches(cluster.Metadata.Name, userName)
-        )
         || ((KafkaCluster)cluster).Spec.Authorization?.SuperUsers?.Contains(userName, StringComparer.Ordinal) == true;
 
     internal override TimeSpan? AllowedWaitOf(KubeObject live)

@@ -48,6 +48,12 @@ internal static class ReasonsPage
             "Wait for the cluster, or see [TLS certificates](../guides/listeners.md#tls-certificates).",
         ],
         [
+            "PrivilegedName",
+            "The certificate of a KafkaUser is not issued or renewed, because the internal ports of a cluster could "
+                + "accept it as a node or another super user.",
+            "Use another user name, or separate the clients CA from the cluster CA as the message describes.",
+        ],
+        [
             "CredentialNotPropagated",
             "A graceful rotation waits, because a broker has not applied the new password or ACLs yet.",
             "Check the brokers that the message names. Clients keep using the current credential.",

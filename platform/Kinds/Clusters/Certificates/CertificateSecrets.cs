@@ -21,7 +21,7 @@ public static class CertificateSecrets
     internal const string NextKeyFile = "next.key";
 
     /// <summary>The certificate with which the previous CA cross-signed the current CA.</summary>
-    internal const string CrossSignedFile = "vouching.crt";
+    public const string CrossSignedFile = "vouching.crt";
 
     /// <summary>
     /// A truststore in the Secret of a StatefulSet. It shares the Secret with the node certificates so that both reach

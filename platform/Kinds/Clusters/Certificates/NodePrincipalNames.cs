@@ -9,13 +9,8 @@ internal static partial class NodePrincipalNames
     public static bool Matches(string cluster, string name) =>
         name.StartsWith(cluster, StringComparison.Ordinal) && Suffix().IsMatch(name.AsSpan(cluster.Length));
 
-    /// <summary>
-    /// Returns whether the internal ports may accept a user's certificate. Generated CAs are unrelated, but a
-    /// user-provided clients CA can be the cluster CA or be below it.
-    /// </summary>
-    public static bool MayTrustUsers(KafkaCluster cluster) =>
-        cluster.Spec.InternalTls
-        && cluster.Metadata.Annotations.ContainsKey(ClusterCertificates.ClientsSecretAnnotation);
+    public static bool MatchesAnyCluster(string name) =>
+        Enumerable.Range(0, name.Length).Any(start => Suffix().IsMatch(name.AsSpan(start)));
 
     [GeneratedRegex(@"\A-(controllers|brokers(-[-a-z0-9]+)?)-[0-9]+\z", RegexOptions.ExplicitCapture)]
     private static partial Regex Suffix();

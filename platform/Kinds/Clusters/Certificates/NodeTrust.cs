@@ -87,7 +87,7 @@ internal sealed record NodeTrust(string Pem, bool IsTooWide, ImmutableArray<stri
             );
     }
 
-    private static bool IsIssuedBy(Certificate certificate, Certificate ca) =>
+    public static bool IsIssuedBy(Certificate certificate, Certificate ca) =>
         certificate.IssuerKeyId is { } keyId
             ? keyId == ca.KeyId
             : !certificate.IsSelfIssued && certificate.Issuer == ca.Subject;

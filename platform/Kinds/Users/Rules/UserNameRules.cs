@@ -70,10 +70,10 @@ internal static class UserNameRules
         ),
         Rule.State<KafkaUser>(
             "KU-102",
-            Severity.Deny,
+            Severity.Warn,
             "An mTLS user is not named like a node",
             "If a user-provided clients CA is related to the cluster CA, such a certificate is a super user on the "
-                + "internal ports. In other clusters, the name causes only a warning.",
+                + "internal ports, so the worker does not issue it.",
             CheckNotNode
         ),
     ];
@@ -87,12 +87,10 @@ internal static class UserNameRules
             || !NodePrincipalNames.Matches(parent.Name, user.UserName)
         )
             yield break;
-        var finding = Finding.Forbidden(
+        yield return Finding.Forbidden(
             NamePath(user),
             $"{Print.Value(user.UserName)} is reserved for a node of the cluster; choose another name"
         );
-        var isSuperUser = input.Related.ClusterOf(user) is { } cluster && NodePrincipalNames.MayTrustUsers(cluster);
-        yield return isSuperUser ? finding : finding with { Severity = Severity.Warn };
     }
 
     private static IEnumerable<Finding> CheckCommonName(KafkaUser user, RuleInput input)

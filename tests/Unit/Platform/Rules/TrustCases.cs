@@ -26,9 +26,9 @@ internal static class TrustCases
             $"{Annotation}: is also a CA of cluster \"staging\", {Remedy}",
             Create(WithCas("nodes", "users"), WithCas("other", "users", "staging"))
         ),
-        DeniesName("prod-brokers-0", "prod-brokers-monitor"),
-        DeniesName("prod-controllers-7", "staging-controllers-7"),
-        DeniesName("prod-brokers-very-fast-12", "prod-12"),
+        WarnsOfName("prod-brokers-0", "prod-brokers-monitor"),
+        WarnsOfName("prod-controllers-7", "staging-controllers-7"),
+        WarnsOfName("prod-brokers-very-fast-12", "prod-12"),
         Warns(
             "KU-102",
             Create(Named("prod-brokers-0"), SecuredCluster),
@@ -37,8 +37,8 @@ internal static class TrustCases
         ),
     ];
 
-    private static RuleCase DeniesName(string reserved, string allowed) =>
-        Denies(
+    private static RuleCase WarnsOfName(string reserved, string allowed) =>
+        Warns(
             "KU-102",
             Create(Named(reserved), WithCas("nodes", "users")),
             $"spec.userName: Forbidden: \"{reserved}\" {Reserved}",

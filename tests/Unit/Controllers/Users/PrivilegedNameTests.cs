@@ -1,0 +1,142 @@
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+
+/// <summary>Tests that no user gets a certificate that is a super user on the internal ports.</summary>
+public sealed class PrivilegedNameTests
+{
+    private const string Node = "orders-brokers-0";
+
+    private readonly RotationFixture _fixture = new();
+
+    private UserFixture Users => _fixture.Users;
+
+    [Theory]
+    [InlineData(Node, "copy", true)]
+    [InlineData("orders-controllers-7", "child", true)]
+    [InlineData("orders-brokers-large-100", "child", true)]
+    [InlineData("admin", "child", true)]
+    [InlineData(Node, "unknown issuer", true)]
+    [InlineData(Node, "sibling", false)]
+    [InlineData("checkout", "copy", false)]
+    [InlineData("declared", "copy", false)]
+    public void Certificate_depends_on_the_name_and_the_CAs(string name, string relation, bool isRejected) =>
+        Users.Run(async () =>
+        {
+            await ProvideAsync(relation);
+
+            await AssertAsync(name, isRejected);
+        });
+
+    [Fact]
+    public void Shared_root_counts_until_the_nodes_that_trust_it_have_restarted() =>
+        Users.Run(async () =>
+        {
+            var chain = await ProvideAsync("sibling");
+            await _fixture.WriteSecretAsync("orders-brokers-certs", ("cluster-ca.crt", chain));
+            await AssertAsync(Node, isRejected: true);
+
+            var pod = (await Users.FindAsync(new ObjectKey(ResourceType.Pods, "streaming", Node)))!;
+            var corrected = Certificate.ReadAll(chain)[0].Pem;
+            await _fixture.WriteSecretAsync("orders-brokers-certs", ("cluster-ca.crt", corrected));
+            await Users.PatchAsync(
+                new ObjectKey(ResourceType.Secrets, "streaming", "orders-brokers-certs"),
+                $$"""{"metadata": {"annotations": {"gitopskafka.io/pods-before-fix": "{{pod.Uid}}"} } }"""
+            );
+            await AssertAsync(Node, isRejected: true);
+
+            await Users.DeleteAsync(pod.Key);
+            await Users.WaitAsync(120);
+            await AssertAsync(Node, isRejected: false);
+        });
+
+    [Fact]
+    public void Node_of_another_cluster_that_trusts_the_clients_CA_is_rejected() =>
+        Users.Run(async () =>
+        {
+            await ProvideAsync("copy");
+            await ApplyClusterAsync("payments");
+
+            await AssertAsync("payments-brokers-0", isRejected: true);
+        });
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(""", "rotation": {"gracePeriod": "5m"}""")]
+    public void Renewal_is_rejected_and_reported_until_the_CAs_are_separate(string rotation) =>
+        Users.Run(async () =>
+        {
+            await ProvideAsync("sibling");
+            await _fixture.ApplyAsync(User(Node, rotation));
+            var issued = await ReadSecretAsync();
+
+            await ProvideAsync("child");
+            await _fixture.RunLoopsAsync();
+
+            Assert.Equal(issued, await ReadSecretAsync());
+            Assert.Equal("PrivilegedName", await ReadStalledReasonAsync());
+            Assert.NotNull(await _fixture.PlanAsync());
+
+            await ProvideAsync("sibling");
+            await _fixture.ApplyAsync();
+
+            Assert.NotEqual(issued, await ReadSecretAsync());
+            Assert.Null(await ReadStalledReasonAsync());
+        });
+
+    private static DesiredResource User(string name, string rotation = "") =>
+        World.User($$""" "userName": "{{name}}", "authentication": {"type": "mtls"{{rotation}} } """);
+
+    private async Task AssertAsync(string name, bool isRejected)
+    {
+        await Users.ApplyAsync(User(name));
+
+        Assert.Equal(isRejected ? "PrivilegedName" : null, await ReadStalledReasonAsync());
+        Assert.Equal(isRejected, await ReadSecretAsync() is null);
+    }
+
+    private async Task<string?> ReadSecretAsync() => (await Users.FindAsync(UserFixture.Secret))?.ResourceVersion;
+
+    private async Task<string?> ReadStalledReasonAsync() =>
+        (await Users.FindAsync(UserFixture.User))!.FindTrueCondition("Stalled")?.Reason;
+
+    /// <returns>The cluster CA and its root.</returns>
+    private async Task<string> ProvideAsync(string relation)
+    {
+        using var root = new GitOpsKafka.TestCluster.CompanyRoot(Users.Now);
+        var (chain, key) = root.IssueCa("nodes");
+        var ca = ((CaReadResult.Usable)CertificateAuthority.Read(chain, new PrivateKeyPem(key), Users.Now)).Ca;
+        var other = CertificateAuthority.Create("omitted", TimeSpan.FromDays(900), Users.Now);
+        var users = CertificateAuthority.Create("users", TimeSpan.FromDays(900), Users.Now);
+        var (clients, clientsKey) = relation switch
+        {
+            "copy" => (chain, key),
+            "sibling" => root.IssueCa("users"),
+            _ => ((relation == "child" ? ca : other).CrossSign(users, Users.Now)!.Pem, users.Key.Reveal()),
+        };
+        await ApplyClusterAsync("orders");
+        await _fixture.WriteSecretAsync("company", ("ca.crt", chain), ("ca.key", key));
+        await _fixture.WriteSecretAsync("orders-cluster-ca", ("ca.crt", chain));
+        await _fixture.WriteSecretAsync("orders-clients-ca-key", ("ca.crt", clients), ("ca.key", clientsKey));
+        return chain;
+    }
+
+    private Task ApplyClusterAsync(string name) =>
+        Users.ApplyObjectAsync(
+            Of(
+                Clusters,
+                $$"""
+                {"metadata": {"name": "{{name}}", "namespace": "streaming",
+                              "annotations": {"gitopskafka.io/cluster-ca-secret": "company"} },
+                 "spec": {"version": "4.2.1", "internalTls": true,
+                   "authorization": {"type": "simple", "superUsers": ["CN=admin", "declared"]},
+                   "listeners": [{"name": "tls", "port": 9094, "tls": true, "authentication": {"type": "mtls"} }] } }
+                """
+            )
+        );
+}
