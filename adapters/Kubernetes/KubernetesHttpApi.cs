@@ -118,10 +118,14 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         );
 
     /// <remarks>A merge patch overwrites the fields of other managers, so only a forced apply may use one.</remarks>
-    public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken) =>
-        desired.Key.Type.Group == ResourceKinds.Group && options.Force
+    public Task<KubeObject> ApplyAsync(KubeObject desired, ApplyOptions options, CancellationToken cancellationToken)
+    {
+        if (desired.Key.Type == ResourceType.Services && desired.ResourceVersion == Preconditions.CreateOnlyVersion)
+            return new ServiceCreator(this).CreateAsync(desired, options, cancellationToken);
+        return desired.Key.Type.Group == ResourceKinds.Group && options.Force
             ? new RemovingApplier(this).ApplyAsync(desired, options, cancellationToken)
             : ApplyOnceAsync(desired, options, cancellationToken);
+    }
 
     public Task<KubeObject> ApplyStatusAsync(
         KubeObject desired,

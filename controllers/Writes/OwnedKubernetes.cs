@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 
@@ -86,19 +85,6 @@ internal sealed class OwnedKubernetes(IKubernetesApi inner, NameConflicts confli
     public Task CreateAsync(KubeObject desired, CancellationToken cancellationToken) =>
         inner.CreateAsync(desired, cancellationToken);
 
-    /// <summary>Makes the apply fail if another object has taken the name since the check.</summary>
-    private static KubeObject Pin(KubeObject desired, KubeObject? live)
-    {
-        if (desired.Uid.Length > 0 || desired.ResourceVersion.Length > 0)
-            return desired;
-        // Kubernetes 1.20 has its own code for creating a Service, which does not accept a resource version.
-        if (live is null)
-            return desired.Key.Type == ResourceType.Services ? desired : Preconditions.Require(desired, null);
-        var json = desired.ToNode();
-        json["metadata"]!["uid"] = live.Uid;
-        return KubeObject.Of(desired.Key.Type, json);
-    }
-
     private Task RequireAsync(ObjectKey key, CancellationToken cancellationToken) =>
         OwnershipCheck.Covers(key, desired: null)
             ? Check.RequireAsync(key, desired: null, cancellationToken)
@@ -112,7 +98,8 @@ internal sealed class OwnedKubernetes(IKubernetesApi inner, NameConflicts confli
     {
         for (var attempt = 1; ; attempt++)
         {
-            var pinned = Pin(desired, await Check.RequireAsync(desired.Key, desired, cancellationToken));
+            var live = await Check.RequireAsync(desired.Key, desired, cancellationToken);
+            var pinned = Preconditions.Pin(desired, live);
             try
             {
                 return await inner.ApplyAsync(pinned, options, cancellationToken);

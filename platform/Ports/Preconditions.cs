@@ -1,9 +1,9 @@
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Controllers.Runner;
+namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>Makes a server-side apply conditional on the state of the object. Pure.</summary>
-internal static class Preconditions
+public static class Preconditions
 {
     /// <summary>
     /// A resource version that no object has, which makes an apply create-only. The API server compares the version
@@ -21,6 +21,19 @@ internal static class Preconditions
         // Without the UID, the apply would recreate an object that was deleted.
         if (expected is not null)
             metadata["uid"] = expected.Uid;
+        return KubeObject.Of(desired.Key.Type, json);
+    }
+
+    /// <summary>Returns an object whose apply fails with a conflict if another object has taken the name.</summary>
+    /// <param name="live">The object as it was read, which may change; null if it did not exist.</param>
+    public static KubeObject Pin(KubeObject desired, KubeObject? live)
+    {
+        if (desired.Uid.Length > 0 || desired.ResourceVersion.Length > 0)
+            return desired;
+        if (live is null)
+            return Require(desired, null);
+        var json = desired.ToNode();
+        json["metadata"]!["uid"] = live.Uid;
         return KubeObject.Of(desired.Key.Type, json);
     }
 }
