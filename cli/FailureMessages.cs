@@ -2,6 +2,7 @@ using System.Net;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 using k8s.Exceptions;
@@ -19,6 +20,7 @@ internal static class FailureMessages
         {
             CommandException or BackupException => exception.Message,
             AuditLogException unreadable => WithRemedy(unreadable),
+            KubernetesApiException { Reason: ForeignObjects.NameTaken } => exception.Message,
             KubernetesApiException apiError => $"Kubernetes: {FirstLine(apiError)}{Remedy(apiError)}",
             KubeConfigException or YamlException =>
                 $"failed to load the kubeconfig: {FirstLine(exception).TrimEnd('.')}; "

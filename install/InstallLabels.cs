@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Install;
 
@@ -22,7 +23,8 @@ internal static class InstallLabels
     public static string ComponentSelector(string component) =>
         $"app.kubernetes.io/name=gitopskafka,app.kubernetes.io/component={component}";
 
-    public static bool IsManagedByCli(KubeObject live) => live.Label(ManagedBy) == Cli;
+    public static bool IsManagedByCli(KubeObject live) =>
+        live.Label(ManagedBy) == Cli && !InstallationObjects.IsCopy(live);
 
     /// <summary>Marks an object as a part of the installation in the namespace.</summary>
     public static void AddTo(JsonNode metadata, string installNamespace)

@@ -43,6 +43,11 @@ internal sealed class Installer(
         if (installed is not null && installed.HasExternalKafka != config.HasExternalKafka)
             console.Warn("the event topic moves to another Kafka cluster; earlier events are not copied");
 
+        // A foreign object must not leave a partial installation.
+        var owned = InstallManifests.Render(config).Where(item => InstallTypes.Owned.Contains(item.Key.Type));
+        foreach (var item in owned.Append(request.EventTopicSecret).OfType<KubeObject>())
+            await Writer.CheckAsync(item, cancellationToken);
+
         await ApplyNamespaceAsync(config, cancellationToken);
         await ApplyCrdsAsync(cancellationToken);
         var secretVersion = await ApplyEventTopicSecretAsync(config, cancellationToken);

@@ -45,7 +45,7 @@ internal sealed class LiveInstallation(IKubernetesApi api, string installNamespa
         {
             var scope = InstallTypes.NamespaceOf(type, installNamespace);
             var list = await api.ListAsync(type, scope, InstallLabels.Selector(installNamespace), cancellationToken);
-            objects.AddRange(list.Items);
+            objects.AddRange(list.Items.Where(InstallLabels.IsManagedByCli));
         }
 
         return objects;

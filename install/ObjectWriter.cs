@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -23,7 +24,7 @@ internal sealed class ObjectWriter(IKubernetesApi api, IInstallReporter console)
     /// </summary>
     public async Task ApplyAsync(KubeObject desired, CancellationToken cancellationToken)
     {
-        var live = await api.GetAsync(desired.Key, cancellationToken);
+        var live = await CheckAsync(desired, cancellationToken);
         if (live is not null)
         {
             var predicted = await api.ApplyAsync(desired, Apply with { DryRun = true }, cancellationToken);
@@ -31,8 +32,17 @@ internal sealed class ObjectWriter(IKubernetesApi api, IInstallReporter console)
                 return;
         }
 
-        await api.ApplyAsync(desired, Apply, cancellationToken);
+        await api.ApplyAsync(Preconditions.Pin(desired, live), Apply, cancellationToken);
         Report(desired.Key, live is null ? "created" : "configured");
+    }
+
+    /// <returns>The object that an apply would replace, or null if there is none.</returns>
+    /// <exception cref="KubernetesApiException">The object is foreign, or it could not be read.</exception>
+    public async Task<KubeObject?> CheckAsync(KubeObject desired, CancellationToken cancellationToken)
+    {
+        var live = await api.GetAsync(desired.Key, cancellationToken);
+        InstallationObjects.RequireReplaceable(live, desired);
+        return live;
     }
 
     public async Task DeleteAsync(KubeObject live, CancellationToken cancellationToken)

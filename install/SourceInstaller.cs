@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -42,6 +43,10 @@ internal sealed class SourceInstaller(
             throw new CommandException(
                 $"a repository manages {key}, and the flags differ from its spec; change its manifest in Git instead"
             );
+        if (live is not null && !IsManagedByGit(live))
+            InstallationObjects.RequireReplaceable(live, desired);
+        foreach (var secret in resolved.RenderSecrets(storedCredentials: null))
+            await installer.Writer.CheckAsync(secret, cancellationToken);
         return new SourceInstaller(installer, resolved, desired, live);
     }
 

@@ -40,7 +40,7 @@ internal sealed class AuditCheckpointSigner(
         var secret = await kubernetes.GetAsync(_secretKey, cancellationToken);
         using var key = AuditSigningKey.ReadOrGenerate(secret);
         var (stored, storedKey) = Verify(configMap, key);
-        if (!AuditSigningKey.IsImmutable(secret))
+        if (!AuditSigningKey.IsReadOnly(secret))
             await UpdateSecretAsync(secret, key, storedKey, cancellationToken);
 
         var next = await AdvanceAsync(stored, endOffsets, cancellationToken);

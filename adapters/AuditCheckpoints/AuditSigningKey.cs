@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Adapters.AuditCheckpoints;
 
@@ -41,7 +42,15 @@ internal sealed class AuditSigningKey : IDisposable
     public static ObjectKey KeyIn(string @namespace) => new(ResourceType.Secrets, @namespace, SecretName);
 
     /// <summary>Returns whether the API server rejects every change of the Secret's data.</summary>
-    public static bool IsImmutable(KubeObject? secret) => secret?.At("immutable") is { ValueKind: JsonValueKind.True };
+    private static bool IsImmutable(KubeObject? secret) => secret?.At("immutable") is { ValueKind: JsonValueKind.True };
+
+    /// <summary>Returns whether the Secret is immutable, or provides the key of another owner.</summary>
+    public static bool IsReadOnly(KubeObject? secret) =>
+        IsImmutable(secret)
+        || (
+            SecretText.Read(secret, PrivateKeyEntry) is { Length: > 0 }
+            && InstallationObjects.IsForeignState(secret!, PrivateKeyEntry)
+        );
 
     /// <summary>Reads the private key, or generates one if the Secret has none.</summary>
     /// <exception cref="AuditCheckpointException">The Secret has no usable key, and cannot get one.</exception>

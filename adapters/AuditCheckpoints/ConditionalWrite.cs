@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -9,7 +10,7 @@ namespace GitOpsKafka.Adapters.AuditCheckpoints;
 internal static class ConditionalWrite
 {
     /// <param name="live">The object as it was read; null if it did not exist.</param>
-    /// <exception cref="KubernetesApiException">A conflict, if the object is no longer as it was read.</exception>
+    /// <exception cref="KubernetesApiException">The object is foreign, or is no longer as it was read.</exception>
     public static Task WriteAsync(
         IKubernetesApi kubernetes,
         ObjectKey key,
@@ -18,6 +19,7 @@ internal static class ConditionalWrite
         CancellationToken cancellationToken
     )
     {
+        InstallationObjects.RequireState(live, data.Select(entry => entry.Key));
         var metadata = new JsonObject { ["name"] = key.Name, ["namespace"] = key.Namespace };
         if (live is not null)
         {

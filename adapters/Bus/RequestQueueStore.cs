@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -13,10 +14,15 @@ public sealed class RequestQueueStore(IKubernetesApi kubernetes, EventCluster cl
     private static readonly ApplyOptions Apply = new(MetadataKeys.FieldManager);
 
     /// <returns>Null if the ConfigMap does not exist.</returns>
-    public async Task<RequestQueue?> ReadAsync(CancellationToken cancellationToken) =>
-        await kubernetes.GetAsync(cluster.RequestsKey, cancellationToken) is { } live
-            ? RequestQueue.Read(live, cluster)
-            : null;
+    /// <exception cref="KubernetesApiException">The ConfigMap is foreign, or it could not be read.</exception>
+    public async Task<RequestQueue?> ReadAsync(CancellationToken cancellationToken)
+    {
+        if (await kubernetes.GetAsync(cluster.RequestsKey, cancellationToken) is not { } live)
+            return null;
+        var queue = RequestQueue.Read(live, cluster);
+        InstallationObjects.RequireState(live, queue.Entries.Select(entry => entry.Key));
+        return queue;
+    }
 
     /// <summary>Creates the ConfigMap. Only workers have the permission for that.</summary>
     public Task CreateAsync(CancellationToken cancellationToken) =>

@@ -1,5 +1,6 @@
 using System.Net;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Logging;
 
@@ -41,7 +42,8 @@ internal sealed class LeaseClient(
         {
             // Another process wrote first. The next attempt reads its write.
         }
-        catch (KubernetesApiException failure) when (failure.Status == HttpStatusCode.Forbidden)
+        catch (KubernetesApiException failure)
+            when (failure is { Status: HttpStatusCode.Forbidden, Reason: not ForeignObjects.NameTaken })
         {
             Report($"{failure.Message}; grant access to Leases, or run one replica with LeaderElection:Enabled=false");
         }
@@ -58,13 +60,22 @@ internal sealed class LeaseClient(
     }
 
     /// <returns>Null if the Lease does not exist.</returns>
-    public async Task<Lease?> ReadAsync(CancellationToken cancellationToken) =>
-        await api.GetAsync(key, cancellationToken) is { } live ? new Lease(live) : null;
+    /// <exception cref="KubernetesApiException">The Lease is foreign, or it could not be read.</exception>
+    public async Task<Lease?> ReadAsync(CancellationToken cancellationToken)
+    {
+        var live = await api.GetAsync(key, cancellationToken);
+        InstallationObjects.RequireState(live);
+        return live is null ? null : new Lease(live);
+    }
 
     /// <summary>Reads the Lease, and first creates it without a holder if it does not exist.</summary>
-    public async Task<Lease> ReadOrCreateAsync(CancellationToken cancellationToken) =>
-        await ReadAsync(cancellationToken)
-        ?? await WriteAsync(KubeObject.Of(key.Type, Lease.CreateManifest(key)), CreateOptions, cancellationToken);
+    public async Task<Lease> ReadOrCreateAsync(CancellationToken cancellationToken)
+    {
+        if (await ReadAsync(cancellationToken) is { } lease)
+            return lease;
+        var desired = Preconditions.Require(KubeObject.Of(key.Type, Lease.CreateManifest(key)), expected: null);
+        return await WriteAsync(desired, CreateOptions, cancellationToken);
+    }
 
     public Task<Lease> WriteAsync(KubeObject desired, CancellationToken cancellationToken) =>
         WriteAsync(desired, Apply, cancellationToken);

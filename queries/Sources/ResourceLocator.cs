@@ -36,7 +36,7 @@ public sealed class ResourceLocator(IKubernetesApi api)
     public async Task<LiveResource?> FindOwnRepositoryAsync(string @namespace, CancellationToken cancellationToken)
     {
         var configMap = await api.GetAsync(RepositoryConfigMap.KeyIn(@namespace), cancellationToken);
-        return configMap is null ? null : ToOwnRepository(configMap);
+        return configMap is null || InstallationObjects.IsForeignState(configMap) ? null : ToOwnRepository(configMap);
     }
 
     /// <returns>Null if no reconciler has written a valid source name to the ConfigMap.</returns>

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
 using Microsoft.Extensions.Options;
@@ -37,7 +38,7 @@ internal sealed class PushRelay(
 
     /// <summary>Stores a push for the leader. If there is no leader, the next one polls all sources anyway.</summary>
     /// <exception cref="KubernetesApiException">The push was not stored.</exception>
-    public Task SendAsync(PushEvent push, CancellationToken cancellationToken)
+    public async Task SendAsync(PushEvent push, CancellationToken cancellationToken)
     {
         // The id makes each write a change, even if it repeats the previous push.
         var id = Guid.NewGuid().ToString();
@@ -47,7 +48,26 @@ internal sealed class PushRelay(
         var json = Lease.CreateManifest(Key);
         json["metadata"]!["annotations"] = new JsonObject { [Annotation] = text };
         var lease = KubeObject.Of(ResourceType.Leases, json);
-        return kubernetes.ApplyAsync(lease, new ApplyOptions(Lease.FieldManager), cancellationToken);
+        try
+        {
+            await WriteAsync();
+        }
+        catch (KubernetesApiException race) when (race.IsConflict)
+        {
+            // A concurrent push has created the Lease.
+            await WriteAsync();
+        }
+
+        async Task WriteAsync()
+        {
+            var live = await kubernetes.GetAsync(Key, cancellationToken);
+            InstallationObjects.RequireState(live);
+            await kubernetes.ApplyAsync(
+                Preconditions.Pin(lease, live),
+                new ApplyOptions(Lease.FieldManager),
+                cancellationToken
+            );
+        }
     }
 
     /// <summary>Triggers the polls for the relayed pushes until it is canceled. Only the leader calls it.</summary>

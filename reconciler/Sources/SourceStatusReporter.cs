@@ -124,11 +124,15 @@ internal sealed class SourceStatusReporter(
     {
         var options = new ApplyOptions(MetadataKeys.StatusManager);
         if (StoredIn != live.Key)
+        {
+            InstallationObjects.RequireState(stored);
             return kubernetes.ApplyAsync(
                 OwnRepository.ToApplyPatch(stored, live.Key.Name, status),
                 options,
                 cancellationToken
             );
+        }
+
         var json = JsonSerializer.SerializeToNode(status, ResourceJson.Options)!.AsObject();
         return kubernetes.ApplyStatusAsync(
             live.ToApplyPatch("status", json),

@@ -14,7 +14,7 @@ internal sealed class ClusterSetup(IKubernetesApi api, string @namespace)
     private static readonly ApplyOptions Apply = new("gitopskafka-demo");
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(5);
 
-    private readonly Stack<ObjectKey> _created = [];
+    private readonly Stack<KubeObject> _created = [];
 
     public bool HasCreatedObjects => _created.Count > 0;
 
@@ -39,7 +39,7 @@ internal sealed class ClusterSetup(IKubernetesApi api, string @namespace)
                 $"{kind.Type} to be established",
                 cancellationToken
             );
-        return _created;
+        return [.. _created.Select(created => created.Key)];
     }
 
     /// <summary>
@@ -48,10 +48,10 @@ internal sealed class ClusterSetup(IKubernetesApi api, string @namespace)
     /// </summary>
     public async Task DeleteAsync(CancellationToken cancellationToken)
     {
-        foreach (var kind in _created.Contains(NamespaceKey) ? ResourceKinds.All : [])
+        foreach (var kind in _created.Any(created => created.Key == NamespaceKey) ? ResourceKinds.All : [])
         {
             foreach (var resource in (await api.ListAsync(kind.Type, @namespace, null, cancellationToken)).Items)
-                await DeleteAsync(resource.Key, cancellationToken);
+                await DeleteAsync(resource, cancellationToken);
         }
 
         while (_created.TryPop(out var created))
@@ -60,15 +60,15 @@ internal sealed class ClusterSetup(IKubernetesApi api, string @namespace)
 
     private async Task CreateAsync(KubeObject desired, CancellationToken cancellationToken)
     {
-        if (await api.GetAsync(desired.Key, cancellationToken) is not null)
+        if (desired.Key != NamespaceKey && await api.GetAsync(desired.Key, cancellationToken) is not null)
             return;
-        await api.ApplyAsync(desired, Apply, cancellationToken);
-        _created.Push(desired.Key);
+        _created.Push(await api.ApplyAsync(Preconditions.Require(desired, expected: null), Apply, cancellationToken));
     }
 
-    private async Task DeleteAsync(ObjectKey key, CancellationToken cancellationToken)
+    private async Task DeleteAsync(KubeObject live, CancellationToken cancellationToken)
     {
-        await api.DeleteAsync(key, null, cancellationToken);
+        var key = live.Key;
+        await api.DeleteAsync(key, live.Uid, cancellationToken);
         await UntilAsync(
             async () => await api.GetAsync(key, cancellationToken) is null,
             $"{key} to be deleted",

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Worker;
@@ -9,10 +10,34 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Architecture;
 
-/// <summary>Enforces that no code of the worker can write a Kubernetes object without the ownership check.</summary>
+/// <summary>Enforces that no code can write a Kubernetes object without the ownership check.</summary>
 public sealed class OwnershipCheckTests
 {
     private static readonly string[] Reads = ["GetAsync", "ListAsync", "WatchAsync"];
+
+    /// <summary>The writers outside the controllers that need no check of their own.</summary>
+    private static readonly string[] ExemptWriters =
+    [
+        // They forward the writes of others.
+        "FaultyKubernetes",
+        "DelegatingKubernetesApi",
+        "StatusRejectionReporter",
+        // They only send dry runs.
+        "ClusterLookup",
+        "InstallationChecks",
+        // They annotate the resource or source that the user names, or remove the finalizer of GitOpsKafka.
+        "ClusterRequester",
+        "ReconcileHandler",
+        "SuspendHandler",
+        "RemoveFinalizersCommand",
+        "Uninstaller",
+        // They change only what they have created, or a simulated server.
+        "RepositoryStatusStore",
+        "ClusterPlatform",
+        "ClusterSetup",
+        "ShowcaseActivity",
+        "ShowcaseSetup",
+    ];
 
     public static TheoryData<string> Writes =>
         new(typeof(IKubernetesApi).GetMethods().Select(method => method.Name).Except(Reads));
@@ -70,6 +95,43 @@ public sealed class OwnershipCheckTests
     [Fact]
     public void Use_of_another_client_is_recognized() =>
         Assert.Contains("KubernetesHttpApi", FindOtherClients(Assembly.Load("gitopskafka")));
+
+    [Fact]
+    public void Every_writer_of_the_other_processes_checks_the_owner()
+    {
+        var writers = Directory
+            .GetFiles(AppContext.BaseDirectory, "*.dll")
+            .Where(file =>
+                Path.GetFileName(file).Split('.')
+                    is ["GitOpsKafka" or "gitopskafka", not ("Controllers" or "Tests" or "TestCluster"), ..]
+            )
+            .SelectMany(FindUncheckedWriters)
+            .ToList();
+
+        Assert.Contains("SuspendHandler", writers);
+        Assert.Empty(writers.Except(ExemptWriters));
+    }
+
+    private static List<string> FindUncheckedWriters(string file)
+    {
+        using var module = Mono.Cecil.ModuleDefinition.ReadModule(file);
+        return
+        [
+            .. from type in module.Types
+            let calls = CallsOf(type).ToList()
+            where calls.Exists(call => call.DeclaringType.Name == nameof(IKubernetesApi) && !Reads.Contains(call.Name))
+            where !calls.Exists(call => call.DeclaringType.Name == nameof(InstallationObjects))
+            select type.Name,
+        ];
+    }
+
+    private static IEnumerable<Mono.Cecil.MethodReference> CallsOf(Mono.Cecil.TypeDefinition type) =>
+        type
+            .Methods.Where(method => method.HasBody)
+            .SelectMany(method => method.Body.Instructions)
+            .Select(instruction => instruction.Operand)
+            .OfType<Mono.Cecil.MethodReference>()
+            .Concat(type.NestedTypes.SelectMany(CallsOf));
 
     /// <summary>The container has the undecorated client as a keyed service.</summary>
     private static List<string> FindOtherClients(Assembly assembly)

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -69,6 +68,7 @@ internal sealed partial class EventClusterSeeder(
             return;
         if (live?.Annotation(HashAnnotation) == defaults.Hash)
             return;
+        InstallationObjects.RequireReplaceable(live, defaults.Manifest);
         var json = defaults.Manifest.ToNode();
         json["metadata"]!["annotations"] = new JsonObject { [HashAnnotation] = defaults.Hash };
         // The precondition keeps this write from replacing a manifest that was just applied from Git.

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
@@ -54,7 +55,8 @@ internal sealed class InstallationSetup(IKubernetesApi kubernetes, IOptions<Setu
             return null;
         if (live?.Annotation(VersionAnnotation) == desired.Annotation(VersionAnnotation))
             return null;
-        await kubernetes.ApplyAsync(desired, Apply, cancellationToken);
+        InstallationObjects.RequireReplaceable(live, desired);
+        await kubernetes.ApplyAsync(Preconditions.Pin(desired, live), Apply, cancellationToken);
         return desired.Key;
     }
 

@@ -26,10 +26,10 @@ internal sealed record SharedWebhookCa(
     string? HandledRequest
 )
 {
+    public const string ReplicasFile = "replicas";
+
     private const string CertificateFile = "ca.crt";
     private const string KeyFile = "ca.key";
-
-    private const string ReplicasFile = "replicas";
 
     public static SharedWebhookCa FromSecret(KubeObject secret) =>
         new(

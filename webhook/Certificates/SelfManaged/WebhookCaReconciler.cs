@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography.X509Certificates;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
@@ -62,6 +63,7 @@ internal sealed class WebhookCaReconciler(
                     + "apply manifests/install";
             if (await kubernetes.GetAsync(_secret, cancellationToken) is not { } secret)
                 return $"Secret {_secret.Name} does not exist: apply manifests/install";
+            InstallationObjects.RequireState(secret, SharedWebhookCa.ReplicasFile);
             var ca = SharedWebhookCa.FromSecret(secret);
             var state = new WebhookCaState(
                 ca,
@@ -86,8 +88,10 @@ internal sealed class WebhookCaReconciler(
         var found = ImmutableArray.CreateBuilder<LiveWebhookConfiguration>();
         foreach (var key in keys)
         {
-            if (await kubernetes.GetAsync(key, cancellationToken) is { } live)
-                found.Add(LiveWebhookConfiguration.Of(live));
+            if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)
+                continue;
+            InstallationObjects.RequireState(live);
+            found.Add(LiveWebhookConfiguration.Of(live));
         }
 
         return found.DrainToImmutable();

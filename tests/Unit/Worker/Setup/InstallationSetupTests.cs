@@ -52,6 +52,16 @@ public sealed class InstallationSetupTests
     }
 
     [Fact]
+    public async Task Foreign_source_of_another_repository_is_not_adopted()
+    {
+        await EditSourceAsync(SecondUrl, []);
+        await ApplyConfigMapAsync(SpecOf(FirstUrl));
+
+        await Assert.ThrowsAsync<KubernetesApiException>(() => _setup.ApplySourceAsync(ConfigMap, default));
+        Assert.Equal(SecondUrl, await GetUrlAsync());
+    }
+
+    [Fact]
     public async Task Missing_or_invalid_ConfigMap_is_reported()
     {
         var missing = await Assert.ThrowsAsync<FormatException>(() => _setup.ApplySourceAsync(ConfigMap, default));
