@@ -17,7 +17,7 @@ namespace GitOpsKafka.Controllers.Writes;
 internal sealed class OwnershipCheck(IKubernetesApi kubernetes, NameConflicts? conflicts = null)
 {
     /// <summary>The state of the installation itself, which an administrator may create in advance.</summary>
-    private static readonly HashSet<(ResourceType Type, string Name)> InstallationObjects =
+    private static readonly HashSet<(ResourceType Type, string Name)> InstallationState =
     [
         (ResourceType.Secrets, SignedCheckpoint.KeySecretName),
         (ResourceType.ConfigMaps, SignedCheckpoint.ConfigMapName),
@@ -27,14 +27,14 @@ internal sealed class OwnershipCheck(IKubernetesApi kubernetes, NameConflicts? c
 
     /// <summary>
     /// Returns whether a write needs the check. The planner decides which source manages a GitOpsKafka resource. The
-    /// Leases and the namespace of the installation are named by its configuration.
+    /// writers of the installation's state, which several processes share, call <see cref="InstallationObjects"/>.
     /// </summary>
     public static bool Covers(ObjectKey key, KubeObject? desired)
     {
         if (key.Type.Group == ResourceKinds.Group || key.Type == ResourceType.Events)
             return false;
         var isOfInstallation =
-            InstallationObjects.Contains((key.Type, key.Name))
+            InstallationState.Contains((key.Type, key.Name))
             || (desired is not null && (key.Type == ResourceType.Leases || key.Type == ResourceType.Namespaces));
         return !isOfInstallation || OwnerReference.AllOf(desired).Any();
     }
@@ -86,18 +86,34 @@ internal sealed class OwnershipCheck(IKubernetesApi kubernetes, NameConflicts? c
     private async Task RequireMembersAsync(KubeObject desired, KubeObject? live, CancellationToken cancellationToken)
     {
         var added = StatefulSetMembers.AddedBy(desired, live);
-        foreach (var type in new[] { ResourceType.Pods, ResourceType.PersistentVolumeClaims })
+        if (added.Count == 0)
+            return;
+        var pods = await ListAsync(ResourceType.Pods, desired.Key.Namespace, null, cancellationToken);
+        foreach (var pod in pods.Where(pod => added.Contains(pod.Key)))
         {
-            if (!added.Any(key => key.Type == type))
-                continue;
-            var existing = await ListAsync(type, desired.Key.Namespace, null, cancellationToken);
-            foreach (var member in existing.Where(candidate => added.Contains(candidate.Key)))
-            {
-                var expected = StatefulSetMembers.Expected(desired, member.Key);
-                if (ForeignObjects.IsForeign(member, expected) && !RestoredClaims.MayMount(desired, member))
-                    throw Reject(member, expected);
-                added.ExceptWith(StatefulSetMembers.ClaimsOf(member));
-            }
+            RequireOwn(pod);
+            added.ExceptWith(StatefulSetMembers.ClaimsOf(pod));
+        }
+
+        if (!added.Any(key => key.Type == ResourceType.PersistentVolumeClaims))
+            return;
+        var claims = await ListAsync(
+            ResourceType.PersistentVolumeClaims,
+            desired.Key.Namespace,
+            null,
+            cancellationToken
+        );
+        foreach (var claim in claims.Where(claim => added.Contains(claim.Key)))
+        {
+            if (!RestoredClaims.MayMount(desired, claim, pods))
+                RequireOwn(claim);
+        }
+
+        void RequireOwn(KubeObject member)
+        {
+            var expected = StatefulSetMembers.Expected(desired, member.Key);
+            if (ForeignObjects.IsForeign(member, expected))
+                throw Reject(member, expected);
         }
     }
 

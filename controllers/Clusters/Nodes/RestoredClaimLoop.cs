@@ -40,7 +40,7 @@ internal sealed class RestoredClaimLoop(IKubernetesApi kubernetes) : ClusterLoop
         );
         foreach (
             var claim in claims
-                .Items.Where(RestoredClaims.IsUnclaimed)
+                .Items.Where(RestoredClaims.NeedsLabel)
                 .IntersectBy(mounts.Select(mount => mount.Claim), claim => claim.Key)
         )
             await kubernetes.ApplyAsync(

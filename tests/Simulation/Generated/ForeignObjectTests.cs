@@ -77,7 +77,7 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void Recreated_StatefulSet_mounts_the_unlabeled_PVC_that_its_pod_had()
+    public void Recreated_StatefulSet_mounts_the_relabeled_PVC_that_its_pod_had()
     {
         var claim = new ObjectKey(ResourceType.PersistentVolumeClaims, "streaming", "data-0-orders-brokers-0");
         var brokers = new ObjectKey(ResourceType.StatefulSets, "streaming", "orders-brokers");
@@ -86,9 +86,10 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
         {
             var kubernetes = platform.Environment.Kubernetes;
             await InstallAsync(platform, Baselines.Get("single-node").Manifests, foreign: null);
+            var labels = new JsonObject { ["gitopskafka.io/cluster"] = null, ["team"] = "storage" };
             await kubernetes.PatchAsync(
                 claim,
-                new() { ["metadata"] = new JsonObject { ["labels"] = null } },
+                new() { ["metadata"] = new JsonObject { ["labels"] = labels } },
                 "kubectl",
                 default
             );
@@ -102,6 +103,27 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
         });
 
         Assert.True(problems.IsEmpty, string.Join('\n', problems));
+    }
+
+    [Fact]
+    public void PVC_that_was_created_in_advance_is_used_and_never_changed()
+    {
+        var manifests = Baselines.Get("single-node").Manifests;
+        var json = ToForeign(FindGenerated(manifests).Single(live => live.Key.Name == "data-0-orders-brokers-0"))
+            .ToNode();
+        json["metadata"]!.AsObject().Remove("labels");
+        var claim = KubeObject.Of(ResourceType.PersistentVolumeClaims, json);
+
+        var (before, after) = SimulatedPlatform.Run(1, async platform =>
+        {
+            var created = (await InstallAsync(platform, manifests, claim)).Single(live => live.Key == claim.Key);
+            Assert.Empty(await platform.FindProblemsAsync());
+            await RemoveAsync(platform);
+            Assert.Empty(FindResources(platform));
+            return (created, await platform.Environment.Kubernetes.GetAsync(claim.Key, default));
+        });
+
+        Assert.Equal(before.ResourceVersion, after?.ResourceVersion);
     }
 
     private static string Reset =>
@@ -203,6 +225,9 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
         var json = JsonNode.Parse(text)!.AsObject();
         json["metadata"] = new JsonObject { ["name"] = generated.Key.Name, ["namespace"] = generated.Key.Namespace };
         json.Remove("status");
+        // A StatefulSet labels its PVCs with its selector.
+        if (generated.Key.Type == ResourceType.PersistentVolumeClaims)
+            json["metadata"]!["labels"] = new JsonObject { ["app"] = "other" };
         if (json.ContainsKey("data"))
             json["data"] = new JsonObject { ["ca.key"] = "dGhlaXJz" };
         if (generated.Key.Type == ResourceType.StatefulSets)

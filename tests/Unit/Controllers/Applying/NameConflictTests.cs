@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
 using Microsoft.Extensions.Time.Testing;
+using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 
@@ -80,6 +81,58 @@ public sealed class NameConflictTests
     public async Task Object_that_appears_after_the_check_is_not_adopted() =>
         Assert.True(await IsRejectedAsync(new RacingKubernetes(_api), Secret("orders", Orders, "ours")));
 
+    [Fact]
+    public async Task Service_that_appears_after_the_check_is_not_adopted()
+    {
+        var service = Of(
+            ResourceType.Services,
+            """{"metadata": {"name": "orders", "namespace": "streaming"}, "spec": {"ports": [{"port": 80, "protocol": "TCP"}]}}"""
+        );
+
+        Assert.True(await IsRejectedAsync(new RacingKubernetes(_api, service), service));
+    }
+
+    [Theory]
+    [InlineData("{}", "other", false)]
+    [InlineData("""{"kustomize.toolkit.fluxcd.io/name": "volumes"}""", "other", false)]
+    [InlineData("""{"app.kubernetes.io/managed-by": "Helm"}""", "other", false)]
+    [InlineData("{}", "data-0-orders-0", true)]
+    [InlineData("""{"strimzi.io/cluster": "orders"}""", "other", true)]
+    [InlineData("""{"app.kubernetes.io/managed-by": "other-operator"}""", "other", true)]
+    public async Task PVC_is_mounted_unless_another_workload_claims_it(string labels, string mounted, bool isForeign)
+    {
+        var claim = Of(
+            ResourceType.PersistentVolumeClaims,
+            $$"""
+            {"metadata": {"name": "data-0-orders-0", "namespace": "streaming", "labels": {{labels}} },
+             "spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"} } } }
+            """
+        );
+        var pod = Of(
+            ResourceType.Pods,
+            $$"""
+            {"metadata": {"name": "database", "namespace": "streaming"},
+             "spec": {"containers": [{"name": "main", "image": "database"}],
+                      "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "{{mounted}}"} }]} }
+            """
+        );
+        var nodes = Of(
+            ResourceType.StatefulSets,
+            """
+            {"metadata": {"name": "orders", "namespace": "streaming", "labels": {"gitopskafka.io/cluster": "orders"}},
+             "spec": {"template": {}, "volumeClaimTemplates": [{"metadata": {"name": "data-0"}}]}}
+            """
+        );
+        await _api.ApplyAsync(claim, Theirs, default);
+        await _api.ApplyAsync(pod, Theirs, default);
+
+        var failure = await Record.ExceptionAsync(() =>
+            new OwnershipCheck(_api).RequireAsync(nodes.Key, nodes, default)
+        );
+
+        Assert.Equal(isForeign ? typeof(KubernetesApiException) : null, failure?.GetType());
+    }
+
     private async Task<bool> IsRejectedAsync(IKubernetesApi api, KubeObject desired)
     {
         try
@@ -123,12 +176,13 @@ public sealed class NameConflictTests
         );
     }
 
-    private sealed class RacingKubernetes(IKubernetesApi inner) : DelegatingKubernetesApi(inner)
+    private sealed class RacingKubernetes(IKubernetesApi inner, KubeObject? rival = null)
+        : DelegatingKubernetesApi(inner)
     {
         public override async Task<KubeObject?> GetAsync(ObjectKey key, CancellationToken cancellationToken)
         {
             var live = await base.GetAsync(key, cancellationToken);
-            await ApplyAsync(Secret(null, null, "theirs"), Theirs, cancellationToken);
+            await ApplyAsync(rival ?? Secret(null, null, "theirs"), Theirs, cancellationToken);
             return live;
         }
     }
