@@ -1183,6 +1183,10 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   name: default.gitopskafka.io
+  objectSelector:
+    matchExpressions:
+    - key: gitopskafka.io/source
+      operator: DoesNotExist
   reinvocationPolicy: IfNeeded
   rules:
   - apiGroups:
@@ -1191,8 +1195,24 @@ webhooks:
     - v1alpha1
     operations:
     - CREATE
+    - UPDATE
     resources:
+    - gitsources
     - kafkaclusters
+    - externalkafkaclusters
+    - kafkatopics
+    - kafkausers
+    - kafkagroups
+    - schemaregistries
+    - externalschemaregistries
+    - schemas
+    - kafkaconnects
+    - externalkafkaconnects
+    - kafkaconnectors
+    - restproxies
+    - kafkabackups
+    - kafkarestores
+    - kafkamirrors
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 5

@@ -197,6 +197,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              accepted:
+                description: An opaque record of the version that has passed the worker's checks of rules and policies.
+                type: string
               commit:
                 description: The commit that was last applied.
                 type: string

@@ -372,6 +372,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              accepted:
+                description: An opaque record of the version that has passed the worker's checks of rules and policies.
+                type: string
               certificateExpiry:
                 description: Expiration time of the client certificate. Set only for mtls.
                 type: string

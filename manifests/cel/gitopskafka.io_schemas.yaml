@@ -231,6 +231,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              accepted:
+                description: An opaque record of the version that has passed the worker's checks of rules and policies.
+                type: string
               acceptedIdLoss:
                 description: Value of the registry's annotation gitopskafka.io/accept-schema-id-loss when the IDs were recorded.
                 type: string
@@ -304,6 +307,9 @@ spec:
                 description: The metadata.generation that this status is based on.
                 type: integer
                 format: int64
+              onlyObserved:
+                description: True from the mode Observe until the subject is adopted in Manage. Such a subject is never deleted.
+                type: boolean
               schemaHash:
                 description: Hash of the schema that was registered with the ID in status.id.
                 type: string

@@ -262,6 +262,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              accepted:
+                description: An opaque record of the version that has passed the worker's checks of rules and policies.
+                type: string
               appliedCommit:
                 description: The latest commit that was applied completely, with no change pending or blocked.
                 type: string
@@ -306,6 +309,9 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              confirmedUpdates:
+                description: Opaque tokens of the irreversible updates that workers are about to apply and that Git still has.
+                type: string
               head:
                 description: The latest commit that was fetched from the branch.
                 type: string

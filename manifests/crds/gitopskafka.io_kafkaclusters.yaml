@@ -3328,6 +3328,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              accepted:
+                description: An opaque record of the version that has passed the worker's checks of rules and policies.
+                type: string
               automation:
                 description: The actions of self-healing, volume growth and automatic rebalancing.
                 type: object

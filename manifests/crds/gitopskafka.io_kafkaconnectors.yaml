@@ -154,7 +154,7 @@ spec:
                 - action
                 - id
               preservedConfig:
-                description: Configuration keys that keep the values that Kafka Connect has, such as the passwords of an adopted connector. GitOpsKafka never compares, reports or logs these values. The connector must already exist.
+                description: Configuration keys that keep the values that Kafka Connect has, such as the passwords of an adopted connector. GitOpsKafka never compares, reports or logs these values, and redacts them in the error messages of Kafka Connect. The connector must already exist.
                 type: array
                 items:
                   type: string
@@ -184,6 +184,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              accepted:
+                description: An opaque record of the version that has passed the worker's checks of rules and policies.
+                type: string
               commit:
                 description: The commit that was last applied.
                 type: string

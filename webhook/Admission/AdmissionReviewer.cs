@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Rules;
 
@@ -45,7 +46,15 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
     /// Returns the defaults to add to the object before it is validated and persisted. Errors are handled as in
     /// <see cref="Review(ReadOnlySequence{byte})"/>.
     /// </summary>
-    public static ReviewResponse ReviewForDefaults(ReadOnlySequence<byte> review) => Review(review, AddDefaults);
+    public static ReviewResponse ReviewForDefaults(ReadOnlySequence<byte> review) =>
+        Review(review, request => Mutate(request, []));
+
+    /// <summary>Like <see cref="ReviewForDefaults"/>, and also undoes a user's writes of worker annotations.</summary>
+    public ReviewResponse ReviewForMutation(ReadOnlySequence<byte> review) => Review(review, request =>
+        {
+            var reverts = Identify(request) == Requester.User ? WorkerMetadata.RevertAnnotations(request) : [];
+            return Mutate(request, reverts) with { Access = reverts.Count > 0 ? AdministratorAccess(request) : null };
+        });
 
     /// <summary>
     /// Rejects a review that is too large. If the first bytes contain the UID, the response is a regular denial,
@@ -142,8 +151,11 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         };
     }
 
-    private static ReviewResponse AddDefaults(ReviewRequest request)
+    private static ReviewResponse Mutate(ReviewRequest request, List<JsonObject> reverts)
     {
+        var patch = AdmissionDefaults.PatchFor(request);
+        foreach (var revert in reverts)
+            (patch ??= []).Add((JsonNode)revert);
         var summary = new ReviewSummary(
             request.Operation,
             KindLabel(request),
@@ -158,7 +170,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         };
         return new ReviewResponse(
             200,
-            ResponseWriter.WriteDefaults(request.Uid, AdmissionDefaults.PatchFor(request)),
+            ResponseWriter.WriteDefaults(request.Uid, patch, reverts.Count > 0 ? [WorkerMetadata.RevertWarning] : null),
             summary
         );
     }

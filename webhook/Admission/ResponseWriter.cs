@@ -45,9 +45,9 @@ internal static class ResponseWriter
     }
 
     /// <summary>Writes a response that allows the request and carries the patch with the defaults.</summary>
-    public static byte[] WriteDefaults(string uid, JsonArray? patch)
+    public static byte[] WriteDefaults(string uid, JsonArray? patch, string[]? warnings)
     {
-        var response = new AdmissionResponse(uid, Allowed: true);
+        var response = new AdmissionResponse(uid, Allowed: true) { Warnings = warnings };
         if (patch is not null)
             response = response with { PatchType = "JSONPatch", Patch = JsonSerializer.SerializeToUtf8Bytes(patch) };
         return Serialize(response);

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -14,6 +15,9 @@ internal static class WorkerMetadata
 {
     public const string RuleId = "GEN-147";
 
+    public const string RevertWarning =
+        $"metadata.annotations: the annotations that only a worker may set were ignored [{RuleId}]";
+
     private const int MaxPathLength = 100;
 
     /// <summary>Returns a violation for each part of that metadata which the request adds or changes.</summary>
@@ -22,12 +26,8 @@ internal static class WorkerMetadata
             ? []
             :
             [
-                .. FindEntries(request, "labels", [MetadataKeys.Source]),
-                .. FindEntries(
-                    request,
-                    "annotations",
-                    MetadataKeys.Provenance.Concat(ResourceKinds.Get(kind.Type.Kind).WorkerAnnotations)
-                ),
+                .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
+                .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
                 .. FindManagers(request)
                     .Select(manager =>
                         Deny(
@@ -37,14 +37,52 @@ internal static class WorkerMetadata
                     ),
             ];
 
-    private static IEnumerable<Violation> FindEntries(ReviewRequest request, string map, IEnumerable<string> names) =>
+    /// <summary>
+    /// Returns the JSON patch operations that undo the annotations of an exported manifest. A resource from Git is left
+    /// to the denial, because its copy would compete with its source. So is a request with a worker's field manager,
+    /// because a worker that is not recognized must not lose its records silently.
+    /// </summary>
+    public static List<JsonObject> RevertAnnotations(ReviewRequest request)
+    {
+        if (
+            request is not { Operation: Operation.Create or Operation.Update, SubResource: "", KnownKind: { } kind }
+            || TextAt(request.Object, "metadata", "labels", MetadataKeys.Source) is not null
+            || MetadataKeys.AutomatedManagers.Contains(request.FieldManager)
+        )
+            return [];
+        return
+        [
+            .. from name in FindAnnotations(request, kind)
+            let path = $"/metadata/annotations/{name.Replace("/", "~1", StringComparison.Ordinal)}"
+            select TextAt(request.OldObject, "metadata", "annotations", name) is { } previous
+                ? new JsonObject
+                {
+                    ["op"] = "replace",
+                    ["path"] = path,
+                    ["value"] = previous,
+                }
+                : new JsonObject { ["op"] = "remove", ["path"] = path },
+        ];
+    }
+
+    private static IEnumerable<string> FindAnnotations(ReviewRequest request, ResourceKind kind) =>
+        FindEntries(
+            request,
+            "annotations",
+            MetadataKeys.Provenance.Union(ResourceKinds.Get(kind.Type.Kind).WorkerAnnotations, StringComparer.Ordinal)
+        );
+
+    private static IEnumerable<string> FindEntries(ReviewRequest request, string map, IEnumerable<string> names) =>
         from name in names
         let value = TextAt(request.Object, "metadata", map, name)
         let previous = TextAt(request.OldObject, "metadata", map, name)
         where value is not null && value != previous
         // A user may move a deadline. A new one would claim that the deletion has passed its limits and guards.
         where name != MetadataKeys.DeleteAt || previous is null
-        select Deny(FieldPath.Metadata.Field(map).Key(name), "only a worker may set it; remove it from the manifest");
+        select name;
+
+    private static Violation DenyEntry(string map, string name) =>
+        Deny(FieldPath.Metadata.Field(map).Key(name), "only a worker may set it; remove it from the manifest");
 
     /// <summary>A client can also assign fields to a manager by writing <c>metadata.managedFields</c>.</summary>
     private static IEnumerable<string> FindManagers(ReviewRequest request) =>

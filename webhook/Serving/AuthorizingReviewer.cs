@@ -22,12 +22,22 @@ internal sealed class AuthorizingReviewer(
     public async ValueTask<ReviewResponse> ReviewAsync(ReadOnlySequence<byte> review)
     {
         var response = reviewer.Review(review);
-        return response.Access is { } access && await IsAllowedAsync(access)
+        return response.Access is { } access && await IsAllowedAsync(access) == true
             ? reviewer.ReviewAsAdministrator(review)
             : response;
     }
 
-    private async Task<bool> IsAllowedAsync(AccessReview access)
+    /// <summary>If the query fails, the validation decides, so that a restore cannot lose the records.</summary>
+    public async ValueTask<ReviewResponse> MutateAsync(ReadOnlySequence<byte> review)
+    {
+        var response = reviewer.ReviewForMutation(review);
+        return response.Access is { } access && await IsAllowedAsync(access) != false
+            ? AdmissionReviewer.ReviewForDefaults(review)
+            : response;
+    }
+
+    /// <returns>Null if the query failed.</returns>
+    private async Task<bool?> IsAllowedAsync(AccessReview access)
     {
         using var timeout = new CancellationTokenSource(QueryTimeout, time);
         try
@@ -37,7 +47,7 @@ internal sealed class AuthorizingReviewer(
         catch (Exception failure) when (failure is KubernetesApiException or OperationCanceledException)
         {
             logger.AccessReviewFailed(failure);
-            return false;
+            return null;
         }
     }
 }

@@ -20,8 +20,7 @@ internal sealed class ReviewEndpoint(
 
     public Task ValidateAsync(HttpContext context) => HandleAsync(context, reviewer.ReviewAsync);
 
-    public Task AddDefaultsAsync(HttpContext context) =>
-        HandleAsync(context, review => ValueTask.FromResult(AdmissionReviewer.ReviewForDefaults(review)));
+    public Task AddDefaultsAsync(HttpContext context) => HandleAsync(context, reviewer.MutateAsync);
 
     private async Task HandleAsync(
         HttpContext context,

@@ -214,8 +214,8 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 # BEGIN generated: mutating-rules
 - apiGroups: [gitopskafka.io]
   apiVersions: [v1alpha1]
-  resources: [kafkaclusters]
-  operations: [CREATE]
+  resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+  operations: [CREATE, UPDATE]
   scope: Namespaced
 # END generated
 {{- end }}

@@ -23,13 +23,15 @@ webhooks:
       # BEGIN generated: mutating-rules
       - apiGroups: [gitopskafka.io]
         apiVersions: [v1alpha1]
-        resources: [kafkaclusters]
-        operations: [CREATE]
+        resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
+        operations: [CREATE, UPDATE]
         scope: Namespaced
       # END generated
     # If the webhook is unavailable, the cluster is created unchanged, and rule KC-016 warns about the missing settings.
     failurePolicy: Ignore
     matchPolicy: Equivalent
+    # A resource from Git is stored exactly as it was committed.
+    objectSelector: {matchExpressions: [{key: gitopskafka.io/source, operator: DoesNotExist}]}
     reinvocationPolicy: IfNeeded
     sideEffects: None
     timeoutSeconds: 5

@@ -42,7 +42,7 @@ internal sealed class WebhookAddress
     /// </summary>
     public string WithLocalAddress(string configuration, string path = "validate") =>
         Regex.Replace(
-            configuration,
+            Regex.Replace(configuration, @" +objectSelector: .*\n", ""),
             @"(?<indent> +)clientConfig:\n(?:\k<indent> .*\n)+",
             $"${{indent}}clientConfig: {{url: 'https://{Port.Address}/{path}', caBundle: {_ca.CaBundle}}}\n"
                 + $"${{indent}}objectSelector: {{matchExpressions: [{{key: {BypassLabel}, operator: DoesNotExist}}]}}\n"

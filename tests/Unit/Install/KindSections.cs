@@ -48,7 +48,7 @@ internal static class KindSections
                 .. WebhookRule(Plurals(_ => true), "CREATE, UPDATE, DELETE"),
                 .. WebhookRule(Plurals(kind => kind.Scale is not null, "/scale"), "UPDATE"),
             ],
-            ["mutating-rules"] = WebhookRule(Plurals(kind => kind is IDefaultingKind), "CREATE"),
+            ["mutating-rules"] = WebhookRule(Plurals(_ => true), "CREATE, UPDATE"),
         };
 
     private static bool IsSource(KindDefinition kind) => kind.Category == KindCategory.Source;

@@ -35,6 +35,40 @@ public sealed class WorkerMetadataTests
     }
 
     [Theory]
+    [InlineData(null, "shop", """[{"op":"remove","path":"PATH"}]""")]
+    [InlineData("newer", "shop", """[{"op":"replace","path":"PATH","value":"newer"}]""")]
+    [InlineData("exported", "shop", null)]
+    [InlineData(null, "system:masters", null)]
+    public void Records_in_the_exported_manifest_of_a_user_are_ignored(string? live, string group, string? expected)
+    {
+        var exported = WithHash("exported");
+        var review = JsonNode.Parse(
+            live is null ? Reviews.Create(exported) : Reviews.Update(WithHash(live), exported, "KafkaTopic")
+        )!;
+        review["request"]!["userInfo"]!["groups"] = new JsonArray(group);
+        var reviewer = new AdmissionReviewer(
+            () => NoRelatedResources.Instance,
+            UpdatePreview.None,
+            new FakeTimeProvider()
+        );
+
+        var response = reviewer.ReviewForMutation(new(Encoding.UTF8.GetBytes(review.ToJsonString()))).ResponseJson();
+
+        Assert.Equal(
+            expected?.Replace("PATH", "/metadata/annotations/gitopskafka.io~1desired-hash", StringComparison.Ordinal),
+            response.TryGetProperty("patch", out var patch) ? Encoding.UTF8.GetString(patch.GetBytesFromBase64()) : null
+        );
+        Assert.Equal(expected is not null, response.TryGetProperty("warnings", out _));
+
+        static string WithHash(string hash)
+        {
+            var topic = JsonNode.Parse(Reviews.Orders)!;
+            topic["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.DesiredHash] = hash };
+            return topic.ToJsonString();
+        }
+    }
+
+    [Theory]
     [InlineData("", false)]
     [InlineData($"{MetadataKeys.DeleteAt}: '2099-01-31T09:30:00Z'", true)]
     public void User_can_move_a_deadline_but_cannot_add_one(string annotations, bool isAllowed)

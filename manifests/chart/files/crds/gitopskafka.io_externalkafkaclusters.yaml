@@ -787,6 +787,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              accepted:
+                description: An opaque record of the version that has passed the worker's checks of rules and policies.
+                type: string
               brokers:
                 description: Number of brokers at the last successful connection.
                 type: integer

@@ -194,6 +194,9 @@ spec:
               observedGeneration: -1
             type: object
             properties:
+              accepted:
+                description: An opaque record of the version that has passed the worker's checks of rules and policies.
+                type: string
               checkedAt:
                 description: The minute in which the lag was last measured. It does not advance while no worker runs.
                 type: string
