@@ -144,7 +144,7 @@ internal sealed class ConnectorController(
         if (index > 0)
         {
             // A connector must not be stopped for a write that the gate would deny.
-            gate.RequireForOffsets();
+            await gate.RequireConfirmationAsync(cancellationToken);
             await WriteAsync(run, effects[..index], observed, cancellationToken);
             return ConnectorWriter.WaitUntilApplied(ParentOf(run.Desired));
         }

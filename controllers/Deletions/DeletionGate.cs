@@ -76,15 +76,13 @@ internal sealed class DeletionGate(
         if (run.MayLoseData)
             await RequireCurrentAsync(run, $"the data of topic {topic}", cancellationToken);
         if (run.MayLoseData || run.HasFoundLoss)
-            RequireRecentRequest();
+            await RequireConfirmationAsync(cancellationToken);
     }
 
-    /// <summary>Returns if the current change may send an update that no revert can undo.</summary>
+    /// <summary>Returns if the current change is neither stale nor suspended.</summary>
     /// <exception cref="UnconfirmedUpdateException">The reconciler must request the change again.</exception>
     public void RequireRecentRequest() =>
-        RequireNoDoubt(run =>
-            deletions.DescribeIfStale(run) ?? updates.DescribeIfSuspended(run) ?? updates.DescribeIfDelayed(run)
-        );
+        RequireNoDoubt(run => deletions.DescribeIfStale(run) ?? updates.DescribeIfSuspended(run));
 
     /// <summary>
     /// Returns if an upgrade or a migration may be finalized. Its request may be old, because it waits for a soak time.
@@ -98,12 +96,16 @@ internal sealed class DeletionGate(
             return run.HasAwaitedSource ? "the source may have a new commit" : updates.DescribeIfSuspended(run);
         });
 
-    /// <summary>Returns if the offsets of a group or a connector may change now.</summary>
+    /// <summary>Returns if the current change may send an update that no revert can undo.</summary>
     /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>
-    public void RequireForOffsets()
+    public async Task RequireConfirmationAsync(CancellationToken cancellationToken)
     {
         RequireRecentRequest();
-        RequireNoDoubt(run => UpdateCheck.DescribeIfQueued(run, UpdateCheck.MaxDelay));
+        if (
+            WriteScope.Current?.Run is ChangeRun { Desired.IsUnmanaged: false } run
+            && await updates.ConfirmAsync(run, cancellationToken) is { } doubt
+        )
+            throw new UnconfirmedUpdateException(doubt);
     }
 
     /// <summary>

@@ -14,14 +14,14 @@ internal sealed class GatedConnects(IConnectApiProvider inner, DeletionGate gate
 
     private sealed class Api(IConnectApi inner, ResourceKey connect, DeletionGate gate) : DelegatingConnectApi(inner)
     {
-        public override Task ChangeOffsetsAsync(
+        public override async Task ChangeOffsetsAsync(
             string name,
             IReadOnlyList<ConnectorOffset>? offsets,
             CancellationToken cancellationToken
         )
         {
-            gate.RequireForOffsets();
-            return base.ChangeOffsetsAsync(name, offsets, cancellationToken);
+            await gate.RequireConfirmationAsync(cancellationToken);
+            await base.ChangeOffsetsAsync(name, offsets, cancellationToken);
         }
 
         public override async Task<bool> DeleteConnectorAsync(string name, CancellationToken cancellationToken)

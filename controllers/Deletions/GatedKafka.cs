@@ -51,7 +51,7 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
 
         public override async Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken)
         {
-            gate.RequireRecentRequest();
+            await gate.RequireConfirmationAsync(cancellationToken);
             await inner.IncreasePartitionsAsync(name, count, cancellationToken);
         }
 

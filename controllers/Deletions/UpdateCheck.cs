@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Deletions;
 
@@ -10,18 +11,15 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// </summary>
 internal sealed class UpdateCheck(WatchCaches caches, TimeProvider time)
 {
-    /// <summary>Covers a wait for another change of the same commit, such as the creation of a topic.</summary>
-    public static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(5);
+    /// <summary>A write this soon after its request or confirmation has not waited for anything.</summary>
+    private static readonly TimeSpan MaxLatency = TimeSpan.FromSeconds(1);
 
-    /// <summary>Covers the queue of a commit that edits many topics, and the other writes of one change.</summary>
-    private static readonly TimeSpan MaxWork = TimeSpan.FromMinutes(1);
+    /// <summary>Replaces <see cref="MaxLatency"/> if only a new request can confirm the update.</summary>
+    private static readonly TimeSpan MaxRequestLatency = TimeSpan.FromSeconds(5);
 
-    /// <summary>The limit grows with each request, so a long queue or a wrong clock cannot starve an update.</summary>
-    /// <returns>Null if the run started soon enough after its request.</returns>
-    public static string? DescribeIfQueued(ChangeRun run, TimeSpan limit) =>
-        (run.StartedAt - run.Request.PublishedAt) / limit > Math.Pow(2, run.Request.EarlierRequests)
-            ? "Git may have changed while the request was queued"
-            : null;
+    private static readonly TimeSpan SourceTimeout = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
 
     /// <returns>The wait for a source whose newest commit is unread or rejected; otherwise null.</returns>
     public StepResult? AwaitSource(ChangeRun run)
@@ -34,7 +32,7 @@ internal sealed class UpdateCheck(WatchCaches caches, TimeProvider time)
         return StepResult.Requeue.ForRollout(
             $"{source} to read a valid commit, because the finalization cannot be undone",
             "source",
-            new RolloutDeadline(MaxWork) { IsIntentional = true }
+            new RolloutDeadline(SourceTimeout) { IsIntentional = true }
         );
     }
 
@@ -50,16 +48,56 @@ internal sealed class UpdateCheck(WatchCaches caches, TimeProvider time)
             : null;
     }
 
-    /// <returns>Null if the update of an object in a server directly follows its request.</returns>
-    public string? DescribeIfDelayed(ChangeRun run)
+    /// <summary>
+    /// Obtains an <see cref="UpdateConfirmation"/> unless the write directly follows its request. The run keeps its
+    /// place in the worker meanwhile, because a new request could wait in the queue again.
+    /// </summary>
+    /// <returns>Null if the update of an object in a server may be sent now; otherwise the reason.</returns>
+    public async Task<string?> ConfirmAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         // The next change of a cluster can be blocked until this one is complete.
         if (run.Request.PublishedAt is not { } requestedAt || !Dependencies.IsAppliedInParent(run.Desired.Key.Kind))
             return null;
         if (run.IsSuperseded || (run.Resource.Live is { } live && ReportedBlock.Of(live)?.Since > requestedAt))
             return "the resource has a newer change";
-        return time.GetUtcNow() - run.StartedAt > (run.WasDelayed ? MaxDelay : MaxWork)
-            ? "Git may have changed while the update was waiting"
-            : DescribeIfQueued(run, MaxWork);
+        if ((time.GetUtcNow() - run.ConfirmedAt)?.Duration() < MaxLatency)
+            return null;
+
+        await caches.WaitForSyncAsync(cancellationToken);
+        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
+            return await AwaitConfirmationAsync(run, cancellationToken);
+
+        // The limit grows with each request, so a long queue or a wrong clock cannot starve an update.
+        var isOld = (time.GetUtcNow() - requestedAt) / MaxRequestLatency > Math.Pow(2, run.Request.EarlierRequests);
+        return run.WasDelayed || isOld ? "Git may have changed while the update was waiting" : null;
     }
+
+    private async Task<string?> AwaitConfirmationAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var source = run.Request.Cause.ActiveCommit.Source;
+        var step = UpdateConfirmation.StepAt(time.GetUtcNow());
+        await run.Controller!.ReportAsync(run, new Health.Progressing("Progressing", step), cancellationToken);
+        var start = time.GetTimestamp();
+        while (time.GetElapsedTime(start) < SourceTimeout)
+        {
+            await Task.Delay(CheckInterval, time, cancellationToken);
+            if (run.IsSuperseded)
+                throw new DeletionDeniedException(
+                    $"the state of {run.Desired.Key}",
+                    "its resource has a newer desired state",
+                    new StepResult.Done(new Outcome.Superseded(0))
+                );
+            if (DescribeIfSuspended(run) is { } suspended)
+                return suspended;
+            if (UpdateConfirmation.IsReportedBy(source, run.Desired, step, Observe()))
+            {
+                run.ConfirmedAt = time.GetUtcNow();
+                return null;
+            }
+        }
+
+        return $"{source} has not found the update in its newest commit";
+    }
+
+    private ObservedState Observe() => new(caches.Observe());
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Groups;
@@ -96,14 +97,9 @@ internal sealed class OffsetResetter(
             return Wait(run, Suspension.BlockCode, $"the reset is held; run: {Suspension.ResumeCommand(group.Key)}");
 
         var admin = kafka.For(group.ClusterKey);
-        var position = await admin.DescribeGroupPositionAsync(group.GroupId, reset.ShareGroup, cancellationToken);
-        if (position.HasMembers)
+        if (await ConfirmMovesAsync(run, group, cancellationToken) is not { } moves)
             return WaitForMembers(run, group);
 
-        var moves = (await ResetTargets.ResolveAsync(admin, reset, position, cancellationToken)).Moves;
-
-        // A denial at the write itself would leave a started record, whose result is unknown for a share group.
-        gate.RequireForOffsets();
         var previous = moves
             .Where(move => move.From is not null && !reset.ShareGroup)
             .ToDictionary(
@@ -137,6 +133,34 @@ internal sealed class OffsetResetter(
 
         await WriteAsync(ledger, reset.Id, record: null, cancellationToken);
         return WaitForMembers(run, group);
+    }
+
+    /// <returns>Null if the group has members.</returns>
+    private async Task<ImmutableArray<OffsetMove>?> ConfirmMovesAsync(
+        ChangeRun run,
+        KafkaGroup group,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await ResolveAsync() is not { } moves)
+            return null;
+
+        // A denial at the write itself would leave a started record, whose result is unknown for a share group.
+        var confirmedAt = run.ConfirmedAt;
+        await gate.RequireConfirmationAsync(cancellationToken);
+
+        // A consumer may have committed offsets during the confirmation.
+        return run.ConfirmedAt == confirmedAt ? moves : await ResolveAsync();
+
+        async Task<ImmutableArray<OffsetMove>?> ResolveAsync()
+        {
+            var admin = kafka.For(group.ClusterKey);
+            var reset = group.Spec.OffsetReset!;
+            var position = await admin.DescribeGroupPositionAsync(group.GroupId, reset.ShareGroup, cancellationToken);
+            return position.HasMembers
+                ? null
+                : (await ResetTargets.ResolveAsync(admin, reset, position, cancellationToken)).Moves;
+        }
     }
 
     private async Task<StepResult> ResumeAsync(

@@ -50,6 +50,7 @@ internal sealed class ChangeRunner(
             new RunContext(request, resource, dependency, time.GetUtcNow(), supersededToken),
             desired
         );
+        run.Controller = controller;
         var outcome = await impact.MeasureAsync(run, Dependencies.Of(desired.Manifest), () =>
             RunAsync(
                 run,

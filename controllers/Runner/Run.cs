@@ -36,6 +36,18 @@ internal abstract class Run(RunContext context)
     /// <summary>Whether the run has waited for something other than its own work, such as a server.</summary>
     public bool WasDelayed { get; set; }
 
+    /// <summary>
+    /// When Git was last known to have the change; null after a wait. A repeated request does not count, because the
+    /// reconciler sends it without fetching the branch.
+    /// </summary>
+    public DateTimeOffset? ConfirmedAt { get; set; } =
+        context.Request.EarlierRequests > 0 || (context.Resource.Live is { } live && ReportedBlock.Of(live) is not null)
+            ? null
+            : context.Request.PublishedAt;
+
+    /// <summary>The controller that takes the steps of an update; null for a deletion.</summary>
+    public IKindController? Controller { get; set; }
+
     /// <summary>Records an effect that a later step may repeat, unless it is already recorded.</summary>
     public void RecordOnce(Effect effect)
     {

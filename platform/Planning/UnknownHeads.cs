@@ -16,7 +16,17 @@ public static class UnknownHeads
     public static bool IsCauseOf(BlockReason? block) => block?.Code is RevisionRejected or SourceUnread;
 
     /// <summary>Returns whether the status of a source reports that its newest commit is unread or rejected.</summary>
-    public static bool IsReportedBy(ResourceKey source, ObservedState observed)
+    public static bool IsReportedBy(ResourceKey source, ObservedState observed) =>
+        (StatusOf(source, observed)?.At("conditions"))
+            .Items()
+            .Any(condition =>
+                condition.Text("type") == "Ready"
+                && condition.Text("status") != "True"
+                && condition.Text("reason") is not (SourceOwnership.Code or MissingResources.ConditionReason)
+            );
+
+    /// <returns>The status of a GitSource or of the configured repository; null if it has none.</returns>
+    internal static JsonElement? StatusOf(ResourceKey source, ObservedState observed)
     {
         var status = observed.Find(ResourceKinds.ObjectOf(source))?.At("status");
         if (
@@ -33,17 +43,11 @@ public static class UnknownHeads
             catch (JsonException)
             {
                 // The head is unknown until the reconciler has replaced the edited status.
-                return true;
+                return JsonElement.Parse("""{"conditions": [{"type": "Ready", "status": "Unknown"}]}""");
             }
         }
 
-        return (status?.At("conditions"))
-            .Items()
-            .Any(condition =>
-                condition.Text("type") == "Ready"
-                && condition.Text("status") != "True"
-                && condition.Text("reason") is not (SourceOwnership.Code or MissingResources.ConditionReason)
-            );
+        return status;
     }
 
     /// <summary>Checks the source that is planned.</summary>

@@ -20,6 +20,7 @@ internal sealed class SourceStatusReporter(
     ILogger<SourceStatusReporter> logger
 )
 {
+    private readonly UpdateConfirmer _updates = new();
     private GitSourceStatus? _lastStatus = ResourceJson.Read<GitSource>(live.Json).Status;
     private DateTimeOffset? _readAt;
     private long _successfulPolls;
@@ -68,6 +69,7 @@ internal sealed class SourceStatusReporter(
             IsSuspended = Suspension.IsInSpec(live) || (FindStored() is { } stored && Suspension.IsAnnotated(stored)),
             Missing = passes.LastFailure is null && tracker.Active is not null ? tracker.Declared?.Missing : null,
             ReadAt = _readAt,
+            ConfirmedUpdates = _updates.Advance(tracker, passes.LastPlanned),
             HandledRequest = handled,
         };
         await ReportAsync(report, cancellationToken);

@@ -117,6 +117,9 @@ public sealed record GitSourceStatus : ResourceStatus
     [Description("The result of the last request to reconcile this source immediately.")]
     public HandledRequest? LastHandledRequest { get; init; }
 
+    [Description("Opaque tokens of the irreversible updates that workers are about to apply and that Git still has.")]
+    public string? ConfirmedUpdates { get; init; }
+
     [Description(
         "The resources that the active commit declares and that do not exist, in at most 100 groups. "
             + "A resource that is still being created is not listed."

@@ -13,6 +13,9 @@ public sealed record SourceReport
     /// <summary>Whether the error can be fixed only by changing the spec or the name of the source.</summary>
     public bool IsErrorPermanent { get; init; }
 
+    /// <summary>The tokens of the <see cref="UpdateConfirmation"/>, separated by spaces; null for none.</summary>
+    public string? ConfirmedUpdates { get; init; }
+
     /// <summary>The revision of the latest commit, or null if no commit has been read yet.</summary>
     public Revision? Latest { get; init; }
 

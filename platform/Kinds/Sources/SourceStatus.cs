@@ -36,6 +36,7 @@ public static class SourceStatus
             AppliedCommit = report.IsApplied ? report.Active?.Commit.Sha : appliedEarlier,
             LastReadAt = report.ReadAt ?? previous?.LastReadAt,
             LastHandledRequest = report.HandledRequest ?? previous?.LastHandledRequest,
+            ConfirmedUpdates = report.ConfirmedUpdates,
             // The last result is kept, because the next process continues from it.
             Missing = previous?.Missing,
             MissingCount = previous?.MissingCount,

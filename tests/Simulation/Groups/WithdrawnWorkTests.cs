@@ -93,14 +93,66 @@ public sealed class WithdrawnWorkTests
                 await group.PushAsync(spec: null);
             group.Platform.Environment.LateKind = null;
 
-            // The second request is queued for too long as well.
-            await group.Platform.WaitAsync(TimeSpan.FromSeconds(2));
-            group.Platform.Environment.LateKind = group.Key.Kind;
-            await group.Platform.WaitAsync(TimeSpan.FromSeconds(45));
-            group.Platform.Environment.LateKind = null;
             await group.Platform.WaitAsync(TimeSpan.FromMinutes(1));
 
             Assert.Equal(offsets, group.Offsets);
+        });
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(false, false)]
+    public void Short_wait_of_a_reset_is_followed_by_a_fetch(bool isReverted, bool isQueued) =>
+        Run(async group =>
+        {
+            await group.CommitAsync(spec: null);
+            var original = group.Platform.Environment.Repository.Files;
+            group.StartMember();
+            group.Platform.Environment.LateKind = isQueued ? group.Key.Kind : null;
+            await group.PushAsync(Reset("skip", to: "latest"));
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(2));
+
+            // No Git webhook announces this commit.
+            if (isReverted)
+                group.Platform.RestoreCommits([original]);
+            group.StopMember();
+            group.Platform.Environment.LateKind = null;
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(isReverted ? 180 : 4));
+
+            Assert.Equal(isReverted ? Untouched : "100 100 100", group.Offsets);
+        });
+
+    [Theory]
+    [InlineData(6, "604800000", true)]
+    [InlineData(3, "3600000", true)]
+    [InlineData(6, "3600000", false)]
+    public void Short_queue_of_a_topic_is_followed_by_a_fetch(int partitions, string retention, bool isReverted) =>
+        Run(async group =>
+        {
+            await group.CommitAsync(null, Dependent(Orders, "partitions: 3, config: {retention.ms: 604800000}"));
+            var original = group.Platform.Environment.Repository.Files;
+            group.Platform.Environment.LateKind = Orders.Kind;
+            await group.PushAsync(
+                null,
+                Dependent(Orders, $"partitions: {partitions}, config: {{retention.ms: {retention}}}")
+            );
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(2));
+
+            if (isReverted)
+                group.Platform.RestoreCommits([original]);
+            group.Platform.Environment.LateKind = null;
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(2));
+
+            for (var second = 0; second < 90; second++)
+            {
+                await group.Platform.WaitAsync(TimeSpan.FromSeconds(1));
+                var topic = group.Kafka.Topics.View([Topic])[Topic];
+                Assert.Equal(
+                    isReverted ? (3, "604800000") : (partitions, retention),
+                    (topic.Partitions.Length, topic.Config["retention.ms"])
+                );
+            }
         });
 
     private static async Task SuspendSourceAsync(GroupPlatform group, bool isSuspended)

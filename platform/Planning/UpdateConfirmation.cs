@@ -1,0 +1,35 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// The exchange before an update that cannot be undone. The worker reports a unique step in the status of the resource.
+/// The reconciler then fetches the branch, and lists the token of that step in the status of the source if the head
+/// still has the manifest. The result thus follows every wait of the change, and no clocks are compared. Pure.
+/// </summary>
+public static class UpdateConfirmation
+{
+    private const string StepPrefix = "waiting for the reconciler to confirm that Git still has this update, since ";
+
+    public static string StepAt(DateTimeOffset time) => StepPrefix + time.ToString("O", CultureInfo.InvariantCulture);
+
+    /// <returns>The token that a worker waits for; null if there is none, or if the change must not proceed.</returns>
+    public static string? TokenOf(Change change) =>
+        change is { Blocked: null, Desired: { IsUnmanaged: false } desired, Step: { } step }
+        && step.StartsWith(StepPrefix, StringComparison.Ordinal)
+            ? TokenOf(desired, step)
+            : null;
+
+    /// <summary>Returns whether a source has a status. The configured repository needs its ConfigMap.</summary>
+    public static bool IsSupportedBy(ResourceKey source, ObservedState observed) =>
+        UnknownHeads.StatusOf(source, observed) is not null;
+
+    public static bool IsReportedBy(ResourceKey source, DesiredResource desired, string step, ObservedState observed) =>
+        UnknownHeads.StatusOf(source, observed)?.Text("confirmedUpdates") is { } tokens
+        && tokens.Contains(TokenOf(desired, step), StringComparison.Ordinal);
+
+    private static string TokenOf(DesiredResource desired, string step) =>
+        Planner.Hash([$"{desired.Key}", desired.Hash, step])[..16];
+}
