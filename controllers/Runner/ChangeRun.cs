@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Runner;
@@ -18,6 +19,18 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
 
     /// <summary>Whether the comparison with the server has shown a loss of data.</summary>
     public bool HasFoundLoss { get; set; }
+
+    /// <summary>The parent with which the manifest has passed the rules and policies; null if it has not.</summary>
+    public IRelatedResources? CheckedWith { get; set; }
+
+    /// <summary>Whether the <see cref="AcceptanceGuard"/> has recorded the manifest as applied.</summary>
+    public bool IsAccepted { get; set; }
+
+    /// <summary>Whether a check has failed. The deletion of the live resource then does not end the checks.</summary>
+    public bool WasDenied { get; set; }
+
+    /// <summary>Whether the manifest is allowed only because the accepted version has the same violation.</summary>
+    public bool KeepsViolation { get; set; }
 
     /// <summary>Whether the run has waited for its source to read a valid commit.</summary>
     public bool HasAwaitedSource { get; set; }

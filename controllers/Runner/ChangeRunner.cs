@@ -19,6 +19,7 @@ internal sealed class ChangeRunner(
     CachedReader cache,
     TenantGuard tenants,
     PolicyGuard policies,
+    AcceptanceGuard acceptance,
     IdentityGuard identities,
     HoldGuard holds,
     DeletionSteps deletions,
@@ -58,6 +59,7 @@ internal sealed class ChangeRunner(
                 async () =>
                     await tenants.CheckAsync(run, stoppingToken)
                     ?? await policies.CheckAsync(run, stoppingToken)
+                    ?? await acceptance.CheckAsync(run, stoppingToken)
                     ?? policies.CheckReplacement(run)
                     ?? await identities.CheckAsync(run, stoppingToken)
                     ?? await holds.CheckAsync(controller, run, stoppingToken)
@@ -67,6 +69,13 @@ internal sealed class ChangeRunner(
             )
         );
         controller.RecordOutcome(run, outcome);
+
+        // A dependent controller has further checks, so it accepts the manifest itself.
+        if (controller is not DependentController)
+            acceptance.AcceptIfApplied(run);
+
+        // The change has run, so its outcome must be reported even if the process is stopping.
+        await acceptance.StoreAsync(run, CancellationToken.None);
         return outcome;
     }
 

@@ -35,6 +35,7 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
             return denied;
         if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
             return obsolete;
+        resources.AcceptIfApplied(run);
         run.IsAwaitingServers = true;
         return await run.Dependency.CallAsync(async () =>
         {

@@ -1,4 +1,5 @@
 using System.Net;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -12,7 +13,8 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Writes the objects of a plan with server-side apply. It forces conflicts, because Git is the source of truth for
 /// every field that it sets.
 /// </summary>
-internal sealed class ObjectWriter(IKubernetesApi kubernetes)
+/// <param name="acceptance">Records the manifest that a change applies. Null omits that.</param>
+internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? acceptance = null)
 {
     public static ApplyOptions Options { get; } = new(MetadataKeys.FieldManager);
 
@@ -57,10 +59,15 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes)
     {
         if (effect.TakesOwnership)
             await TakeOverAsync(effect.Desired.Key, cancellationToken);
+        var owner = WriteScope.Current?.Run is ChangeRun run && run.Resource.Key == effect.Desired.Key ? run : null;
+        if (owner is not null && acceptance is not null)
+            await acceptance.PrepareWriteAsync(owner, cancellationToken);
         try
         {
             var options = new ApplyOptions(effect.FieldManager) { Live = effect.Live };
             var response = await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
+            if (owner is not null)
+                acceptance?.Accept(owner, response);
             return await RecordMutationsAsync(effect, response, cancellationToken);
         }
         catch (KubernetesApiException rejection) when (IsDenial(rejection, effect))

@@ -7,8 +7,11 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Applies the Kubernetes resource of a change, without querying other servers. Afterward, the API server has confirmed
 /// <see cref="Run.Resource"/>. Thread-safe.
 /// </summary>
-internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter writer)
+internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter writer, AcceptanceGuard acceptance)
 {
+    /// <inheritdoc cref="AcceptanceGuard.AcceptIfApplied"/>
+    public void AcceptIfApplied(ChangeRun run) => acceptance.AcceptIfApplied(run);
+
     /// <returns>The result if the request no longer represents the desired state; otherwise null.</returns>
     public async Task<StepResult?> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
     {

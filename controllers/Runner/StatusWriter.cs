@@ -13,11 +13,13 @@ namespace GitOpsKafka.Controllers.Runner;
 /// <summary>Writes the status of a resource if it differs from the live status.</summary>
 /// <param name="podProblems">Explains failing pods in the conditions of every kind. Null omits that.</param>
 /// <param name="conflicts">Names the foreign objects that prevent background work. Null omits that.</param>
+/// <param name="acceptances">Adds the record of the accepted version. Null omits that.</param>
 internal sealed class StatusWriter(
     IKubernetesApi kubernetes,
     TimeProvider time,
     PodProblemLoop? podProblems = null,
-    NameConflicts? conflicts = null
+    NameConflicts? conflicts = null,
+    Acceptances? acceptances = null
 )
 {
     private const int MaxAttempts = 5;
@@ -128,6 +130,14 @@ internal sealed class StatusWriter(
         return ApplyAsync(live, json, MetadataKeys.RejectionManager, resourceVersion: null, cancellationToken);
     }
 
+    /// <summary>Writes only the record of the accepted version.</summary>
+    /// <param name="resourceVersion">The precondition; null for none.</param>
+    public Task WriteAcceptanceAsync(KubeObject live, string? resourceVersion, CancellationToken cancellationToken)
+    {
+        var json = acceptances!.AddTo(JsonElement.Parse("{}"), live);
+        return ApplyAsync(live, json, MetadataKeys.AcceptanceManager, resourceVersion, cancellationToken);
+    }
+
     /// <returns>The updated resource, or the given one if its status was already equal.</returns>
     private async Task<KubeObject> WriteIfChangedAsync<T>(
         KubeObject live,
@@ -141,6 +151,7 @@ internal sealed class StatusWriter(
             podProblems?.ProblemsOf(live.Key) ?? []
         );
         json = conflicts?.AddTo(json, live) ?? json;
+        json = acceptances?.AddTo(json, live) ?? json;
         if (StatusWithoutBlock(live) is { } liveStatus && JsonElement.DeepEquals(liveStatus, json))
             return live;
         var resourceVersion = isConditional ? live.ResourceVersion : null;

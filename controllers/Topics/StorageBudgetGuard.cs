@@ -18,6 +18,7 @@ internal sealed class StorageBudgetGuard(
     WatchCaches caches,
     IKubernetesApi kubernetes,
     ResourceApplier resources,
+    Acceptances acceptances,
     TimeProvider time
 )
 {
@@ -44,8 +45,7 @@ internal sealed class StorageBudgetGuard(
     {
         var topic = (KafkaTopic)run.Desired.Value;
         if (
-            run.Request.Operation == ChangeOperation.Restore
-            || !caches.IsSynced
+            !caches.IsSynced
             || ObserveLive().Find(topic.ClusterKey) is not { } cluster
             || StorageBudgets.Of(cluster) is not { } budgets
             || !budgets.Limit(topic)
@@ -55,7 +55,7 @@ internal sealed class StorageBudgetGuard(
         // An outdated cache may still show this manifest after a later one has released its storage.
         if (run.Resource.IsAssumed && !PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live))
             run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
-        if (!PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live) && !PrecedesCluster(run))
+        if (HasReservation(run))
             return null;
 
         // A topic that does not fit is checked in every poll, and would otherwise keep the lock busy.
@@ -119,9 +119,24 @@ internal sealed class StorageBudgetGuard(
                 ? ResourceJson.TryRead<KafkaTopic>(found.Json)
                 : null;
         var topic = (KafkaTopic)run.Desired.Value;
-        return StorageUsage.CheckWrite(topic, live, budgets, ObserveLive(), time.GetUtcNow()) is { } block
-            ? new StepResult.Requeue(block.Code, block.Explanation)
-            : null;
+        if (StorageUsage.CheckWrite(topic, live, budgets, ObserveLive(), _ => null, time.GetUtcNow()) is null)
+            return null;
+        if (StorageUsage.CheckWrite(topic, live, budgets, ObserveLive(), FindAccepted, time.GetUtcNow()) is { } block)
+        {
+            run.WasDenied = true;
+            return new StepResult.Requeue(block.Code, block.Explanation);
+        }
+
+        run.KeepsViolation = true;
+        return null;
+
+        KafkaTopic? FindAccepted(KafkaTopic other)
+        {
+            var stored = ReferenceEquals(other, live)
+                ? run.Resource.Live
+                : new ObservedState(caches.Observe()).Find(ResourceKinds.ObjectOf(other.Key));
+            return stored is null ? null : acceptances.Of(stored).FindVersion(stored) as KafkaTopic;
+        }
     }
 
     /// <returns>Null if another worker has the lock.</returns>
@@ -178,6 +193,15 @@ internal sealed class StorageBudgetGuard(
         {
             return null;
         }
+    }
+
+    private bool HasReservation(ChangeRun run)
+    {
+        var isRestore = run.Request.Operation == ChangeOperation.Restore;
+        if (run.Resource.Live is not { } live)
+            return isRestore && !run.WasDenied;
+        return acceptances.Of(live).Covers(run.Desired)
+            && (isRestore || (!PolicyChecks.IsNewManifest(run.Desired, live) && !PrecedesCluster(run)));
     }
 
     private bool PrecedesCluster(ChangeRun run) =>

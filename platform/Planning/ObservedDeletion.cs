@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -12,6 +13,9 @@ public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? D
 {
     /// <summary>The uid of the object's first owner; null if it had none.</summary>
     public string? OwnerUid { get; init; }
+
+    /// <summary>For a resource, the version that a worker had accepted; otherwise null.</summary>
+    public Acceptance? Accepted { get; init; }
 
     /// <summary>
     /// Returns whether a generated object was deleted from its present owner. Otherwise it went with an earlier
@@ -28,6 +32,7 @@ public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? D
     public static ObservedDeletion Of(KubeObject deleted) =>
         new(deleted.Uid, deleted.Label(MetadataKeys.Source), deleted.Annotation(MetadataKeys.DesiredHash))
         {
+            Accepted = deleted.Key.Type.Group == ResourceKinds.Group ? Acceptance.Of(deleted) : null,
             OwnerUid = deleted
                 .At("metadata", "ownerReferences")
                 ?.EnumerateArray()

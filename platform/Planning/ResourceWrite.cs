@@ -8,6 +8,10 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public static class ResourceWrite
 {
+    /// <summary>Returns whether the live resource has a manifest, without any drift.</summary>
+    public static bool IsApplied(DesiredResource desired, Commit commit, ObservedState observed) =>
+        !ResourceDifference.Of(desired, commit, observed).MustApply;
+
     /// <param name="changeId">The id of the change that is being continued.</param>
     /// <returns>Null if the live resource is up to date or must not be written.</returns>
     public static Effect.ApplyObject? Plan(

@@ -84,6 +84,11 @@ internal static class UnmanagedPlanning
         var denials = LiveRatchet
             .Validate(new RuleInput(null, resource, new LiveRelatedResources(observed)) { IsPlanned = true }, observed)
             .Denials.ToList();
+        return ToBlock(denials);
+    }
+
+    public static BlockReason? ToBlock(List<Violation> denials)
+    {
         if (denials.Count == 0)
             return null;
         var messages = denials.Take(MaxListedViolations).Select(denial => denial.ToString());

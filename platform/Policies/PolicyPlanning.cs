@@ -17,7 +17,11 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
 
     /// <summary>Returns whether a change applies a manifest that no worker has applied before.</summary>
     public static bool AppliesNewManifest(Change change, ObservedState observed) =>
-        change is { Operation: ChangeOperation.Create or ChangeOperation.Update, Desired: { } desired }
+        change.Desired is { } desired
+        && (
+            change.Operation is ChangeOperation.Create or ChangeOperation.Update
+            || AcceptanceChecks.RecreatesUnchecked(change, observed)
+        )
         && ManifestRisks.FindApply(change) is not null
         && PolicyChecks.IsNewManifest(desired, observed.Find(desired.Manifest.Key));
 
@@ -53,7 +57,17 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     private BlockReason? CheckRules(Change change, KubeObject? live) =>
         AppliesNewManifest(change, observed)
             ? PolicyChecks.CheckWrite(change.Desired!, live, observed, _committed, TimeOf(change))
+                ?? CheckRecreation(change)
             : null;
+
+    /// <summary>The commit may have been valid only because the deleted resource had the same violation.</summary>
+    private BlockReason? CheckRecreation(Change change)
+    {
+        if (!AcceptanceChecks.RecreatesUnchecked(change, observed))
+            return null;
+        var parent = AcceptanceChecks.ParentOnly(change.Desired!, new CommittedResources(revision));
+        return UnmanagedPlanning.ToBlock(AcceptanceChecks.FindDenials(change.Desired!.Value, parent));
+    }
 
     private BlockReason? CheckLoss(Change change, KubeObject? live)
     {

@@ -21,6 +21,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the condition that reports a rejected manifest.</summary>
     public const string RejectionManager = "gitopskafka-rejections";
 
+    /// <summary>The field manager of <c>status.accepted</c> when no other part of the status changes.</summary>
+    public const string AcceptanceManager = "gitopskafka-acceptance";
+
     /// <summary>
     /// The field manager of the values that are set for nodes after they are scheduled or have formed a quorum.
     /// </summary>
@@ -105,6 +108,7 @@ public static class MetadataKeys
         StatusManager,
         BlockManager,
         RejectionManager,
+        AcceptanceManager,
         NodeManager,
         MachineManager,
         PodOwnerManager,

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using GitOpsKafka.Platform.Policies;
 
 namespace GitOpsKafka.Platform.Resources;
 
@@ -7,6 +8,9 @@ public abstract record ResourceStatus
 {
     [Description("The metadata.generation that this status is based on.")]
     public long ObservedGeneration { get; init; }
+
+    [Description(Acceptance.FieldDescription)]
+    public string? Accepted { get; init; }
 
     [Description("Current conditions, including the kstatus conditions Ready, Reconciling and Stalled.")]
     public IReadOnlyList<Condition> Conditions { get; init; } = [];

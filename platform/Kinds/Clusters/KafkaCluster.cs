@@ -315,6 +315,9 @@ public sealed record KafkaClusterStatus
     [Description("The metadata.generation that this status is based on.")]
     public long ObservedGeneration { get; init; }
 
+    [Description(Acceptance.FieldDescription)]
+    public string? Accepted { get; init; }
+
     [Description("The kstatus conditions Ready, Reconciling and Stalled, and the results of health checks.")]
     public IReadOnlyList<Condition> Conditions { get; init; } = [];
 

@@ -355,6 +355,7 @@ internal static class AnnotationsPage
         ["gitopskafka-remount", "The annotations that request a new pod for a failed volume."],
         ["gitopskafka-pod-owner", "The owner reference of a pod that its StatefulSet does not control."],
         ["gitopskafka-rebalance", "An automatic request to move replicas."],
+        ["gitopskafka-acceptance", "The field `status.accepted`, when no other part of the status changes."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
         [
             "gitopskafka-certificates",

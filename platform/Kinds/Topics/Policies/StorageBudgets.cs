@@ -115,10 +115,15 @@ public sealed class StorageBudgets
         var declared = ClaimOf(topic, topic.Status);
         var applied = topic.Metadata.Labels.ContainsKey(MetadataKeys.Source)
             ? new Lazy<StorageClaim?>(declared)
-            : new Lazy<StorageClaim?>(() =>
-                LastAppliedResource.Of(topic) is KafkaTopic last ? ClaimOf(last, topic.Status) : null
-            );
+            : new Lazy<StorageClaim?>(() => RecordedClaimOf(topic, declared));
         return new CachedClaims(Fingerprint, declared, applied);
+    }
+
+    /// <summary>An author cannot release storage by editing or removing the recorded spec.</summary>
+    private StorageClaim? RecordedClaimOf(KafkaTopic topic, StorageClaim? declared)
+    {
+        var recorded = LastAppliedResource.Of(topic) is KafkaTopic last ? ClaimOf(last, topic.Status) : null;
+        return Acceptance.IsContradictedBy(topic.Metadata, topic.Status?.Accepted) ? declared ?? recorded : recorded;
     }
 
     private sealed record CachedClaims(string Fingerprint, StorageClaim? Declared, Lazy<StorageClaim?> Applied);

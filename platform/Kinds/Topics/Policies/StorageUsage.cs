@@ -22,11 +22,13 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
     /// <summary>Returns why a worker must not apply a topic, or null if it fits the budgets.</summary>
     /// <param name="live">The topic's live resource, as the API server has just confirmed it; null if none.</param>
     /// <param name="others">Live resources that include every earlier write that reserved storage.</param>
+    /// <param name="findAccepted">Returns the version of a live topic that a worker has accepted, or null.</param>
     public static BlockReason? CheckWrite(
         KafkaTopic topic,
         KafkaTopic? live,
         StorageBudgets budgets,
         IRelatedResources others,
+        Func<KafkaTopic, KafkaTopic?> findAccepted,
         DateTimeOffset time
     )
     {
@@ -36,8 +38,17 @@ public sealed class StorageUsage(StorageBudgets budgets, DateTimeOffset? time)
             .Where(other =>
                 other.Metadata.Name != topic.Metadata.Name || other.Metadata.Namespace != topic.Metadata.Namespace
             );
-        usage.AddAll((live is null ? topics : topics.Append(live)).Select(budgets.AppliedClaimOf), topic.TopicName);
+        usage.AddAll((live is null ? topics : topics.Append(live)).Select(ClaimOf), topic.TopicName);
         return usage.Check(budgets.ClaimOf(topic, live?.Status), usage._previous);
+
+        // The previous claim for the same topic allows it to exceed a budget, so an annotation does not prove it.
+        StorageClaim? ClaimOf(KafkaTopic other)
+        {
+            var claim = budgets.AppliedClaimOf(other);
+            if (claim?.TopicName != topic.TopicName)
+                return claim;
+            return findAccepted(other) is { } accepted ? budgets.ClaimOf(accepted, other.Status) : null;
+        }
     }
 
     /// <summary>Returns the usage of a cluster's topics, as their manifests declare it.</summary>

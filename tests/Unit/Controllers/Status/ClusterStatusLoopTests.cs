@@ -116,7 +116,7 @@ public sealed class ClusterStatusLoopTests
 
                 platform.Api.UseAdmission(review => DeniedDeleteTests.Respond(review, isAllowed: false));
                 await handler.HandleAsync(
-                    ChangeRequests.Of(RollingRestartFixture.Cluster("better")),
+                    ChangeRequests.Of(RollingRestartFixture.Cluster("kafka:better")),
                     1,
                     default,
                     default

@@ -127,7 +127,9 @@ internal sealed partial class VolatileValues
         return Utf8.IsValid(bytes) ? Encoding.UTF8.GetString(bytes) : $"binary:{base64}";
     }
 
-    [GeneratedRegex(@"^metadata\.(resourceVersion|generation|selfLink|annotations|labels|finalizers)$")]
+    [GeneratedRegex(
+        @"^(metadata\.(resourceVersion|generation|selfLink|annotations|labels|finalizers)|status\.accepted)$"
+    )]
     private static partial Regex BookkeepingPath();
 
     /// <summary>Matches what depends on the number of commits and restarts, and may also be absent.</summary>

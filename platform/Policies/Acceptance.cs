@@ -1,0 +1,86 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Policies;
+
+/// <summary>
+/// Identifies the version of a resource that has passed the checks of a worker. It is stored in the status, because
+/// without the webhook an author can write every annotation, label and field manager. Immutable.
+/// </summary>
+/// <param name="Serial">Increases with each change, so that an outdated copy can be recognized.</param>
+/// <param name="Spec">The generation of a resource from Git; otherwise a hash of its recorded spec.</param>
+/// <param name="Manifest">A prefix of the hash of the applied manifest.</param>
+/// <param name="Next">The same for a manifest that has passed the checks and is about to be applied.</param>
+public sealed record Acceptance(long Serial, string Spec, string Manifest, string Next)
+{
+    public const string StatusField = "accepted";
+
+    internal const string FieldDescription =
+        "An opaque record of the version that has passed the worker's checks of rules and policies.";
+
+    private const int HashLength = 32;
+
+    public static Acceptance None { get; } = new(0, "", "", "");
+
+    /// <summary>Returns the record of a resource. The annotations count only for one of an earlier release.</summary>
+    public static Acceptance Of(KubeObject live) =>
+        IsMissingFrom(live) && live.Annotation(MetadataKeys.DesiredHash) is { } hash
+            ? new Acceptance(0, SpecOf(live, live.Annotation(MetadataKeys.AppliedSpec)), Shorten(hash), "")
+            : Parse(live.Status.Text(StatusField));
+
+    /// <summary>Returns whether an earlier release wrote the status. Each later status has a record.</summary>
+    public static bool IsMissingFrom(KubeObject live) =>
+        live.ObservedGeneration > 0 && live.Status.Text(StatusField) is null;
+
+    /// <summary>Returns whether the spec that a resource outside Git records may not be the applied one.</summary>
+    internal static bool IsContradictedBy(ResourceMetadata metadata, string? record)
+    {
+        var accepted = Parse(record).Spec;
+        if (accepted.Length == 0)
+            return metadata.Annotations.ContainsKey(MetadataKeys.DesiredHash) && record is not null;
+        return accepted != HashOf(metadata.Annotations.GetValueOrDefault(MetadataKeys.AppliedSpec));
+    }
+
+    public bool Covers(DesiredResource desired) => Shorten(desired.Hash) == Manifest || Shorten(desired.Hash) == Next;
+
+    /// <returns>The accepted version of a resource; null if it has none, or if it no longer shows it.</returns>
+    public Resource? FindVersion(KubeObject live)
+    {
+        if (Spec != SpecOf(live, live.Annotation(MetadataKeys.AppliedSpec)))
+            return null;
+        var version = UnmanagedResources.IsUnmanaged(live)
+            ? UnmanagedResources.LastApplied(live)
+            : ForeignFields.RemoveFrom(live);
+        return version is null ? null : LiveRelatedResources.Read(version);
+    }
+
+    public Acceptance Before(DesiredResource desired) => this with { Next = Shorten(desired.Hash) };
+
+    /// <param name="live">The resource after the manifest was applied.</param>
+    public Acceptance After(DesiredResource desired, KubeObject live) =>
+        new(
+            Serial,
+            SpecOf(live, desired.IsUnmanaged ? desired.Applied.ToNode()["spec"]?.ToJsonString() : null),
+            Shorten(desired.Hash),
+            ""
+        );
+
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Serial}/{Spec}/{Manifest}/{Next}");
+
+    private static Acceptance Parse(string? text) =>
+        text?.Split('/') is [var number, var spec, var manifest, var next]
+        && long.TryParse(number, CultureInfo.InvariantCulture, out var serial)
+            ? new Acceptance(serial, spec, manifest, next)
+            : None;
+
+    private static string SpecOf(KubeObject live, string? spec) =>
+        UnmanagedResources.IsUnmanaged(live) ? HashOf(spec) : live.Generation.ToString(CultureInfo.InvariantCulture);
+
+    private static string HashOf(string? spec) => Planner.Hash([spec ?? ""])[..HashLength];
+
+    private static string Shorten(string hash) => hash[..Math.Min(hash.Length, HashLength)];
+}
