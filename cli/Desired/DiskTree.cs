@@ -49,11 +49,19 @@ internal sealed class DiskTree(string root, string workingDirectory, bool showsF
         return entry;
     }
 
-    /// <summary>Returns whether the checked-out commit has a submodule at the path.</summary>
+    /// <summary>Returns whether the index has a submodule at the path.</summary>
     public bool HasGitLink(string fullPath)
     {
         using var repository = Path.Exists(Path.Join(root, ".git")) ? WorkingTree.OpenRepository(root) : null;
-        return repository?.Head.Tip?[PathOf(fullPath)]?.Mode == Mode.GitLink;
+        try
+        {
+            return repository?.Index[PathOf(fullPath)]?.Mode == Mode.GitLink;
+        }
+        catch (LibGit2SharpException)
+        {
+            // libgit2 cannot read the index of a sparse checkout.
+            return repository?.Head.Tip?[PathOf(fullPath)]?.Mode == Mode.GitLink;
+        }
     }
 
     /// <summary>Returns the path from the root, with forward slashes.</summary>
