@@ -70,10 +70,19 @@ internal sealed class CommittedFiles : IDisposable
     }
 
     /// <summary>Adds the skipped manifests, which block deletions.</summary>
-    public Revision AddIgnored(Revision revision, ManifestInput input, IEnumerable<string> fullPaths)
+    public Revision AddIgnored(
+        Revision revision,
+        ManifestInput input,
+        IEnumerable<string> fullPaths,
+        SkippedManifests skipped,
+        CancellationToken cancellationToken
+    )
     {
         var paths = fullPaths.Select(path => PathInCommit(path).TrimEnd('/'));
-        return revision with { Ignored = SkippedManifests.InCommit(input, revision, _repository, _commit, paths) };
+        return revision with
+        {
+            Ignored = skipped.InCommit(input, revision, _repository, _commit, paths, cancellationToken),
+        };
     }
 
     public void Dispose() => _repository.Dispose();

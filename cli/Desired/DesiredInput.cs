@@ -19,6 +19,7 @@ internal static class DesiredInput
         CancellationToken cancellationToken
     )
     {
+        var skipped = new SkippedManifests(services, settings);
         if (revision is null)
         {
             var input = await new ManifestFiles(services, settings).ReadAsync(paths, cancellationToken);
@@ -26,7 +27,7 @@ internal static class DesiredInput
             var commit = WorkingTree.CommitOf(FolderOf(services, paths[0]), source);
             var current = DesiredRevision.Of(input, commit with { Time = services.Time.GetUtcNow() });
             if (settings.ScansIgnored && input.Unreadable.IsEmpty)
-                current = current with { Ignored = SkippedManifests.InWorkingTree(input, current, services, paths) };
+                current = current with { Ignored = skipped.InWorkingTree(input, current, paths, cancellationToken) };
             return (input, current);
         }
 
@@ -35,8 +36,9 @@ internal static class DesiredInput
         using var committed = CommittedFiles.Open(services.FullPath(paths[0]), revision);
         var committedInput = committed.Read(services, paths, settings, cancellationToken);
         var desired = DesiredRevision.Of(committedInput, committed.Commit(source));
+        var fullPaths = paths.Select(services.FullPath);
         if (settings.ScansIgnored)
-            desired = committed.AddIgnored(desired, committedInput, paths.Select(services.FullPath));
+            desired = committed.AddIgnored(desired, committedInput, fullPaths, skipped, cancellationToken);
         return (committedInput, desired);
     }
 

@@ -8,66 +8,57 @@ using Commit = LibGit2Sharp.Commit;
 namespace GitOpsKafka.Cli.Desired;
 
 /// <summary>Finds the skipped manifests that block deletions, as the reconciler does.</summary>
-internal static class SkippedManifests
+internal sealed class SkippedManifests(CliServices services, ReadSettings settings)
 {
     /// <param name="paths">The folders of the source, from the repository root.</param>
-    public static ImmutableArray<IgnoredManifest> InCommit(
+    public ImmutableArray<IgnoredManifest> InCommit(
         ManifestInput input,
         Revision revision,
         Repository repository,
         Commit commit,
-        IEnumerable<string> paths
+        IEnumerable<string> paths,
+        CancellationToken cancellationToken
     )
     {
-        var ignored = Scan(input, []);
-        if (!NeedsHistory(input, ignored))
-            return ignored;
-        var scanned = revision with { Ignored = ignored, History = ReadHistory(repository, commit, revision) };
         var root = CommitEntry.Folder(repository, commit, "");
-        return new RemovalHistory(CliLimits.Source).AddEvidence(scanned, repository, root, [.. paths], input.Renders);
+        var history = new SourceHistory(repository, ReadHistory(repository, commit, revision), root, [.. paths]);
+        var options = settings.ToSourceOptions(services, repository.Info.WorkingDirectory ?? repository.Info.Path);
+        return new RemovalHistory(options).AddEvidence(Scan(input, []), history, input.Renders, cancellationToken);
     }
 
     /// <summary>Treats the uncommitted changes as one more commit.</summary>
     /// <param name="paths">The paths as the user typed them.</param>
-    public static ImmutableArray<IgnoredManifest> InWorkingTree(
+    public ImmutableArray<IgnoredManifest> InWorkingTree(
         ManifestInput input,
         Revision revision,
-        CliServices services,
-        string[] paths
+        string[] paths,
+        CancellationToken cancellationToken
     )
     {
         using var repository = paths.Contains(ManifestFiles.StandardInput)
             ? null
             : WorkingTree.OpenRepository(services.FullPath(paths[0]));
-        if (
-            repository is not { Info.IsBare: false, Head.Tip: { } head }
-            || ReadStatus(repository, services) is not { } status
-        )
+        if (repository is not { Info.IsBare: false, Head.Tip: { } head } || ReadStatus(repository) is not { } status)
             return Scan(input, []);
         var byIgnored = status.ToLookup(file => file.State == FileStatus.Ignored, file => file.FilePath.TrimEnd('/'));
-        var ignored = Scan(input, [.. byIgnored[true]]);
-        if (!NeedsHistory(input, ignored))
-            return ignored;
+        HashSet<string> untracked = [.. byIgnored[true]];
 
         var root = DiskTree.RootOf(services.FullPath(paths[0]), services.WorkingDirectory);
         var tree = new DiskTree(root, services.WorkingDirectory, showsFullPaths: false);
         var uncommitted = new PastCommit(revision.Commit with { Sha = "" }, [.. byIgnored[false]]);
-        var scanned = revision with
+        var commits = ReadHistory(repository, head, revision).Insert(0, uncommitted);
+        var history = new SourceHistory(repository, commits, tree.Folder(root), [.. paths.Select(PathOf)])
         {
-            Ignored = ignored,
-            History = [uncommitted, .. ReadHistory(repository, head, revision)],
+            Untracked = untracked,
         };
-        var removals = new RemovalHistory(CliLimits.Source) { PathOf = PathOf };
-        return removals.AddEvidence(scanned, repository, tree.Folder(root), [.. paths.Select(PathOf)], input.Renders);
+        var removals = new RemovalHistory(settings.ToSourceOptions(services, root)) { PathOf = PathOf };
+        return removals.AddEvidence(Scan(input, untracked), history, input.Renders, cancellationToken);
 
         string PathOf(string path) => string.Join('/', RepositoryPath.Split(tree.PathOf(services.FullPath(path))));
     }
 
-    private static bool NeedsHistory(ManifestInput input, ImmutableArray<IgnoredManifest> ignored) =>
-        input.Renders is not [] || ignored.Any(manifest => manifest.AcceptsEvidence);
-
     /// <returns>Null if libgit2 cannot read the index, as in a sparse checkout.</returns>
-    private static RepositoryStatus? ReadStatus(Repository repository, CliServices services)
+    private RepositoryStatus? ReadStatus(Repository repository)
     {
         try
         {
@@ -77,7 +68,7 @@ internal static class SkippedManifests
         {
             services.Console.Warn(
                 $"could not read the Git status: {failure.Message}; "
-                    + "skipped files may block more deletions than in the reconciler, so use --revision"
+                    + "skipped files may block other deletions than in the reconciler, so use --revision"
             );
             return null;
         }

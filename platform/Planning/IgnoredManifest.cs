@@ -13,8 +13,8 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
     /// <summary>The reason of the blocked deletion.</summary>
     public const string Code = "ManifestIgnored";
 
-    /// <summary>Also identifies such a block in a status, including one that an earlier release wrote.</summary>
-    private const string FormerBaseText = " described this resource before it became a submodule or unreadable";
+    /// <summary>The <see cref="File"/> of a former base in a part of the repository that was not searched.</summary>
+    public const string Unsearched = ".";
 
     public SkipCause Cause { get; init; }
 
@@ -27,12 +27,10 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
     /// <summary>
     /// Whether the age of the file can exempt a resource. A pattern or a kustomization hides a file without a change.
     /// </summary>
-    public bool AcceptsEvidence =>
-        !IsCertain && Cause is not (SkipCause.SourceIgnore or SkipCause.NotRendered or SkipCause.FormerBase);
+    public bool AcceptsEvidence => !IsCertain && Cause is not (SkipCause.SourceIgnore or SkipCause.NotRendered);
 
     /// <summary>Whether the file is known to contain a manifest.</summary>
-    private bool IsCertain =>
-        Cause != SkipCause.FormerBase && (Name is not null || (Cause == SkipCause.Encrypted && Kind is not null));
+    private bool IsCertain => Name is not null || (Cause == SkipCause.Encrypted && Kind is not null);
 
     /// <summary>Returns the reason for each resource that an ignored manifest describes or may describe.</summary>
     /// <param name="resources">Live resources that the revision does not contain.</param>
@@ -55,7 +53,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
         foreach (var key in resources.Except(revision.AcknowledgedDeletions))
         {
             var live = observed.Find(ResourceKinds.ObjectOf(key))!;
-            if ((FindReportedBase(live) ?? Find(own, live)) is { } found)
+            if (Find(own, live) is { } found)
                 blocks[key] = new BlockReason(Code, found.Explain());
             foreach (var (source, manifests) in others)
             {
@@ -73,13 +71,6 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
         && (Namespace is null || Namespace == key.Namespace)
         && MayHaveName(key.Name);
 
-    /// <summary>The block must outlast the history, which has only the most recent commits.</summary>
-    private static IgnoredManifest? FindReportedBase(KubeObject live) =>
-        ReportedBlock.Of(live)?.Reason is { Code: Code } block
-        && block.Explanation.Split(FormerBaseText) is [var path, _]
-            ? new IgnoredManifest(path, null, null, null) { Cause = SkipCause.FormerBase }
-            : null;
-
     private static ILookup<string?, IgnoredManifest> ByName(IEnumerable<IgnoredManifest> manifests) =>
         manifests.ToLookup(manifest => manifest.Affixes is null ? manifest.Name : null, StringComparer.Ordinal);
 
@@ -89,8 +80,15 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
         var key = ResourceKinds.ResourceOf(live.Key);
         return byName[key.Name]
             .Concat(byName[null])
-            .Where(manifest => manifest.Matches(key) && manifest.Evidence?.ShowsRemovalOf(live) != true)
+            .Where(manifest => manifest.Matches(key) && !manifest.Exempts(live))
             .MinBy(manifest => (manifest.Name is null, manifest.Kind is null, manifest.Evidence?.Commits.Count));
+    }
+
+    private bool Exempts(KubeObject live)
+    {
+        // The commit that shows a removal can leave the history during the deletion delay.
+        var allowsDelayed = Evidence?.AllowsDelayedDeletions ?? (Cause == SkipCause.NotRendered);
+        return (allowsDelayed && DeletionDelays.IsReported(live)) || Evidence?.ShowsRemovalOf(live) == true;
     }
 
     private bool MayHaveName(string name)
@@ -109,7 +107,12 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
     {
         if (Cause == SkipCause.FormerBase)
         {
-            return $"{File}{FormerBaseText}; commit a readable manifest to any source to manage the resource, or "
+            var place =
+                File == Unsearched
+                    ? "a part of the repository is missing or too large to inspect"
+                    : $"{File} is a submodule, encrypted, ignored or unreadable";
+            return $"{place}, and the fetched history does not rule out that it was the base of this resource; "
+                + "commit a readable manifest to any source to manage the resource, or "
                 + $"one with the annotation {MetadataKeys.Delete}: {DataLossGuard.DeleteValue} to delete it";
         }
 

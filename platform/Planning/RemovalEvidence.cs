@@ -5,29 +5,37 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
-/// Shows that a resource is unrelated to a file or submodule whose content is unknown. Without evidence the deletion
-/// stays blocked, so a short or rewritten history is safe. Immutable.
+/// Shows that a resource is unrelated to a file or submodule whose content is unknown: the source still declared the
+/// resource after that entry was hidden. Without evidence the deletion stays blocked, so a short or rewritten history
+/// is safe. Immutable.
 /// </summary>
 /// <param name="Path">The path of the skipped file or submodule from the repository root.</param>
-/// <param name="Commits">The SHAs of the commits in which it has its current content.</param>
-/// <param name="Removed">
-/// The manifests that these commits have removed, by the name of the resource. Empty if the entry changed recently,
-/// because one commit can add it and the next can remove the original.
-/// </param>
+/// <param name="Commits">The SHAs of the commits since the entry could last have received a manifest.</param>
+/// <param name="Declared">The resources that one of these commits declared.</param>
 public sealed record RemovalEvidence(
     string Path,
     ImmutableHashSet<string> Commits,
-    ILookup<string?, IgnoredManifest> Removed
+    ImmutableHashSet<ResourceKey> Declared
 )
 {
+    /// <summary>Whether <see cref="Declared"/> counts only because the entry is old. Age lifts no block.</summary>
+    public bool DependsOnAge { get; init; }
+
+    /// <summary>Whether a deletion whose delay has started needs no evidence, because it has passed before.</summary>
+    public bool AllowsDelayedDeletions { get; init; }
+
     internal bool ShowsRemovalOf(KubeObject live)
     {
         // Earlier releases recorded no file, and a move does not update it, so another path proves nothing.
         var origin = ManifestOrigin.Of(live);
         if (origin is not null && $"{origin.Path}/".StartsWith($"{Path}/", StringComparison.Ordinal))
             return false;
-        var key = ResourceKinds.ResourceOf(live.Key);
-        return (live.Annotation(MetadataKeys.Commit) is { } applied && Commits.Contains(applied))
-            || Removed[key.Name].Any(manifest => manifest.Matches(key));
+        if (live.Annotation(MetadataKeys.Commit) is { } applied && Commits.Contains(applied))
+            return true;
+        var keepsBlock =
+            DependsOnAge
+            && ReportedBlock.Of(live)?.Reason is { Code: IgnoredManifest.Code } block
+            && block.Explanation.Contains($"{Path} may describe", StringComparison.Ordinal);
+        return !keepsBlock && Declared.Contains(ResourceKinds.ResourceOf(live.Key));
     }
 }

@@ -27,6 +27,6 @@ public enum SkipCause
     /// <summary>The content is binary, a Git LFS pointer, not an object, or above a limit.</summary>
     Unreadable,
 
-    /// <summary>A kustomization listed the file or folder, which is outside the source and now unreadable.</summary>
+    /// <summary>The entry is hidden and outside the source, and a render may have included it earlier.</summary>
     FormerBase,
 }

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Reconciler.Rendering;
 
 namespace GitOpsKafka.Reconciler.Files;
 
@@ -16,6 +17,8 @@ internal sealed partial record IgnoredFile(
     long ParsedBytes = 0
 )
 {
+    private const string SopsValue = "ENC[AES";
+
     private static readonly IgnoredManifest AnyResource = new("", null, null, null);
 
     private static readonly IgnoredManifest Unreadable = AnyResource with { Cause = SkipCause.Unreadable };
@@ -64,13 +67,11 @@ internal sealed partial record IgnoredFile(
         if (size > JsonFiles.MaxBytes)
             return new IgnoredFile([]) { Hidden = [Unreadable] };
         var content = file.Read();
-
-        // Removing zero bytes makes the ASCII text of a UTF-16 file searchable.
-        var text = Encoding.Latin1.GetString(content).Replace("\0", "", StringComparison.Ordinal);
+        var text = TextOf(content);
         var affixes = RenamingField.Matches(text).Select(field => field.Groups["affix"].Value);
         var searched = new IgnoredFile([], JoinAffixes(affixes), content.Length);
         var isOurs = OwnApiVersion.IsMatch(text);
-        if (!isOurs && !text.Contains("ENC[AES", StringComparison.Ordinal))
+        if (!isOurs && !text.Contains(SopsValue, StringComparison.Ordinal))
             return OpaqueContent.IsMatch(text) ? searched with { Hidden = [Unreadable] } : searched;
 
         var limits = ManifestLimits.Default with { MaxFileBytes = int.MaxValue };
@@ -85,10 +86,35 @@ internal sealed partial record IgnoredFile(
         };
     }
 
+    /// <summary>
+    /// Returns whether a file may be a part of a base, and is ignored or cannot be read. It parses only the files that
+    /// SOPS encrypted, because it runs on the whole repository.
+    /// </summary>
+    public static bool MayHideBase(RepositoryEntry file, bool isIgnored, long maxParsedBytes)
+    {
+        var size = file.Size;
+        if (size == 0 || size > JsonFiles.MaxBytes)
+            return size > 0;
+        var text = TextOf(file.Read());
+        var isMarker = RenderMarker.IsMarkerName(file.Name);
+        if (OpaqueContent.IsMatch(text) || (isIgnored && (isMarker || OwnApiVersion.IsMatch(text))))
+            return true;
+        if (!text.Contains(SopsValue, StringComparison.Ordinal))
+            return false;
+        return isMarker
+            || file.Name.StartsWith("values", StringComparison.Ordinal)
+            || Read(file, maxParsedBytes)
+                .Hidden.Any(manifest => manifest.Cause is SkipCause.Encrypted or SkipCause.Unreadable);
+    }
+
     public static string? JoinAffixes(IEnumerable<string?> affixes) =>
         affixes.OfType<string>().Distinct(StringComparer.Ordinal).ToList() is [_, ..] all
             ? string.Join(',', all)
             : null;
+
+    /// <summary>Removing zero bytes makes the ASCII text of a UTF-16 file searchable.</summary>
+    private static string TextOf(byte[] content) =>
+        Encoding.Latin1.GetString(content).Replace("\0", "", StringComparison.Ordinal);
 
     /// <returns>Null if the name of any resource is unknown. Other errors do not matter.</returns>
     private static List<IgnoredManifest>? NamesIn(ManifestFile? file)

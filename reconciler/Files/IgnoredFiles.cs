@@ -72,7 +72,11 @@ internal sealed class IgnoredFiles(GitSourceOptions options)
                 AddUnknown(entry, cause);
         }
 
-        return [.. _found.DistinctBy(manifest => manifest.AcceptsEvidence ? manifest : manifest with { File = "" })];
+        // The history can exempt single files, unless a pattern hides them.
+        return
+        [
+            .. _found.DistinctBy(found => found.Cause == SkipCause.SourceIgnore ? found with { File = "" } : found),
+        ];
     }
 
     /// <summary>Adds the files that the tools receive but do not render.</summary>

@@ -212,13 +212,17 @@ internal sealed class CommitReader<TFile>(
         SourceContent<TFile> content
     )
     {
-        var scanned = revision with
+        var ignored = _ignored.Scan(content.Ignored, content.Renders, content.Files.SelectMany(reading.Hidden));
+        var commits = _history.Read(repository, commit, past => Describe(past, revision.Commit.Branch, number: 0));
+        var history = new SourceHistory(repository, commits, folder.Root, [folder.Path])
         {
-            Ignored = _ignored.Scan(content.Ignored, content.Renders, content.Files.SelectMany(reading.Hidden)),
-            History = _history.Read(repository, commit, past => Describe(past, revision.Commit.Branch, number: 0)),
+            Verify = past => Signers?.Verify(repository, past) != false,
         };
-        var ignored = _removals.AddEvidence(scanned, repository, folder.Root, [folder.Path], content.Renders);
-        return scanned with { Ignored = ignored };
+        return revision with
+        {
+            Ignored = _removals.AddEvidence(ignored, history, content.Renders, ClosingToken),
+            History = commits,
+        };
     }
 
     private SourceContent<TFile> Render(RepositoryEntry folder, bool isTrusted, string sha)

@@ -1,122 +1,107 @@
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
-using GitOpsKafka.Reconciler.Rendering;
-using LibGit2Sharp;
-using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// Lists the manifests of the bases outside a source's path that were dropped from a kustomization and can no longer be
-/// read. Only the history distinguishes such a base from an unrelated submodule. Not thread-safe.
+/// Finds the hidden entries outside a source's path. A render may have included any of them in a commit that the
+/// history no longer has. Unchanged folders are not searched again. Not thread-safe.
 /// </summary>
 internal sealed class FormerBases(GitSourceOptions options)
 {
-    private static readonly string[] ReferenceFields = ["resources", "bases", "components"];
+    private const string Unsearched = IgnoredManifest.Unsearched;
+    private const int MaxEntries = 200_000;
+    private const long MaxBytes = 256 << 20;
 
-    /// <summary>What each kustomization listed outside its folder.</summary>
-    private readonly Dictionary<(string Sha, string Path), List<string>> _references = [];
-    private readonly Dictionary<(string Sha, string Path), FormerBase> _bases = [];
+    private readonly Dictionary<(string Path, string? Id, string Patterns), string[]> _cache = [];
 
-    /// <param name="root">The repository root in the newest entry of the history, which may be a working tree.</param>
-    /// <param name="paths">The folders of the source, from the repository root.</param>
-    public List<IgnoredManifest> Find(
-        IReadOnlyList<PastCommit> history,
-        Repository repository,
-        RepositoryEntry root,
-        IReadOnlyList<string> paths,
-        IReadOnlyList<RenderedFolder> renders
-    )
+    /// <returns>The paths from the repository root.</returns>
+    public string[] Find(SourceHistory history)
     {
-        var shas = history.Select(past => past.Commit.Sha).ToHashSet(StringComparer.Ordinal);
-        foreach (var key in _references.Keys.Concat(_bases.Keys).Where(key => !shas.Contains(key.Sha)).ToList())
+        if (_cache.Count > MaxEntries)
+            _cache.Clear();
+        var hidden = new HiddenEntries(history.Paths, options.MaxFileBytes);
+        var changed = new Lazy<HashSet<string>>(() =>
+            [.. history.Commits.SelectMany(past => past.ChangedPaths).Select(path => path.TrimEnd('/'))]
+        );
+        var entries = 0;
+        var bytes = 0L;
+        return Visit(history.Root, "", 0);
+
+        string[] Visit(RepositoryEntry entry, string patterns, int depth)
         {
-            _references.Remove(key);
-            _bases.Remove(key);
+            entries++;
+            if (IsExcluded(entry, history))
+                return [];
+            var key = (entry.Path, entry.Id, patterns);
+            if (_cache.TryGetValue(key, out var known))
+                return known;
+            // A changed entry is always searched, because it can have replaced a base recently.
+            var isOverLimit = entries > MaxEntries || bytes > MaxBytes;
+            if (depth > ManifestTree.MaxDepth || (isOverLimit && !changed.Value.Contains(entry.Path)))
+                return [Unsearched];
+            var found = history.Read<string[]>(0, _ => Search(entry, patterns, depth), [Unsearched]);
+            if (entry.Id is not null && !found.Contains(Unsearched, StringComparer.Ordinal))
+                _cache[key] = found;
+            return found;
         }
 
-        var inputs = renders.SelectMany(render => render.Job.Inputs.Values).ToList();
-        HashSet<string> covered =
-        [
-            .. inputs.Select(file => file.Path),
-            .. renders.SelectMany(render => render.Job.IncludedFolders),
-        ];
-        var dropped =
-            from index in Enumerable.Range(0, Math.Max(0, history.Count - 1))
-            from marker in history[index].ChangedPaths.Where(IsKustomization).Order(StringComparer.Ordinal)
-            where IsCovered(marker)
-            from path in Read(_references, repository, history[index + 1], marker, ReferencesOf) ?? []
-            where !IsCovered(path)
-            select (Path: path, Index: index + 1);
-        var found = new List<IgnoredManifest>();
-        foreach (var (path, index) in dropped.DistinctBy(reference => reference.Path))
+        string[] Search(RepositoryEntry entry, string patterns, int depth)
         {
-            var versions = ReadVersions(repository, [.. history.Skip(index)], path).ToList();
-            if (versions.Exists(version => version.IsHiddenIn(root)))
-                found.AddRange(versions.SelectMany(version => version.ManifestsFor(path, inputs)));
-        }
-
-        return found;
-
-        bool IsCovered(string path) =>
-            covered.Contains(path) || paths.Any(folder => RepositoryPath.IsWithin(path, folder));
-    }
-
-    /// <summary>Goes back to the last readable version, because a rejected commit may have hidden the base.</summary>
-    /// <param name="history">Starts with the last commit that listed the base.</param>
-    private IEnumerable<FormerBase> ReadVersions(Repository repository, List<PastCommit> history, string path)
-    {
-        foreach (var commit in history.Where((_, index) => index == 0 || history[index - 1].ChangesFolder(path)))
-        {
-            if (Read(_bases, repository, commit, path, entry => new FormerBase(entry, options)) is not { } version)
-                continue;
-            yield return version;
-            if (version.IsComplete)
-                yield break;
+            bytes += entry.Kind == EntryKind.File ? entry.Size : 0;
+            if (entry.Kind != EntryKind.Folder)
+                return hidden.IsHidden(entry) ? [entry.Path] : [];
+            var own = entry.Child(IgnoreRules.FileName) is { } file ? PathLookup.Of(file).Entry?.Id : null;
+            var inherited = $"{patterns}/{own}";
+            var below = entry.Children().SelectMany(child => Visit(child, inherited, depth + 1));
+            return [.. below.Distinct(StringComparer.Ordinal)];
         }
     }
 
-    /// <returns>Null if the commit has no such file or folder, or if the local copy lacks it.</returns>
-    private static T? Read<T>(
-        Dictionary<(string Sha, string Path), T> cache,
-        Repository repository,
-        PastCommit past,
-        string path,
-        Func<RepositoryEntry, T> read
-    )
-        where T : class
+    /// <summary>
+    /// Returns the age of the last commit in which each entry replaced something readable. A submodule that was only
+    /// added or updated replaced nothing, and gets the length of the history.
+    /// </summary>
+    public Dictionary<string, int> AgesOf(IReadOnlyCollection<string> paths, SourceHistory history)
     {
-        if (cache.TryGetValue((past.Commit.Sha, path), out var known))
-            return known;
-        try
+        var ages = paths.ToDictionary(path => path, _ => history.Commits.Length, StringComparer.Ordinal);
+        var byStem = paths.ToLookup(StemOf, StringComparer.Ordinal);
+        for (var age = history.Commits.Length - 2; age >= 0 && paths.Count > 0; age--)
         {
-            if (
-                repository.Lookup<Commit>(past.Commit.Sha) is not { } commit
-                || PathLookup.Of(CommitEntry.Folder(repository, commit, ""), path).Entry is not { } entry
-            )
-                return null;
-            return cache[(past.Commit.Sha, path)] = read(entry);
+            var hidden = new HiddenEntries(history.Paths, options.MaxFileBytes);
+            var changed = history.Commits[age].ChangedPaths.Select(path => path.TrimEnd('/')).ToList();
+            if (changed.Exists(path => Path.GetFileName(path) == IgnoreRules.FileName))
+                changed.AddRange(paths.Where(path => path != Unsearched));
+            foreach (var path in changed.Where(candidate => byStem.Contains(StemOf(candidate))))
+            {
+                var isReplaced =
+                    (ages.ContainsKey(path) || SourceHistory.Find(history.Root, path) is null)
+                    && history.Read(
+                        age + 1,
+                        root => SourceHistory.Find(root, path) is { } before && !hidden.IsHidden(before),
+                        unknown: true
+                    );
+                if (!isReplaced)
+                    continue;
+                foreach (var successor in byStem[StemOf(path)])
+                    ages[successor] = age;
+            }
         }
-        catch (LibGit2SharpException)
-        {
-            // A partial clone lacks the files of earlier commits, and no push can repair a malformed ancestor.
-            return null;
-        }
+
+        return ages;
     }
 
-    private static bool IsKustomization(string path) =>
-        RenderMarker.Kustomizations.Contains(Path.GetFileName(path), StringComparer.Ordinal);
+    private static bool IsExcluded(RepositoryEntry entry, SourceHistory history) =>
+        (entry.Kind == EntryKind.File && !FileNames.SuggestsManifests(entry.Name))
+        || entry.Name == ".git"
+        || history.Untracked.Contains(entry.Path)
+        || history.Paths.Contains(entry.Path, StringComparer.Ordinal);
 
-    private static List<string> ReferencesOf(RepositoryEntry marker)
+    /// <summary>Tools that encrypt or pack a file change its extension.</summary>
+    private static string StemOf(string path)
     {
-        var content = RenderMarker.Content(marker);
-        return
-        [
-            .. ReferenceFields
-                .SelectMany(field => content.Field(field).Scalars())
-                .Select(reference => RepositoryPath.Combine(marker.Parent!.Path, reference.Text))
-                .OfType<string>()
-                .Where(path => !RepositoryPath.IsWithin(path, marker.Parent!.Path)),
-        ];
+        var nameStart = path.LastIndexOf('/') + 1;
+        var dot = path.IndexOf('.', nameStart);
+        return dot > nameStart ? path[..dot] : path;
     }
 }

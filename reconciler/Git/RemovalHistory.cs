@@ -2,144 +2,151 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
-using LibGit2Sharp;
-using Commit = LibGit2Sharp.Commit;
 
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// Collects the <see cref="RemovalEvidence"/> for skipped files, so that an unrelated submodule or encrypted file does
-/// not block every deletion. A limit only leaves evidence out. Each commit is read once. Not thread-safe.
+/// Uses the history to distinguish removed manifests from hidden ones. The current files decide what blocks a deletion,
+/// and the history only exempts resources, so a missing commit never causes a deletion. Not thread-safe.
 /// </summary>
 internal sealed class RemovalHistory(GitSourceOptions options)
 {
-    private const int MaxFilesPerCommit = 1_000;
-
     private readonly FormerBases _formerBases = new(options);
-    private Dictionary<string, Removals> _cache = [];
-    private HashSet<string> _folders = [];
+    private readonly UnlistedFiles _unlisted = new(options);
+    private readonly PastDeclarations _declarations = new(options);
 
     /// <summary>Converts the name of a file in messages to its path from the repository root.</summary>
     public Func<string, string> PathOf { get; init; } = file => file;
 
-    /// <param name="root">The repository root in the newest entry of the history, which may be a working tree.</param>
-    /// <param name="paths">The folders of the source, from the repository root.</param>
-    /// <returns>The ignored manifests of the revision, with their evidence, and those of former bases.</returns>
+    /// <returns>The manifests that were not unlisted and the possible former bases, with their evidence.</returns>
     public ImmutableArray<IgnoredManifest> AddEvidence(
-        Revision revision,
-        Repository repository,
-        RepositoryEntry root,
-        IReadOnlyList<string> paths,
-        IReadOnlyList<RenderedFolder> renders
+        ImmutableArray<IgnoredManifest> ignored,
+        SourceHistory history,
+        IReadOnlyList<RenderedFolder> renders,
+        CancellationToken cancellationToken
     )
     {
-        var former =
-            renders.Count == 0 ? [] : _formerBases.Find([.. revision.History], repository, root, paths, renders);
-        if (!revision.Ignored.Any(manifest => manifest.AcceptsEvidence))
-            return revision.Ignored.AddRange(former);
-        HashSet<string> folders = [.. paths, .. renders.SelectMany(render => render.Job.IncludedFolders)];
-        if (!folders.SetEquals(_folders))
-            _cache.Clear();
-        _folders = folders;
-
-        var history = revision.History;
-        var markers = renders.Select(render => render.Job.Marker.Path).ToImmutableHashSet();
-        // The history of a kustomization file says nothing about its output.
-        var ages = revision
-            .Ignored.Where(manifest => manifest.AcceptsEvidence)
+        _declarations.BeginRevision();
+        HashSet<string> inputs = [.. renders.SelectMany(render => render.Job.Inputs.Keys)];
+        var unlisted = ignored.Any(MayBeUnlisted) ? _unlisted.Find(history, inputs) : [];
+        var evidence = ignored
+            .Where(manifest => manifest.AcceptsEvidence)
             .Select(manifest => PathOf(manifest.File))
-            .Except(markers, StringComparer.Ordinal)
-            .ToDictionary(path => path, path => history.TakeWhile(past => !past.ChangesFolder(path)).Count());
-        var hasOldEntry = ages.Values.Any(age => age >= HistoryReader.MaxCommits);
-        var removals = hasOldEntry ? ReadRemovals(repository, root, [.. history]) : [];
-        var byAge = ages.Values.Distinct().ToDictionary(age => age, EvidenceFor);
-        return [.. revision.Ignored.Select(WithEvidence), .. former];
-
-        RemovalEvidence EvidenceFor(int age) =>
-            new(
-                "",
-                [.. history.Take(age + 1).Select(past => past.Commit.Sha)],
-                removals
-                    .Where(_ => age >= HistoryReader.MaxCommits)
-                    .SelectMany(commit => commit.Manifests)
-                    .ToLookup(manifest => manifest.Name)
-            );
+            // The history of a kustomization file says nothing about its output.
+            .Except(renders.Select(render => render.Job.Marker.Path), StringComparer.Ordinal)
+            .Select(path => (Path: path, Age: history.Commits.TakeWhile(past => !past.ChangesFolder(path)).Count()))
+            // If too many commits are needed, a newer one can stand in for an older one.
+            .OrderBy(entry => entry.Age)
+            .ToDictionary(entry => entry.Path, entry => EvidenceFor(entry.Path, entry.Age, history, cancellationToken));
+        var folders = renders.SelectMany(render => render.Job.IncludedFolders).ToList();
+        var outside = _formerBases
+            .Find(history)
+            .Where(path => !inputs.Contains(path) && !folders.Exists(folder => RepositoryPath.IsWithin(path, folder)));
+        var kept = ignored.Where(manifest => !MayBeUnlisted(manifest) || !unlisted.Contains(PathOf(manifest.File)));
+        return [.. kept.Select(WithEvidence), .. DescribeFormerBases([.. outside], history, cancellationToken)];
 
         IgnoredManifest WithEvidence(IgnoredManifest manifest)
         {
-            var path = PathOf(manifest.File);
-            if (!manifest.AcceptsEvidence || !ages.TryGetValue(path, out var age))
+            if (!manifest.AcceptsEvidence)
                 return manifest;
-            return manifest with { Evidence = byAge[age] with { Path = path } };
+            return manifest with { Evidence = evidence.GetValueOrDefault(PathOf(manifest.File)) };
         }
     }
 
-    /// <summary>Returns what each commit but the oldest has removed, newest first.</summary>
-    private List<Removals> ReadRemovals(Repository repository, RepositoryEntry root, List<PastCommit> history)
+    private static bool MayBeUnlisted(IgnoredManifest manifest) =>
+        manifest.Cause is SkipCause.NotRendered or SkipCause.DotName;
+
+    private RemovalEvidence EvidenceFor(
+        string path,
+        int age,
+        SourceHistory history,
+        CancellationToken cancellationToken
+    )
     {
-        var previous = _cache;
-        _cache = [];
-        var removals = new List<Removals>();
-        var bytesLeft = options.MaxTotalBytes;
-        for (var index = 0; index + 1 < history.Count && bytesLeft > 0; index++)
+        if (age >= HistoryReader.MaxCommits)
         {
-            var sha = history[index].Commit.Sha;
-            if (!previous.TryGetValue(sha, out var removed))
-                removed = Compare(history[index], RootAt(index + 1), RootAt(index));
-            _cache[sha] = removed;
-            removals.Add(removed);
-            bytesLeft -= removed.ReadBytes;
+            var old = Collect(path, age, history, _ => false, cancellationToken);
+            return old with { DependsOnAge = true, AllowsDelayedDeletions = true };
         }
 
-        return removals;
+        // One commit can add an archive or an encrypted copy, and the next can remove the original.
+        if (!IsSubmodule(history.Root))
+            return new RemovalEvidence(path, CommitsSince(age, history), []);
+        var emptied = new Dictionary<string, bool>(StringComparer.Ordinal);
+        var evidence = Collect(path, age, history, MayHaveMoved, cancellationToken);
+        return evidence with { AllowsDelayedDeletions = history.Read(age + 1, IsSubmodule, unknown: false) };
 
-        // A local copy that was fetched again can be shorter than the history in memory.
-        RepositoryEntry? RootAt(int index)
+        bool IsSubmodule(RepositoryEntry root) => SourceHistory.Find(root, path) is { Kind: EntryKind.Submodule };
+
+        // A folder becomes a submodule in two steps if the submodule is added in or beside it, and it is then emptied.
+        bool MayHaveMoved(string file)
         {
-            if (index == 0)
-                return root;
-            var commit = repository.Lookup<Commit>(history[index].Commit.Sha);
-            return commit is null ? null : CommitEntry.Folder(repository, commit, "");
+            var folder = FolderOf(file);
+            var parent = FolderOf(path);
+            if (!RepositoryPath.IsWithin(folder, parent))
+                return false;
+            var nearest = string.Join('/', RepositoryPath.Split(folder).Take(RepositoryPath.Split(path).Length));
+            if (!emptied.TryGetValue(nearest, out var isEmptied))
+                emptied[nearest] = isEmptied = !MayHaveManifests(SourceHistory.Find(history.Root, nearest));
+            return isEmptied;
         }
     }
 
-    private Removals Compare(PastCommit commit, RepositoryEntry? before, RepositoryEntry? after)
+    /// <summary>Entries of the same age have the same evidence, so the first one stands for all.</summary>
+    private IEnumerable<IgnoredManifest> DescribeFormerBases(
+        HashSet<string> paths,
+        SourceHistory history,
+        CancellationToken cancellationToken
+    )
     {
-        var paths = commit.ChangedPaths.Where(IsManifest).Order(StringComparer.Ordinal).Take(MaxFilesPerCommit);
-        var removed = new List<IgnoredManifest>();
-        var bytes = 0L;
-        foreach (var path in paths.TakeWhile(_ => bytes <= options.MaxTotalBytes))
+        var byAge = _formerBases.AgesOf(paths, history).GroupBy(entry => entry.Value, entry => entry.Key);
+        foreach (var entries in byAge.OrderBy(group => group.Key))
         {
-            try
+            var path = entries.Order(StringComparer.Ordinal).First();
+            // A pattern does not hide a listed file, so a commit can have rendered an entry that was already ignored.
+            var evidence = Collect(path, entries.Key, history, paths.Contains, cancellationToken);
+            yield return new IgnoredManifest(path, null, null, null)
             {
-                if (Read(before, path) is { Count: > 0 } earlier)
-                    removed.AddRange(earlier.Except(Read(after, path)).Where(manifest => manifest.Name is not null));
-            }
-            catch (LibGit2SharpException)
-            {
-                // A partial clone lacks the files of earlier commits. The deletion then stays blocked.
-                break;
-            }
-        }
-
-        return new Removals(removed, bytes);
-
-        IReadOnlyList<IgnoredManifest> Read(RepositoryEntry? root, string path)
-        {
-            if (root is null || PathLookup.Of(root, path).Entry is not { Kind: EntryKind.File } entry)
-                return [];
-            var file = IgnoredFile.Read(entry, options.MaxFileBytes);
-            bytes += file.SearchedBytes;
-            return file.Manifests;
+                Cause = SkipCause.FormerBase,
+                Evidence = evidence with { AllowsDelayedDeletions = entries.Key == history.Commits.Length },
+            };
         }
     }
 
-    private bool IsManifest(string path) =>
-        (ManifestTree.IsYaml(path) || ManifestTree.IsJson(path))
-        && _folders.Any(folder =>
-            (folder.Length == 0 || path.StartsWith($"{folder}/", StringComparison.Ordinal))
-            && !$"/{path[folder.Length..]}".Contains("/.", StringComparison.Ordinal)
-        );
+    private RemovalEvidence Collect(
+        string path,
+        int age,
+        SourceHistory history,
+        Func<string, bool> mayHaveMoved,
+        CancellationToken cancellationToken
+    )
+    {
+        var start = age < history.Commits.Length ? age : BaselineOf(history.Commits);
+        var declared = _declarations.Since(start, history, mayHaveMoved, cancellationToken);
+        return new RemovalEvidence(path, CommitsSince(age, history), declared);
+    }
 
-    private sealed record Removals(List<IgnoredManifest> Manifests, long ReadBytes);
+    /// <summary>
+    /// Returns the age of the commit that stands for the start of the history. The oldest commit changes with every
+    /// push. The lowest SHA of the older half rarely does, and every process chooses the same one.
+    /// </summary>
+    private static int BaselineOf(ImmutableArray<PastCommit> commits)
+    {
+        if (commits.Length < HistoryReader.MaxCommits)
+            return commits.Length - 1;
+        var older = commits.Index().TakeLast(HistoryReader.MaxCommits / 2);
+        return older.MinBy(past => past.Item.Commit.Sha, StringComparer.Ordinal).Index;
+    }
+
+    private static ImmutableHashSet<string> CommitsSince(int age, SourceHistory history) =>
+        [.. history.Commits.Take(age + 1).Select(past => past.Commit.Sha)];
+
+    private static string FolderOf(string path) => path[..Math.Max(0, path.LastIndexOf('/'))];
+
+    private static bool MayHaveManifests(RepositoryEntry? folder) =>
+        folder is { Kind: EntryKind.Folder }
+        && folder
+            .Children()
+            .Where(entry => !entry.Name.StartsWith('.'))
+            .Any(entry => entry.Kind == EntryKind.Folder || FileNames.SuggestsManifests(entry.Name));
 }

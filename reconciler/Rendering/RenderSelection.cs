@@ -65,7 +65,7 @@ internal sealed record RenderSelection(
         bool IsUnused(RepositoryEntry file) => !inputs.Contains(file.Path) && !included.Contains(file.Parent!.Path);
     }
 
-    private static RenderJob Scan(RepositoryEntry marker, GitSourceOptions options) =>
+    public static RenderJob Scan(RepositoryEntry marker, GitSourceOptions options) =>
         marker.Name == RenderMarker.Chart ? ChartScan.Of(marker, options) : KustomizeScan.Of(marker, options);
 
     /// <summary>

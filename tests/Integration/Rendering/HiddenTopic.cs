@@ -76,7 +76,7 @@ internal sealed record HiddenTopic(string Name, string Message, params string[] 
         new("string", "another document", "topic.yaml", $"data:\n  topic: |\n{Indented}"),
         new("unlisted", NotRendered, Kustomization, Unlisted, "topic.yaml", Topic),
         new("unlisted-folder", NotRendered, Kustomization, Unlisted, "team/topic.yaml", Topic),
-        new("suffix", NotRendered, Kustomization, Unlisted + "nameSuffix: ix", "topic.yaml", Edit("NAME", "suff"))
+        new("suffix", NotRendered, Kustomization, Unlisted + "nameSuffix: ix", "moved.yaml", Edit("NAME", "suff"))
         {
             Before = [Kustomization, Listed + "nameSuffix: ix", "topic.yaml", Edit("NAME", "suff")],
         },

@@ -84,7 +84,7 @@ public sealed class HiddenTopicTests : IDisposable
     [SkippableTheory]
     [InlineData("topics/carts.yaml", Topic)]
     [InlineData("topics", Submodule)]
-    public async Task Topic_is_kept_if_a_base_outside_the_path_stops_listing_it(string path, string content)
+    public async Task Topic_that_a_base_stops_listing_is_pruned_only_if_it_is_readable(string path, string content)
     {
         _repository.Options.Path = "prod";
         _repository.Write("prod/kustomization.yaml", "resources: [../carts]");
@@ -98,7 +98,7 @@ public sealed class HiddenTopicTests : IDisposable
 
         await CommitAsync("carts", "kustomization.yaml", "resources: []", path, content);
 
-        Assert.NotNull(await FindBlockAsync(live));
+        Assert.Equal(content == Topic, await FindBlockAsync(live) is null);
     }
 
     [SkippableTheory]
@@ -110,15 +110,184 @@ public sealed class HiddenTopicTests : IDisposable
     public async Task Topic_is_kept_if_its_base_is_hidden_and_dropped(string path, bool isHiddenFirst)
     {
         var live = await ApplyBaseAsync();
+        var unrelated = await ApplyAsync(
+            "overlays",
+            [.. Overlay("../../carts/a, topic.yaml"), "prod/topic.yaml", Topic]
+        );
         string[] hidden = path == "a" ? [path, Submodule] : [.. Base[..2], path, Encrypt(Topic)];
 
         await (isHiddenFirst ? CommitAsync("carts", hidden) : WriteAsync(_repository.Root, "carts", hidden));
-        await CommitAsync("overlays", "prod/kustomization.yaml", "resources: []");
+        await CommitAsync("overlays", [.. Overlay("topic.yaml"), "prod/topic.yaml", Topic]);
+        await CommitAsync("overlays", Overlay(""));
 
-        Assert.StartsWith("carts/a described", await FindBlockAsync(live), StringComparison.Ordinal);
-        var unrelated = live.ToNode();
-        unrelated["metadata"]!["name"] = "refunds";
-        Assert.Null(FindBlock(await _repository.PollAsync(), KubeObject.Of(live.Key.Type, unrelated)));
+        Assert.StartsWith("carts/a", await FindBlockAsync(live), StringComparison.Ordinal);
+        Assert.Null(await FindBlockAsync(unrelated));
+    }
+
+    [SkippableTheory]
+    [InlineData("submodule")]
+    [InlineData("sops")]
+    [InlineData("ignore")]
+    [InlineData("readable")]
+    public async Task Topic_of_a_dropped_chart_is_pruned_only_if_the_chart_is_readable(string way)
+    {
+        const string Charts =
+            "helmGlobals: {chartHome: ../../carts}\n"
+            + "helmCharts: [{name: a, releaseName: a, valuesFile: values.yaml}]";
+        string[] chart = ["a/Chart.yaml", Chart, "a/templates/topic.yaml", Topic];
+        _repository.Options.Path = "overlays/prod";
+        _repository.Write("overlays/prod/kustomization.yaml", Charts).Write("overlays/prod/values.yaml", "{}");
+        var live = await ApplyAsync("carts", chart);
+
+        await WriteAsync(_repository.Root, "carts", Hide(chart, way));
+        await CommitAsync("overlays", Overlay(""));
+
+        Assert.Equal(way == "readable", await FindBlockAsync(live) is null);
+    }
+
+    [SkippableTheory]
+    [InlineData("submodule")]
+    [InlineData("sops")]
+    [InlineData("ignore")]
+    [InlineData("readable")]
+    public async Task Source_without_a_render_prunes_only_a_readable_base(string way)
+    {
+        var live = await ApplyBaseAsync();
+
+        await WriteAsync(_repository.Root, "carts", Hide(Base, way));
+        await WriteAsync(_repository.Root, "overlays", "prod/topic.yaml", Topic);
+        Assert.Equal(way == "readable", FindBlock(await ReadWithCliAsync(null), live) is null);
+        await CommitAsync("overlays", "prod/topic.yaml", Topic);
+
+        Assert.Equal(way == "readable", await FindBlockAsync(live) is null);
+    }
+
+    [SkippableTheory]
+    [InlineData("submodule")]
+    [InlineData("sops")]
+    [InlineData("ignore")]
+    [InlineData("readable")]
+    public async Task Rewritten_history_prunes_only_a_readable_base(string way)
+    {
+        var live = await ApplyBaseAsync();
+
+        await WriteAsync(_repository.Root, "carts", Hide(Base, way));
+        await WriteAsync(_repository.Root, "overlays", Overlay(""));
+        await GitAsync(_repository.Root, "add", "--all");
+        await GitAsync(_repository.Root, "commit", "--amend", "--message", "Start again");
+
+        Assert.Equal(way == "readable", await FindBlockAsync(live) is null);
+    }
+
+    [SkippableFact]
+    public async Task Topic_is_kept_if_its_base_is_ignored_first_and_dropped_later()
+    {
+        var live = await ApplyBaseAsync();
+
+        await CommitAsync("carts", Hide(Base, "ignore"));
+        await CommitAsync("overlays", Overlay(""));
+
+        Assert.NotNull(await FindBlockAsync(live));
+    }
+
+    [SkippableTheory]
+    [InlineData("a/topic.yaml", "readable")]
+    [InlineData("a", "readable")]
+    [InlineData("a", "submodule")]
+    [InlineData("a", "sops")]
+    [InlineData("a", "ignore")]
+    public async Task Unlisted_topic_is_pruned_only_if_it_is_readable(string entry, string way)
+    {
+        var files = entry == "a" ? Base : Base[2..];
+        var live = await ApplyAsync("carts", ["kustomization.yaml", $"resources:\n- {entry}\n", .. files]);
+
+        string[] unlisted = ["kustomization.yaml", "resources: []", .. Hide(files, way)];
+        await WriteAsync(_repository.Root, "carts", unlisted);
+        Assert.Equal(way == "readable", FindBlock(await ReadWithCliAsync(null), live) is null);
+        await CommitAsync("carts", unlisted);
+        await CommitAsync("refunds", "topic.yaml", Topic);
+
+        Assert.Equal(way == "readable", await FindBlockAsync(live) is null);
+    }
+
+    [SkippableTheory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task New_or_updated_submodule_does_not_block_a_later_removal(bool isUpdated)
+    {
+        string[] other = ["other.yaml", Topic.Replace("NAME", "other", StringComparison.Ordinal)];
+        var file = await ApplyAsync("carts", [.. other, "topic.yaml", Topic]);
+        var folder = await ApplyAsync("refunds", "topic.yaml", Topic);
+        await CommitAsync("carts", [.. other, "topic.yaml", Topic, "vendor", Submodule]);
+        if (isUpdated)
+        {
+            await GitAsync(
+                _repository.Root,
+                "update-index",
+                "--cacheinfo",
+                $"160000,{new string('b', 40)},carts/vendor"
+            );
+            await GitAsync(_repository.Root, "commit", "--message", "Update the submodule");
+        }
+
+        await GitAsync(_repository.Root, "rm", "carts/topic.yaml");
+        await CommitAsync("refunds");
+
+        Assert.Null(await FindBlockAsync(file));
+        Assert.Null(await FindBlockAsync(folder));
+    }
+
+    [SkippableFact]
+    public async Task Values_remove_an_old_topic_despite_a_submodule_outside_the_path()
+    {
+        var template = Topic
+            .Replace("NAME", "{{ . }}", StringComparison.Ordinal)
+            .Replace("  namespace: hidden\n", "", StringComparison.Ordinal);
+        string[] chart =
+        [
+            "Chart.yaml",
+            Chart,
+            "templates/a.yaml",
+            "{{ range .Values.names }}\n" + template + "{{ end }}",
+        ];
+        _repository.Options.Path = "carts";
+        _repository.Options.DefaultNamespace = "hidden";
+        var live = await ApplyAsync("carts", [.. chart, "values.yaml", "names: [carts]"]);
+        await FillHistoryAsync(101);
+
+        await WriteAsync(_repository.Root, "tools", "scripts", Submodule);
+        await CommitAsync("carts", [.. chart, "values.yaml", "names: [other]"]);
+
+        Assert.Null(await FindBlockAsync(live));
+    }
+
+    [SkippableFact]
+    public async Task Delayed_deletion_continues_after_its_commit_has_left_the_history()
+    {
+        _repository.Options.Path = "carts";
+        await WriteAsync(_repository.Root, "tools", "scripts", Submodule);
+        var live = await ApplyAsync("carts", Base);
+        await CommitAsync("carts", [Base[0], "resources: []", .. Base[2..]]);
+
+        await FillHistoryAsync(101);
+
+        Assert.NotNull(await FindBlockAsync(live));
+        Assert.Null(await FindBlockAsync(WithBlock(live, DeletionDelays.Reason, "the deletion is delayed")));
+    }
+
+    [SkippableFact]
+    public async Task Reported_block_does_not_expire_with_the_age_of_an_archive()
+    {
+        string[] archive = ["topics.zip", "PK\u0003\u0004"];
+        var live = await ApplyAsync("carts", "topic.yaml", Topic);
+        await CommitAsync("carts", [.. archive, "topic.yaml", Topic]);
+        await FillHistoryAsync(90);
+        var block = FindBlock(await CommitAsync("carts", archive), live);
+        Assert.NotNull(block);
+
+        await FillHistoryAsync(11);
+
+        Assert.Equal(block, await FindBlockAsync(WithBlock(live, IgnoredManifest.Code, block)));
     }
 
     [SkippableTheory]
@@ -141,25 +310,14 @@ public sealed class HiddenTopicTests : IDisposable
         await WriteAsync(_repository.Root, "carts", "a", Submodule);
         var block = FindBlock(await CommitAsync("overlays", "prod/kustomization.yaml", "resources: []"), live);
         Assert.NotNull(block);
-        var json = live.ToNode();
-        var condition = new JsonObject
-        {
-            ["type"] = "Blocked",
-            ["status"] = "True",
-            ["reason"] = IgnoredManifest.Code,
-            ["message"] = block,
-            ["lastTransitionTime"] = "2026-01-01T00:00:00Z",
-        };
-        json["status"] = new JsonObject { ["conditions"] = new JsonArray(condition) };
-        var blocked = KubeObject.Of(live.Key.Type, json);
 
-        for (var count = 0; count < 101; count++)
-            await GitAsync(_repository.Root, "commit", "--allow-empty", "--message", "Change something else");
-        Assert.Equal(block, await FindBlockAsync(blocked));
+        await FillHistoryAsync(101);
+        Assert.Equal(block, await FindBlockAsync(live));
+        Assert.Contains("gitopskafka.io/delete: acknowledge-data-loss", block, StringComparison.Ordinal);
 
         const string Annotation = "carts\n  annotations: {gitopskafka.io/delete: acknowledge-data-loss}";
         await CommitAsync("overlays", "prod/carts.yaml", Topic.Replace("NAME", Annotation, StringComparison.Ordinal));
-        Assert.Null(await FindBlockAsync(blocked));
+        Assert.Null(await FindBlockAsync(live));
     }
 
     [SkippableFact]
@@ -207,8 +365,7 @@ public sealed class HiddenTopicTests : IDisposable
         var live = await ApplyAsync("carts", "topic.yaml", Topic);
         var unrelated = await ApplyAsync("refunds", "topic.yaml", Topic);
         await CommitAsync("carts", "vendor", Submodule);
-        for (var count = 0; count < 101; count++)
-            await GitAsync(_repository.Root, "commit", "--allow-empty", "--message", "Change something else");
+        await FillHistoryAsync(101);
         await WriteAsync(_repository.Root, "refunds");
         Assert.Null(FindBlock(await ReadWithCliAsync(null), unrelated));
         await CommitAsync("refunds");
@@ -233,6 +390,33 @@ public sealed class HiddenTopicTests : IDisposable
 
     public void Dispose() => _repository.Dispose();
 
+    private static string[] Overlay(string resources) => ["prod/kustomization.yaml", $"resources: [{resources}]"];
+
+    /// <param name="files">The files of the folder <c>a</c>. The last one has the topic.</param>
+    private static string[] Hide(string[] files, string way) =>
+        way switch
+        {
+            "submodule" => ["a", Submodule],
+            "sops" => [.. files[..^1], Encrypt(Topic)],
+            "ignore" => [.. files, ".sourceignore", "a/"],
+            _ => files,
+        };
+
+    private static KubeObject WithBlock(KubeObject live, string reason, string message)
+    {
+        var json = live.ToNode();
+        var condition = new JsonObject
+        {
+            ["type"] = "Blocked",
+            ["status"] = "True",
+            ["reason"] = reason,
+            ["message"] = message,
+            ["lastTransitionTime"] = "2026-01-01T00:00:00Z",
+        };
+        json["status"] = new JsonObject { ["conditions"] = new JsonArray(condition) };
+        return KubeObject.Of(live.Key.Type, json);
+    }
+
     private static string? FindBlock(Revision revision, KubeObject live)
     {
         Assert.Empty(revision.Errors);
@@ -248,6 +432,7 @@ public sealed class HiddenTopicTests : IDisposable
         using var restarted = new SampleRepository(ToolPath);
         restarted.Options.Url = _repository.Root;
         restarted.Options.Path = _repository.Options.Path;
+        restarted.Options.DefaultNamespace = _repository.Options.DefaultNamespace;
         var block = FindBlock(await _repository.PollAsync(), live);
         Assert.Equal(block, FindBlock(await restarted.PollAsync(), live));
         Assert.Equal(block, FindBlock(await ReadWithCliAsync("HEAD"), live));
@@ -265,10 +450,19 @@ public sealed class HiddenTopicTests : IDisposable
             WorkingDirectory = _repository.Root,
             Environment = name => name == "PATH" ? ToolPath : null,
         };
-        var settings = new ReadSettings(null, new HelmOptions()) { ScansIgnored = true };
+        var settings = new ReadSettings(_repository.Options.DefaultNamespace, new HelmOptions())
+        {
+            ScansIgnored = true,
+        };
         return (
             await DesiredInput.ReadAsync(services, [$"./{_repository.Options.Path}"], revision, null, settings, default)
         ).Revision;
+    }
+
+    private async Task FillHistoryAsync(int commits)
+    {
+        for (var count = 0; count < commits; count++)
+            await GitAsync(_repository.Root, "commit", "--allow-empty", "--message", "Change something else");
     }
 
     private Task<KubeObject> ApplyBaseAsync()
