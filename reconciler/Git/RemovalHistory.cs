@@ -69,27 +69,8 @@ internal sealed class RemovalHistory(GitSourceOptions options)
             return old with { DependsOnAge = true, AllowsDelayedDeletions = true };
         }
 
-        // One commit can add an archive or an encrypted copy, and the next can remove the original.
-        if (!IsSubmodule(history.Root))
-            return new RemovalEvidence(path, CommitsSince(age, history), []);
-        var emptied = new Dictionary<string, bool>(StringComparer.Ordinal);
-        var evidence = Collect(path, age, history, MayHaveMoved, cancellationToken);
-        return evidence with { AllowsDelayedDeletions = history.Read(age + 1, IsSubmodule, unknown: false) };
-
-        bool IsSubmodule(RepositoryEntry root) => SourceHistory.Find(root, path) is { Kind: EntryKind.Submodule };
-
-        // A folder becomes a submodule in two steps if the submodule is added in or beside it, and it is then emptied.
-        bool MayHaveMoved(string file)
-        {
-            var folder = FolderOf(file);
-            var parent = FolderOf(path);
-            if (!RepositoryPath.IsWithin(folder, parent))
-                return false;
-            var nearest = string.Join('/', RepositoryPath.Split(folder).Take(RepositoryPath.Split(path).Length));
-            if (!emptied.TryGetValue(nearest, out var isEmptied))
-                emptied[nearest] = isEmptied = !MayHaveManifests(SourceHistory.Find(history.Root, nearest));
-            return isEmptied;
-        }
+        // One commit can add a copy to an archive or a submodule, and the next can remove the original.
+        return new RemovalEvidence(path, CommitsSince(age, history), []);
     }
 
     /// <summary>Entries of the same age have the same evidence, so the first one stands for all.</summary>
@@ -140,13 +121,4 @@ internal sealed class RemovalHistory(GitSourceOptions options)
 
     private static ImmutableHashSet<string> CommitsSince(int age, SourceHistory history) =>
         [.. history.Commits.Take(age + 1).Select(past => past.Commit.Sha)];
-
-    private static string FolderOf(string path) => path[..Math.Max(0, path.LastIndexOf('/'))];
-
-    private static bool MayHaveManifests(RepositoryEntry? folder) =>
-        folder is { Kind: EntryKind.Folder }
-        && folder
-            .Children()
-            .Where(entry => !entry.Name.StartsWith('.'))
-            .Any(entry => entry.Kind == EntryKind.Folder || FileNames.SuggestsManifests(entry.Name));
 }

@@ -213,7 +213,7 @@ public sealed class HiddenTopicTests : IDisposable
     [SkippableTheory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task New_or_updated_submodule_does_not_block_a_later_removal(bool isUpdated)
+    public async Task Topic_is_kept_if_a_new_or_updated_submodule_may_have_its_copy(bool isUpdated)
     {
         string[] other = ["other.yaml", Topic.Replace("NAME", "other", StringComparison.Ordinal)];
         var file = await ApplyAsync("carts", [.. other, "topic.yaml", Topic]);
@@ -233,8 +233,8 @@ public sealed class HiddenTopicTests : IDisposable
         await GitAsync(_repository.Root, "rm", "carts/topic.yaml");
         await CommitAsync("refunds");
 
-        Assert.Null(await FindBlockAsync(file));
-        Assert.Null(await FindBlockAsync(folder));
+        Assert.NotNull(await FindBlockAsync(file));
+        Assert.NotNull(await FindBlockAsync(folder));
     }
 
     [SkippableFact]
