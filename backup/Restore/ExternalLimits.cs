@@ -21,7 +21,7 @@ internal static class ExternalLimits
         }
     }
 
-    /// <summary>Returns the plan without the ACLs and quotas that the restore must leave alone.</summary>
+    /// <summary>Returns the plan without the groups, ACLs and quotas that the restore must leave alone.</summary>
     /// <param name="target">Null for a cluster without limits.</param>
     /// <exception cref="BackupException">A topic is not owned, or the ACLs could lock clients out.</exception>
     public static RestorePlan Apply(RestorePlan plan, ExternalTarget? target)
@@ -48,6 +48,7 @@ internal static class ExternalLimits
             );
         }
 
+        plan = WithoutForeignGroups(plan, target);
         var quotas = plan.Quotas.Where(quota => MaySet(quota, target)).ToList();
         var warnings = new List<string>(plan.Warnings)
         {
@@ -68,6 +69,36 @@ internal static class ExternalLimits
             Acls = acls,
             Quotas = quotas,
             Warnings = warnings,
+        };
+    }
+
+    /// <param name="target">Null for a cluster without limits.</param>
+    public static bool OwnsGroup(ExternalTarget? target, string group) => target?.OwnedGroups?.Matches(group) ?? true;
+
+    /// <summary>Other teams can read an owned topic, so their groups are omitted and do not fail the restore.</summary>
+    private static RestorePlan WithoutForeignGroups(RestorePlan plan, ExternalTarget target)
+    {
+        var foreign = plan
+            .Groups.Union(plan.GroupStates.Select(group => group.Name), StringComparer.Ordinal)
+            .Where(group => !OwnsGroup(target, group))
+            .ToList();
+        if (foreign.Count == 0)
+            return plan;
+
+        var topics = plan.Topics.Select(topic =>
+            topic with
+            {
+                Offsets = [.. topic.Offsets.Where(offset => OwnsGroup(target, offset.Group))],
+            }
+        );
+        var warning =
+            "These groups are not restored, because they match no prefix in spec.ownership.groupPrefixes of "
+            + $"{target.Resource}: {RestoreErrors.List(foreign)}. Their owners must set their offsets.";
+        return plan with
+        {
+            Topics = [.. topics],
+            GroupStates = [.. plan.GroupStates.Where(group => OwnsGroup(target, group.Name))],
+            Warnings = [warning, .. plan.Warnings],
         };
     }
 

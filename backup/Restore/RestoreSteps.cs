@@ -241,7 +241,7 @@ internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, 
         foreach (var topic in Topics)
         {
             var committed = _progress.Topics[topic.TargetName].Groups.ToHashSet(StringComparer.Ordinal);
-            var offsets = topic.Offsets.Where(offset => !committed.Contains(offset.Group));
+            var offsets = topic.Offsets.Where(offset => !committed.Contains(offset.Group) && ExternalLimits.OwnsGroup(context.Client.External, offset.Group));
             pending.AddRange(offsets.Select(offset => (offset.Group, Map(topic, offset))));
         }
 

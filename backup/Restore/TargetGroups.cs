@@ -57,6 +57,8 @@ internal sealed class TargetGroups(ClusterClient client)
     /// <summary>Sets the values that are still missing, so that a resumed restore reverts no later change.</summary>
     public async Task ConfigureAsync(IReadOnlyList<TargetGroup> groups, CancellationToken cancellationToken)
     {
+        // The stored plan can be older than the ownership.
+        groups = [.. groups.Where(group => ExternalLimits.OwnsGroup(client.External, group.Name))];
         var current = await _configs.ReadAsync(groups.Select(group => group.Name), cancellationToken);
         foreach (var (name, configuration) in groups)
         {

@@ -27,6 +27,9 @@ public sealed record ExternalTarget
     /// <summary>The users whose ACLs and quotas may be restored. Null for all users and other quota entities.</summary>
     public NameSelection? OwnedUsers { get; init; }
 
+    /// <summary>The groups whose offsets, members and configuration may be changed. Null for all groups.</summary>
+    public NameSelection? OwnedGroups { get; init; }
+
     /// <summary>The user names that the pod may have, which must not get a DENY ACL.</summary>
     public IReadOnlyList<string> OwnUsers { get; init; } = [];
 

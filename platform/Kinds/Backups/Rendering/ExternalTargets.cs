@@ -18,6 +18,7 @@ internal static class ExternalTargets
             IsReadOnly = cluster.Spec.Mode == ManagementMode.Observe,
             OwnedTopics = SelectionOf(cluster.Spec.Ownership?.TopicPrefixes) ?? new NameSelection(),
             OwnedUsers = SelectionOf(cluster.Spec.Ownership?.UserPrefixes),
+            OwnedGroups = SelectionOf(cluster.Spec.Ownership?.GroupPrefixes),
             OwnUsers = [.. cluster.OwnUsers()],
             ChecksLockout = cluster.ChecksLockout(),
         };

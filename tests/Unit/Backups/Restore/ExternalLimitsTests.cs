@@ -59,6 +59,42 @@ public sealed class ExternalLimitsTests
         Assert.Contains("can lock out all other clients", failure.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(null, "billing.readers search")]
+    [InlineData("billing.", "billing.readers")]
+    [InlineData("*", "")]
+    public void Restore_omits_the_groups_of_other_owners_and_names_them(string? prefix, string expected)
+    {
+        string[] groups = ["billing.readers", "search"];
+        var topic = new PlannedTopic
+        {
+            State = new TopicState
+            {
+                Name = "invoices",
+                Id = "1",
+                Partitions = [],
+            },
+            Checkpoint = new Checkpoint { Time = DateTimeOffset.UnixEpoch, IsComplete = true },
+            TargetName = "invoices",
+            Offsets = [.. groups.Select(group => new PlannedOffset(group, 0, 1, null, 1))],
+        };
+        var ownership = new OwnedNames { GroupPrefixes = prefix is null ? null : [prefix] };
+        var target = ExternalTargets.Of(ExternalClusterCases.Legacy with { Spec = new() { Ownership = ownership } });
+
+        var plan = ExternalLimits.Apply(
+            Plan with
+            {
+                Topics = [topic],
+                GroupStates = [.. groups.Select(group => new GroupState(group, []))],
+            },
+            target
+        );
+
+        Assert.Equal(expected, string.Join(' ', plan.Groups));
+        Assert.Equal(plan.Groups, plan.GroupStates.Select(group => group.Name));
+        Assert.Equal(prefix is not null, plan.Warnings[0].Contains("search", StringComparison.Ordinal));
+    }
+
     private static RestorePlan Apply(ExternalKafkaClusterSpec spec) =>
         ExternalLimits.Apply(Plan, ExternalTargets.Of(ExternalClusterCases.Legacy with { Spec = spec }));
 
