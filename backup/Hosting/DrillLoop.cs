@@ -25,15 +25,20 @@ internal sealed class DrillLoop(
     /// <summary>Null until a drill has finished.</summary>
     public DrillReport? Last => _scheduler?.Last;
 
+    /// <summary>The scheduler deletes old scratch topics even without a schedule, and that is a write too.</summary>
+    private bool IsAllowed => context.Kafka.External?.AllowsDrills() != false;
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        // The scheduler deletes old scratch topics even without a schedule, and that is a write too.
-        if (context.Kafka.External?.AllowsDrills() == false)
-            await Task.Delay(Timeout.InfiniteTimeSpan, context.Time, cancellationToken);
-
-        var repository = await WaitForBackupAsync(previous: null, cancellationToken);
+        await context.WaitForLimitsAsync(cancellationToken);
         while (true)
         {
+            if (!IsAllowed || getRepository() is not { } repository)
+            {
+                await Task.Delay(PollInterval, context.Time, cancellationToken);
+                continue;
+            }
+
             _scheduler = new DrillScheduler(
                 repository,
                 context.Kafka,
@@ -47,7 +52,8 @@ internal sealed class DrillLoop(
             var drills = supervisor.RunAsync("drills", RunSchedulerAsync, replaced.Token);
             try
             {
-                repository = await WaitForBackupAsync(repository, cancellationToken);
+                while (IsAllowed && !IsReplaced(repository))
+                    await Task.Delay(PollInterval, context.Time, cancellationToken);
             }
             finally
             {
@@ -65,17 +71,7 @@ internal sealed class DrillLoop(
         await Task.Delay(Timeout.InfiniteTimeSpan, context.Time, cancellationToken);
     }
 
-    /// <summary>Waits for another backup, which the rounds create if the location has been emptied.</summary>
-    private async Task<BackupRepository> WaitForBackupAsync(
-        BackupRepository? previous,
-        CancellationToken cancellationToken
-    )
-    {
-        while (true)
-        {
-            if (getRepository() is { } current && current.Format.Id != previous?.Format.Id)
-                return current;
-            await Task.Delay(PollInterval, context.Time, cancellationToken);
-        }
-    }
+    /// <summary>Returns whether the rounds have created another backup, because the location was emptied.</summary>
+    private bool IsReplaced(BackupRepository repository) =>
+        getRepository() is { } current && current.Format.Id != repository.Format.Id;
 }

@@ -8,6 +8,8 @@ namespace GitOpsKafka.Backup.Hosting;
 /// <summary>The job of this process and its clients. Thread-safe.</summary>
 internal sealed class JobContext : IDisposable
 {
+    private readonly TaskCompletionSource _limitsReceived = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     /// <exception cref="OptionsValidationException">The job file is unreadable or invalid.</exception>
     public JobContext(IOptions<JobOptions> options, TimeProvider time, ILoggerFactory loggers)
     {
@@ -41,6 +43,18 @@ internal sealed class JobContext : IDisposable
     public JobStorage Storage { get; }
 
     public ClusterClient Kafka { get; }
+
+    /// <summary>Applies the <see cref="SyncRequest.External"/> of a request. A read-only job stays read-only.</summary>
+    public void UpdateLimits(ExternalTarget? current)
+    {
+        if (current is not null && Job.Kafka.External is { } rendered)
+            Kafka.External = current with { IsReadOnly = current.IsReadOnly || rendered.IsReadOnly };
+        _limitsReceived.TrySetResult();
+    }
+
+    /// <summary>Waits for the worker's first request, because a pod can restart with outdated limits.</summary>
+    public Task WaitForLimitsAsync(CancellationToken cancellationToken) =>
+        Job.Kafka.External is null ? Task.CompletedTask : _limitsReceived.Task.WaitAsync(cancellationToken);
 
     public void Dispose()
     {

@@ -31,6 +31,7 @@ internal sealed class JobEndpoints(
             return Error(StatusCodes.Status409Conflict, $"This is shard {context.Shard}. Send the request to shard 0.");
         if (request.Commit?.Length > MaxValueLength || request.CheckpointRequest?.Length > MaxValueLength)
             return Error(StatusCodes.Status400BadRequest, $"A value can have at most {MaxValueLength} characters.");
+        context.UpdateLimits(request.External);
         return Results.Json(job.Sync(request), JobFile.Json);
     }
 

@@ -11,7 +11,7 @@ internal sealed class RestoreJob : IJob, IDisposable
     private static readonly TimeSpan CancelPause = TimeSpan.FromSeconds(5);
 
     private readonly RestoreRunner _runner;
-    private readonly TimeProvider _time;
+    private readonly JobContext _context;
     private readonly TaskCompletionSource _synced = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Channel<bool> _cancelRequests = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
@@ -20,8 +20,14 @@ internal sealed class RestoreJob : IJob, IDisposable
 
     public RestoreJob(RestoreSettings settings, JobContext context)
     {
-        _time = context.Time;
-        _runner = new RestoreRunner(context.Storage.OpenForRestoreAsync, context.Kafka, settings, _time, context.Logger)
+        _context = context;
+        _runner = new RestoreRunner(
+            context.Storage.OpenForRestoreAsync,
+            context.Kafka,
+            settings,
+            context.Time,
+            context.Logger
+        )
         {
             ReadDeclaredTopics = ReadDeclaredTopicsAsync,
         };
@@ -29,8 +35,11 @@ internal sealed class RestoreJob : IJob, IDisposable
 
     public JobReport Report => _runner.Report;
 
-    public Task RunAsync(CancellationToken cancellationToken) =>
-        Task.WhenAll(_runner.RunAsync(cancellationToken), ServeCancelRequestsAsync(cancellationToken));
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        await _context.WaitForLimitsAsync(cancellationToken);
+        await Task.WhenAll(_runner.RunAsync(cancellationToken), ServeCancelRequestsAsync(cancellationToken));
+    }
 
     public JobReport Sync(SyncRequest request)
     {
@@ -48,7 +57,7 @@ internal sealed class RestoreJob : IJob, IDisposable
         while (await _cancelRequests.Reader.ReadAsync(cancellationToken))
         {
             await _runner.CancelAsync(cancellationToken);
-            await Task.Delay(CancelPause, _time, cancellationToken);
+            await Task.Delay(CancelPause, _context.Time, cancellationToken);
         }
     }
 

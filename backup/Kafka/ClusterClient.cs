@@ -25,6 +25,7 @@ internal sealed class ClusterClient : IDisposable
     private readonly BrokerPool _pool;
     private readonly BrokerCalls _calls;
     private volatile LiveCluster? _lastKnown;
+    private volatile ExternalTarget? _external;
 
     /// <param name="timeout">The timeout of one request to one broker.</param>
     /// <param name="open">Opens an authenticated connection to a broker.</param>
@@ -54,7 +55,11 @@ internal sealed class ClusterClient : IDisposable
     }
 
     /// <summary>What may be written to a cluster that GitOpsKafka does not run. Null if there are no limits.</summary>
-    public ExternalTarget? External { get; init; }
+    public ExternalTarget? External
+    {
+        get => _external;
+        set => _external = value;
+    }
 
     /// <summary>The TLS and SASL settings, with which another client can connect to the same cluster.</summary>
     public required ConnectionSecurity Security { get; init; }

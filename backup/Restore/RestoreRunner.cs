@@ -134,7 +134,7 @@ internal sealed class RestoreRunner(
         _steps ??= await PlanAsync(repository, journal, cancellationToken);
 
         using var attempt = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var watch = WatchJournalAsync(repository, _steps.Stored, attempt);
+        var watch = WatchJournalAsync(repository, _steps, attempt);
         try
         {
             await _steps.RunAsync(attempt.Token);
@@ -242,10 +242,14 @@ internal sealed class RestoreRunner(
     }
 
     /// <summary>
-    /// Stops an attempt if another process cancels or supersedes the restore. It also keeps retention suspended while
-    /// the restore runs for days.
+    /// Stops an attempt if another process cancels or supersedes the restore, or if the cluster no longer allows it.
+    /// It also keeps retention suspended while the restore runs for days.
     /// </summary>
-    private async Task WatchJournalAsync(BackupRepository repository, StoredPlan plan, CancellationTokenSource attempt)
+    private async Task WatchJournalAsync(
+        BackupRepository repository,
+        RestoreSteps steps,
+        CancellationTokenSource attempt
+    )
     {
         var journal = new RestoreJournal(repository, settings.Id);
         while (!attempt.IsCancellationRequested)
@@ -253,14 +257,20 @@ internal sealed class RestoreRunner(
             try
             {
                 await Task.Delay(JournalPollInterval, time, attempt.Token);
-                await journal.RequireCurrentAsync(plan, attempt.Token);
+                steps.RequireAllowed();
+                await journal.RequireCurrentAsync(steps.Stored, attempt.Token);
                 if (time.GetElapsedTime(_pinnedAt) < PinRenewalInterval)
                     continue;
                 await RestorePins.RenewAsync(repository, settings.Id, time, attempt.Token);
                 _pinnedAt = time.GetTimestamp();
             }
             catch (BackupException failure)
-                when (failure.Reason is BackupReasons.RestoreCanceled or BackupReasons.RestoreInvalid)
+                when (failure.Reason
+                        is BackupReasons.RestoreCanceled
+                            or BackupReasons.RestoreInvalid
+                            or BackupReasons.ObserveOnly
+                            or BackupReasons.NotOwned
+                )
             {
                 await attempt.CancelAsync();
                 throw;

@@ -34,8 +34,17 @@ internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, 
 
     public StoredPlan Stored => stored;
 
+    /// <summary>Returns what the cluster still allows of the plan. Thread-safe.</summary>
+    /// <exception cref="BackupException">The cluster no longer allows the restore.</exception>
+    public RestorePlan RequireAllowed()
+    {
+        ExternalLimits.RequireWritable(context.Client.External);
+        return ExternalLimits.Apply(plan, context.Client.External);
+    }
+
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        RequireAllowed();
         var fence = new AclFence(context.Client, _journal, stored.ClusterId, context.Time);
         _progress = await _journal.ReadProgressAsync(cancellationToken);
         var live = await context.Client.DescribeAsync(_names, cancellationToken);
@@ -59,11 +68,19 @@ internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, 
             ReportLosses();
             await RestoreRecordsAsync(cancellationToken);
 
+            RequireAllowed();
             SetPhase(RestorePhase.Committing);
             await _cluster.LiftOverlayAsync(stored.Targets, cancellationToken);
             await new TargetGroups(context.Client).ConfigureAsync(stored.Groups, cancellationToken);
             await CommitGroupsAsync(cancellationToken);
-            await AccessRestore.RunAsync(context.Client, _journal, fence, plan, stored.StartedAt, cancellationToken);
+            await AccessRestore.RunAsync(
+                context.Client,
+                _journal,
+                fence,
+                RequireAllowed(),
+                stored.StartedAt,
+                cancellationToken
+            );
             await SaveAsync(_progress with { IsCommitted = true }, cancellationToken);
         }
 
@@ -241,7 +258,9 @@ internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, 
         foreach (var topic in Topics)
         {
             var committed = _progress.Topics[topic.TargetName].Groups.ToHashSet(StringComparer.Ordinal);
-            var offsets = topic.Offsets.Where(offset => !committed.Contains(offset.Group) && ExternalLimits.OwnsGroup(context.Client.External, offset.Group));
+            var offsets = topic.Offsets.Where(offset =>
+                !committed.Contains(offset.Group) && ExternalLimits.OwnsGroup(context.Client.External, offset.Group)
+            );
             pending.AddRange(offsets.Select(offset => (offset.Group, Map(topic, offset))));
         }
 

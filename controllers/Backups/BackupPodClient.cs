@@ -26,13 +26,15 @@ internal sealed class BackupPodClient(IBackupApi api, BackupTokens tokens, Watch
             _accepted.TryRemove(live.Key, out var cached) && cached.Uid == live.Uid
                 ? cached.Token
                 : await tokens.EnsureAsync(live, cancellationToken);
-        var commit = caches.IsSynced ? BackupResources.ActiveCommitOf(live, new ObservedState(caches.Observe())) : null;
+        var observed = caches.IsSynced ? new ObservedState(caches.Observe()) : null;
+        var commit = observed is null ? null : BackupResources.ActiveCommitOf(live, observed);
         var report = await api.SyncAsync(
             ResourceKinds.ResourceOf(live.Key),
             token,
             request with
             {
                 Commit = request.Commit ?? commit,
+                External = observed is null ? null : BackupResources.ExternalTargetOf(live, observed),
             },
             cancellationToken
         );

@@ -21,6 +21,12 @@ public sealed record SyncRequest
     /// <summary>Stops a restore and removes its fence, because its resource is being deleted.</summary>
     public bool Cancel { get; init; }
 
+    /// <summary>
+    /// What the external cluster allows now. The job of a pod is outdated while its resource is suspended or blocked.
+    /// Null for another cluster, or if it is unknown, in which case the pod keeps its limits.
+    /// </summary>
+    public ExternalTarget? External { get; init; }
+
     /// <summary>The KafkaTopics that wait for a restore. Null after the restore has stored its plan.</summary>
     public IReadOnlyList<DeclaredTopic>? DeclaredTopics { get; init; }
 }

@@ -27,6 +27,9 @@ public sealed class SimulatedBackupPod(ResourceKey resource, TimeProvider clock)
     /// <summary>The KafkaTopics in the worker's last request.</summary>
     public IReadOnlyList<DeclaredTopic>? DeclaredTopics { get; private set; }
 
+    /// <summary>The limits of the external cluster in the worker's last request.</summary>
+    public ExternalTarget? External { get; private set; }
+
     /// <summary>Whether requests fail although the pod is Ready.</summary>
     public bool IsUnreachable { get; set; }
 
@@ -76,6 +79,7 @@ public sealed class SimulatedBackupPod(ResourceKey resource, TimeProvider clock)
         {
             Commit = request.Commit ?? Commit;
             DeclaredTopics = request.DeclaredTopics;
+            External = request.External;
             if (
                 request.CheckpointRequest is { } id
                 && _report is { Fault: null, Backup: { } backup }

@@ -1,5 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Kinds.Backups.Rendering;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -23,6 +26,13 @@ public static class BackupResources
             KafkaRestore restore => restore.Status,
             _ => null,
         };
+
+    /// <summary>Returns what the cluster of a backup or a restore allows, or null if it is not external.</summary>
+    public static ExternalTarget? ExternalTargetOf(KubeObject live, ObservedState observed) =>
+        ResourceKinds.ParentOf(live) is { Kind: ExternalKafkaCluster.KindName } parent
+        && observed.FindExternalCluster(parent) is { } cluster
+            ? ExternalTargets.Of(cluster)
+            : null;
 
     /// <summary>Returns a copy of a live resource whose status has the image, unless it already has one.</summary>
     public static KubeObject WithWorkerImage(KubeObject live, WorkerImage? image)

@@ -164,6 +164,46 @@ public sealed class ExternalBackupTests : IAsyncLifetime, IDisposable
         }
     }
 
+    [SkippableFact]
+    [Trait("Category", "Soak")]
+    public async Task Pods_with_an_outdated_job_follow_the_limits_that_the_worker_sends()
+    {
+        await StartAsync("4.3.1");
+        var cluster = ClusterOn(SecuredListener.ScramSha512);
+        var secret = SecretFor(SecuredListener.ScramSha512);
+        var withoutGroups = new ExternalTarget
+        {
+            Resource = "ExternalKafkaCluster legacy",
+            Connection = cluster.Spec.Connection,
+            SecretsFolder = "",
+            ClusterId = _clusterId,
+            OwnedGroups = new NameSelection { Exclude = ["*"] },
+        };
+        var observe = new SyncRequest { External = withoutGroups with { IsReadOnly = true } };
+        await Source.ProduceAsync(Topic, 0, [.. Enumerable.Range(0, 500).Select(_ => Guid.NewGuid().ToString())]);
+        await using var pod = new RenderedBackupPod(_folder.Location);
+        await pod.StartAsync(Backup, cluster, secret);
+        await pod.Process.CheckpointAsync();
+
+        await pod.StartAsync(WithDrill(), cluster, secret);
+        var backup = await pod.Process.WaitForAsync(report => report.Backup?.Recent.Count >= 4, observe);
+        Assert.Null(backup.Backup!.LastDrill);
+        await pod.Process.WaitForAsync(
+            report => report.Backup?.LastDrill is not null,
+            new() { External = withoutGroups }
+        );
+
+        var restore = RestoreTo("billing.copy");
+        var slow = restore.Spec with { MaxBytesPerSecond = Quantity.Parse("1Ki") };
+        await pod.StartAsync(restore with { Spec = slow }, cluster, secret);
+        await pod.Process.WaitForAsync(report => report.Restore?.Phase == RestorePhase.Restoring);
+        await pod.Process.WaitForAsync(report => report.Fault?.Reason == BackupReasons.ObserveOnly, observe);
+
+        var resumed = await WaitForEndAsync(pod, new SyncRequest { External = withoutGroups });
+        Assert.Equal((null, 0), (resumed.Fault, resumed.Restore!.Groups));
+        Assert.Equal(Source.Consume(Topic), Source.Consume("billing.copy"));
+    }
+
     private static KafkaBackup WithDrill() =>
         Backup with
         {

@@ -35,6 +35,29 @@ public sealed class ExternalBackupTests
     private readonly BackupPlatform _platform = new();
 
     [Fact]
+    public void Pod_of_a_suspended_backup_receives_the_switch_to_Observe() =>
+        _platform.Run(async () =>
+        {
+            const string Observed = $"{ClusterYaml}  clusterId: abc\n---\n{BackupYaml}";
+            await _platform.CommitAsync("legacy.yaml", Observed.Replace("Observe", "Manage", StringComparison.Ordinal));
+            await _platform.WaitAsync(minutes: 1);
+            Assert.False(_platform.Environment.Backups.Of(Key).External!.IsReadOnly);
+            await _platform.ApplyAsync(
+                ResourceKinds.Backups,
+                """
+                {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaBackup", "metadata":
+                  {"name": "legacy", "namespace": "streaming", "annotations": {"gitopskafka.io/suspend": "true"}}}
+                """
+            );
+            var generation = (await _platform.FindStatefulSetAsync(Key))!.Generation;
+
+            await _platform.CommitAsync("legacy.yaml", Observed);
+
+            Assert.Equal(generation, (await _platform.FindStatefulSetAsync(Key))!.Generation);
+            Assert.True(_platform.Environment.Backups.Of(Key).External!.IsReadOnly);
+        });
+
+    [Fact]
     public void Pods_start_after_the_cluster_ID_is_pinned_and_the_status_reports_what_is_not_allowed() =>
         _platform.Run(async () =>
         {
