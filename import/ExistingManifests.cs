@@ -2,8 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Import.Writing;
-using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -17,11 +15,6 @@ namespace GitOpsKafka.Import;
 internal sealed class ExistingManifests
 {
     private const string ClusterId = "clusterId";
-    private const string DeletionDelay = "deletionDelay";
-    private const string PreservedConfig = "preservedConfig";
-
-    /// <summary>The fields of a spec that limit what GitOpsKafka may change or delete.</summary>
-    private static readonly string[] Protections = [ClusterId, "deletionProtection", "lockoutCheck", "ownership"];
 
     private readonly List<(string Path, DesiredResource Resource)> _manifests;
     private readonly List<ManifestError> _errors;
@@ -127,7 +120,10 @@ internal sealed class ExistingManifests
             return declared.Rename(imported, ResourceNames.Hashed($"{declared.Name}/{declared.Kind}"));
 
         CheckClusterId(imported, existing.Path, existing.Resource);
-        var merged = KeepProtections(declared?.Rename(imported, existing.Manifest.Name) ?? imported, existing.Resource);
+        var merged = ManifestMerger.Merge(
+            declared?.Rename(imported, existing.Manifest.Name) ?? imported,
+            existing.Manifest
+        );
         var sharesFile = _sharedFiles.Contains(existing.Path);
         var isUpToDate =
             (sharesFile || merged.Name != imported.Name)
@@ -175,45 +171,6 @@ internal sealed class ExistingManifests
                 + "if the cluster was replaced"
         );
     }
-
-    private static ImportedManifest KeepProtections(ImportedManifest imported, DesiredResource existing)
-    {
-        var previous = existing.Manifest.ToNode()["spec"] as JsonObject ?? [];
-        var spec = imported.Spec.DeepClone().AsObject();
-        foreach (var field in Protections.Where(previous.ContainsKey))
-            spec[field] ??= previous[field]?.DeepClone();
-        // The delay is only a default for a new manifest.
-        if (previous[DeletionDelay] is { } delay)
-            spec[DeletionDelay] = delay.DeepClone();
-        else
-            spec.Remove(DeletionDelay);
-        if (existing.Value is KafkaTopic { Spec.DeletionPolicy: TopicDeletionPolicy.Retain })
-            spec["deletionPolicy"] = nameof(TopicDeletionPolicy.Retain);
-        if (existing.Value is ExternalKafkaCluster { Spec.Principal: { } principal })
-            spec["principal"] = principal;
-        if (spec["connection"]?["tls"] is { } tls && previous["connection"]?["tls"]?["serverName"] is { } serverName)
-            tls["serverName"] ??= serverName.DeepClone();
-
-        // The user has marked these values as secrets that the import did not recognize.
-        foreach (var key in previous[PreservedConfig]?.AsArray().GetValues<string>() ?? [])
-        {
-            if (spec["config"]?.AsObject().Remove(key) == true)
-                (spec[PreservedConfig] ??= new JsonArray()).AsArray().Add(JsonValue.Create(key));
-        }
-
-        return imported with
-        {
-            Spec = spec,
-            Labels = Merge(imported.Labels, existing.Value.Metadata.Labels),
-            Annotations = Merge(imported.Annotations, existing.Value.Metadata.Annotations),
-        };
-    }
-
-    /// <summary>An annotation can suspend a resource, or keep another tool from pruning it.</summary>
-    private static Dictionary<string, string> Merge(
-        IReadOnlyDictionary<string, string> imported,
-        IReadOnlyDictionary<string, string> existing
-    ) => imported.UnionBy(existing, entry => entry.Key, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
 
     /// <param name="Manifest">The resource in the form of an imported one.</param>
     private sealed record Entry(

@@ -271,6 +271,39 @@ public sealed class KafkaImportTests : IDisposable
     }
 
     [Theory]
+    [InlineData("tenants: [{namespaces: [shop], topicPrefixes: [shop.]}]", "- shop.\n")]
+    [InlineData("policies: [{name: labels, requiredLabels: [team]}]", "- team\n")]
+    [InlineData("undeclaredChanges: {policy: Ignore}", "policy: Ignore\n")]
+    [InlineData("provider: Aiven", "provider: Aiven\n")]
+    public async Task Overwrite_keeps_the_fields_that_a_cluster_cannot_report(string field, string expected)
+    {
+        const string Cluster = "out/clusters/external.yaml";
+        await ImportAsync();
+        _cli.Write(Cluster, $"{_cli.Read(Cluster)}  {field}\n");
+
+        var result = await ImportAsync("--overwrite");
+
+        Assert.Equal((0, ""), (result.Code, result.Error));
+        Assert.Contains(expected, _cli.Read(Cluster));
+    }
+
+    [Fact]
+    public async Task Overwrite_keeps_a_managed_password_and_removes_a_quota_that_Kafka_does_not_have()
+    {
+        const string User = "out/users/anna.yaml";
+        const string Fields = "authentication: {type: scram-sha-512}\n  quotas: {requestPercentage: 5}";
+        _kafka.AddUser("anna", QuotaLimits.None, Acl(AclOperation.Read));
+        await ImportAsync();
+        _cli.Write(User, _cli.Read(User).Replace("principal: User:anna", Fields));
+
+        Assert.Equal(0, (await ImportAsync("--overwrite")).Code);
+
+        Assert.Contains("type: scram-sha-512\n", _cli.Read(User));
+        Assert.DoesNotContain("principal", _cli.Read(User));
+        Assert.DoesNotContain("quotas", _cli.Read(User));
+    }
+
+    [Theory]
     [InlineData("  namespace: ", "  # namespace: ", 0)]
     [InlineData("  partitions: ", "  partition: ", 2)]
     public async Task Overwrite_keeps_the_protection_of_an_incomplete_manifest(string text, string edited, int code)
