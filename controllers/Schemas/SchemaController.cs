@@ -160,7 +160,11 @@ internal sealed class SchemaController(
 
         var subject = (registration, state.LatestVersionOf(schema));
         var statusOf = await ids.RecordAsync(schema, SchemaIdTracker.StatusOf(run), subject, check, cancellationToken);
-        await status.WriteAsync(run.Resource, statusOf, cancellationToken);
+        await status.WriteAsync(
+            run.Resource,
+            live => statusOf(live) with { OnlyObserved = state.Policy.IsReadOnly ? true : null },
+            cancellationToken
+        );
         return run.Complete(observed);
     }
 }

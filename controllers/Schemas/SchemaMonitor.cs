@@ -47,7 +47,7 @@ internal sealed class SchemaMonitor(
         var policy = ServerPolicy.Of(key, item.Observed);
         var subjects = recorded
             .Schemas.Where(schema => policy.CheckOwnership(schema) is null)
-            .Select(schema => new Subject(schema, snapshot[ResourceKinds.ObjectOf(schema.Key)]))
+            .Select(schema => new Subject(schema, snapshot[ResourceKinds.ObjectOf(schema.Key)], policy.IsReadOnly))
             .Where(subject => IsSettled(subject.Live))
             .OrderBy(subject => subject.Live.Key)
             .ToList();
@@ -101,6 +101,7 @@ internal sealed class SchemaMonitor(
     {
         bool IsOutdated(Subject subject) =>
             SubjectStatus.IsUnknown(subject.Live)
+            || subject is { IsReadOnly: true, Schema.Status.OnlyObserved: not true }
             || (subject.Live.IsConditionTrue("Ready") && !recorded.IsComplete(subject.Schema));
 
         var audited = BatchOf([.. subjects.Where(IsOutdated)], RefreshesPerCheck, round)
@@ -143,7 +144,7 @@ internal sealed class SchemaMonitor(
 
     private async Task RefreshAsync(Subject subject, SchemaIdCheck check, CancellationToken cancellationToken)
     {
-        var (schema, live) = subject;
+        var (schema, live, isReadOnly) = subject;
         var previous = schema.Status!;
         try
         {
@@ -159,6 +160,9 @@ internal sealed class SchemaMonitor(
                 next = statusOf(live) with { Version = previous.Version };
             }
 
+            // An earlier release or the mode Manage may have written the status. Only a change adopts the subject.
+            if (isReadOnly)
+                next = next with { OnlyObserved = true };
             await _writer.TryWriteIfUnchangedAsync(live, next, cancellationToken);
         }
         catch (ServerApiException failure) when (failure.IsRejection || failure.Code is not null)
@@ -195,7 +199,7 @@ internal sealed class SchemaMonitor(
         return batches.Count == 0 ? [] : batches[round % batches.Count];
     }
 
-    private sealed record Subject(Schema Schema, KubeObject Live);
+    private sealed record Subject(Schema Schema, KubeObject Live, bool IsReadOnly);
 
     private readonly record struct LastCheck(int Round, bool HasFailed, SchemaIdLoss? Loss);
 }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -45,9 +46,13 @@ public static class ExternalReasons
         ?? failure.ConnectionFailure?.ToString()
         ?? (failure.IsRejection ? $"RefusedBy{failure.Server}" : $"{failure.Server}Unreachable");
 
-    /// <summary>Returns whether the resource is Ready with the reason Observed, or was before an outage.</summary>
+    /// <summary>
+    /// Returns whether the resource is Ready with the reason Observed, or was before an outage. A kind that has the
+    /// same reason in both modes sets a status field instead.
+    /// </summary>
     public static bool IsOnlyObserved(KubeObject? live) =>
-        (UnconfirmedStatus.LastKnownReason(live) ?? live?.FindTrueCondition("Ready")?.Reason) is Observed;
+        (UnconfirmedStatus.LastKnownReason(live) ?? live?.FindTrueCondition("Ready")?.Reason) is Observed
+        || live?.Status.Field("onlyObserved") is { ValueKind: JsonValueKind.True };
 
     /// <summary>Returns whether a worker last compared the resource with its object in the mode Observe.</summary>
     internal static bool IsFromObserveMode(ResourceStatus status) =>

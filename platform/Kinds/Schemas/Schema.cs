@@ -21,7 +21,7 @@ public sealed record Schema : Resource, IServerObject
 
     ResourceStatus? IServerObject.Status => Status;
 
-    string? IServerObject.AdoptedName => Status?.Id is null ? null : SubjectName;
+    string? IServerObject.AdoptedName => Status?.Id is null || Status.OnlyObserved == true ? null : SubjectName;
 
     /// <summary>The subject name in the registry: <c>spec.subject</c>, or <c>metadata.name</c> by default.</summary>
     public string SubjectName => Spec.Subject ?? Metadata.Name;
@@ -131,6 +131,9 @@ public sealed record SchemaStatus : ResourceStatus
 
     [Description("Value of the registry's annotation gitopskafka.io/accept-schema-id-loss when the IDs were recorded.")]
     public string? AcceptedIdLoss { get; init; }
+
+    [Description("True from the mode Observe until the subject is adopted in Manage. Such a subject is never deleted.")]
+    public bool? OnlyObserved { get; init; }
 }
 
 public sealed record SchemaIdStatus

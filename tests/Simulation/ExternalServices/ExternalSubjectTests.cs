@@ -93,6 +93,27 @@ public sealed class ExternalSubjectTests : ServiceScenario
             Assert.Equal([Orders.Name], (await DescribeAsync()).Subjects.Keys);
         });
 
+    [Theory]
+    [InlineData("Observe")]
+    [InlineData("Manage")]
+    public void Observed_subject_can_be_deleted_only_after_Manage_has_adopted_it(string firstMode) =>
+        Platform.Run(async () =>
+        {
+            await RegisterDirectlyAsync(Orders, Text);
+            await RegisterDirectlyAsync(Loans, Number);
+            await CommitAsync(Service(Legacy, $"mode: {firstMode}"), Subject(Orders, Text), Subject(Loans, Number));
+            await CommitAsync(Service(Legacy, "mode: Observe"), Subject(Orders, Text), Subject(Loans, Number));
+            await Platform.WaitAsync(minutes: 2);
+
+            await CommitAsync(Service(Legacy, "allowDeletion: true"), Subject(Orders, Text));
+            await Platform.WaitAsync(minutes: 2);
+            await CommitAsync(Service(Legacy, "allowDeletion: true"));
+
+            Assert.Null(await Platform.FindAsync(Loans));
+            Assert.Equal([Loans.Name], (await DescribeAsync()).Subjects.Keys);
+            Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Orders));
+        });
+
     private static string Subject(ResourceKey key, string schema, string spec = "") =>
         Manifest(key, $"schemaRegistryRef: {{kind: {Legacy.Kind}, name: legacy}}, schema: '{schema}', {spec}");
 
