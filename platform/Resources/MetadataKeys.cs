@@ -59,6 +59,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the annotation of a cluster that lists its managed quotas.</summary>
     public const string QuotaManager = "gitopskafka-quotas";
 
+    /// <summary>The field manager of the request to repeat a rotation that a restore of etcd has reverted.</summary>
+    public const string RotationManager = "gitopskafka-rotation";
+
     /// <summary>The field manager of the <see cref="Scaling"/> annotation.</summary>
     public const string ScalingManager = "gitopskafka-scaling";
 
@@ -120,6 +123,7 @@ public static class MetadataKeys
         CertificateManager,
         LoggingManager,
         QuotaManager,
+        RotationManager,
         ScalingManager,
         EvictionManager,
         ValidationManager,

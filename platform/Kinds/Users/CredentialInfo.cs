@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
@@ -15,6 +17,9 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
     /// <summary>The names in Kafka of a user with graceful rotation; otherwise null.</summary>
     public CredentialsStatus? Names { get; init; }
 
+    /// <summary>Identifies a password in memory; empty for a certificate. It must not be stored or logged.</summary>
+    public ReadOnlyMemory<byte> PasswordHash { get; init; }
+
     public static CredentialInfo Of(KafkaUser user, UserCredential credential, string? rotation)
     {
         var issued = (credential as UserCredential.WithCertificate)?.Issued;
@@ -23,6 +28,11 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
             issued?.Certificate.NotAfter,
             issued is null ? DateTimeOffset.MaxValue : UserCertificates.RenewAt(issued, user),
             rotation
-        );
+        )
+        {
+            PasswordHash = credential is UserCredential.WithPassword { Password: var password }
+                ? SHA256.HashData(Encoding.UTF8.GetBytes(password.Reveal()))
+                : [],
+        };
     }
 }

@@ -364,6 +364,7 @@ internal static class AnnotationsPage
         ["gitopskafka-logging", "The annotation `gitopskafka.io/log-levels`."],
         ["gitopskafka-machines", "The annotation `gitopskafka.io/stranded`."],
         ["gitopskafka-quotas", "The annotation `gitopskafka.io/quotas`."],
+        ["gitopskafka-rotation", "The annotation `gitopskafka.io/rotate` when the worker repeats a reverted rotation."],
         ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
         ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
         ["gitopskafka-cli-replace", "The annotation `gitopskafka.io/replace` when the CLI sets it."],
