@@ -46,6 +46,8 @@ public sealed class FeaturePairTests(OperationsPlatform platform, ITestOutputHel
             await checks.CheckFeaturesAsync();
             await checks.CheckStoredStateAsync();
             Log("checked");
+            if (features.HasFlag(Feature.TieredStorage))
+                await cluster.DeleteTieredTopicAsync();
         });
     }
 

@@ -21,11 +21,14 @@ internal sealed class PairChecks(RealPlatform platform, PairCluster cluster, Cli
         await CheckBrokersAsync();
         foreach (var listener in Manifests.Listeners)
             await CheckListenerAsync(listener);
-        var segments = CountRemoteFiles();
+        var segments = cluster.CountRemoteFiles();
         await BulkRecords.WriteAsync(client, "letters", partitions: 1, LettersPerCheck);
         _letters += LettersPerCheck;
         if (Manifests.Has(Feature.TieredStorage))
-            await Eventually.TrueAsync(() => Task.FromResult(CountRemoteFiles() > segments), "new tiered segments");
+            await Eventually.TrueAsync(
+                () => Task.FromResult(cluster.CountRemoteFiles() > segments),
+                "new tiered segments"
+            );
         if (Manifests.Has(Feature.Connect))
             await Eventually.TrueAsync(HasArchivedAllCardsAsync, "the connector to copy every record");
         if (Manifests.Has(Feature.Canary))
@@ -90,8 +93,6 @@ internal sealed class PairChecks(RealPlatform platform, PairCluster cluster, Cli
             _cards.Add(card);
         }
     }
-
-    private int CountRemoteFiles() => Directory.GetFiles(cluster.RemoteFolder, "*", SearchOption.AllDirectories).Length;
 
     private async Task<bool> HasArchivedAllCardsAsync()
     {

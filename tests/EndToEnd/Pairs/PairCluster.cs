@@ -68,6 +68,20 @@ internal sealed class PairCluster : IAsyncDisposable
         _isPushed = true;
     }
 
+    /// <summary>
+    /// Removes the tiered topic in a commit of its own, as the manual advises before the deletion of a cluster, and
+    /// waits until Kafka has deleted remote segments.
+    /// </summary>
+    public async Task DeleteTieredTopicAsync()
+    {
+        var before = CountRemoteFiles();
+        var others = Manifests.Documents.Where(document => document.Resource != "kafkatopic/letters");
+        await _platform.PushAsync(ManifestFile, string.Join("\n---\n", others.Select(document => document.Yaml)));
+        await Eventually.TrueAsync(() => Task.FromResult(CountRemoteFiles() < before), "the segments to be deleted");
+    }
+
+    public int CountRemoteFiles() => Directory.GetFiles(RemoteFolder, "*", SearchOption.AllDirectories).Length;
+
     public async Task WaitUntilReadyAsync()
     {
         foreach (var (resource, _) in Manifests.Documents)
