@@ -16,17 +16,18 @@ internal sealed class VerifyingLoad : IAsyncDisposable
     private readonly CancellationTokenSource _stopConsumers = new();
     private readonly LoadLedger _ledger = new();
     private readonly ConcurrentDictionary<(int Partition, long Offset), string> _seen = new();
-    private readonly Task _producing;
+    private readonly Task[] _producers;
     private readonly Task _consuming;
 
     /// <param name="topic">A topic with <see cref="LoadProducers.Partitions"/> partitions.</param>
     public VerifyingLoad(ClientConfig client, string topic)
     {
         var producers = new LoadProducers(client, topic, _ledger);
-        _producing = Task.WhenAll(
+        _producers =
+        [
             producers.ProduceAsync(_stopProducers.Token),
-            producers.ProduceTransactionsAsync(_stopProducers.Token)
-        );
+            producers.ProduceTransactionsAsync(_stopProducers.Token),
+        ];
         _consuming = Task.WhenAll(
             Enumerable
                 .Range(0, 2)
@@ -34,16 +35,17 @@ internal sealed class VerifyingLoad : IAsyncDisposable
         );
     }
 
-    /// <summary>Waits until both producers have received another acknowledgment.</summary>
+    /// <summary>Waits until both producers have received another acknowledgment. Throws if one has failed.</summary>
     public Task WaitForProgressAsync()
     {
         var before = CountAcknowledged();
         return Eventually.TrueAsync(
-            () =>
-                Task.FromResult(
-                    _producing.IsCompleted
-                        || CountAcknowledged().Zip(before).All(counts => counts.First > counts.Second)
-                ),
+            async () =>
+            {
+                await Task.WhenAll(_producers.Where(producer => producer.IsFaulted));
+                return _stopProducers.IsCancellationRequested
+                    || CountAcknowledged().Zip(before).All(counts => counts.First > counts.Second);
+            },
             "both producers to make progress"
         );
     }
@@ -54,7 +56,7 @@ internal sealed class VerifyingLoad : IAsyncDisposable
     public async Task<LoadReport> StopAsync()
     {
         await _stopProducers.CancelAsync();
-        await _producing;
+        await Task.WhenAll(_producers);
         var deadline = DateTimeOffset.UtcNow + DrainTimeout;
         while (CountMissing() > 0 && DateTimeOffset.UtcNow < deadline)
             await Task.Delay(200);
@@ -79,7 +81,7 @@ internal sealed class VerifyingLoad : IAsyncDisposable
     {
         await _stopProducers.CancelAsync();
         await _stopConsumers.CancelAsync();
-        await Task.WhenAll(_producing, _consuming)
+        await Task.WhenAll([.. _producers, _consuming])
             .WaitAsync(DrainTimeout)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stopProducers.Dispose();
