@@ -27,6 +27,7 @@ internal sealed class UserController(
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
     GracefulRotator rotator,
+    BrokerPropagation propagation,
     ReconciledSecrets reconciled,
     UserWriter users,
     PolicyGuard guard,
@@ -109,6 +110,8 @@ internal sealed class UserController(
                 run.RecordOnce(effect);
         }
 
+        if (await WaitForFirstAclsAsync(user, live, policy, cancellationToken) is { } wait)
+            return wait;
         await status.WriteAsync(
             run.Resource,
             current => UserStatus.Ready(current, user.UserName, credential, status.Now),
@@ -118,6 +121,20 @@ internal sealed class UserController(
             reconciled.Record(live, access, credential);
         return run.Complete(observed);
     }
+
+    /// <summary>
+    /// An application starts when its new user is ready, and a single denial is fatal for a transactional producer. An
+    /// external cluster may not permit the requests that check each broker.
+    /// </summary>
+    private async Task<StepResult.Requeue?> WaitForFirstAclsAsync(
+        KafkaUser user,
+        KubeObject live,
+        ServerPolicy policy,
+        CancellationToken cancellationToken
+    ) =>
+        policy.HasManagedSecurity && live.Status.UserName is null && user.Spec.Acls.Count > 0
+            ? await propagation.WaitForAclsAsync(user, cancellationToken)
+            : null;
 
     private async Task<Awaited<CredentialInfo?>> ProvisionAsync(
         ChangeRun run,

@@ -14,9 +14,10 @@ namespace GitOpsKafka.Controllers.Users.Rotations;
 internal sealed class BrokerPropagation(IKafkaAdminProvider kafka, TimeProvider time)
 {
     /// <summary>After this many polls, the change reports the wait in its status and continues there.</summary>
-    private const int MaxPolls = 20;
+    private const int MaxPolls = 40;
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+    /// <summary>Each pause is longer by this time, because a broker is usually behind for only milliseconds.</summary>
+    private static readonly TimeSpan PauseIncrement = TimeSpan.FromMilliseconds(6);
 
     /// <summary>
     /// A broker reports a password slightly before its listeners accept it: it publishes a new metadata image first,
@@ -28,6 +29,16 @@ internal sealed class BrokerPropagation(IKafkaAdminProvider kafka, TimeProvider 
     /// <returns>Null if that is the case; otherwise the reason to wait.</returns>
     public Task<StepResult.Requeue?> WaitUntilNoPasswordAsync(KafkaUser user, CancellationToken cancellationToken) =>
         WaitAsync(user.ClusterKey, user.UserName, view => !view.HasPassword, cancellationToken);
+
+    /// <summary>Waits until every broker has the declared ACLs of the user.</summary>
+    /// <returns>Null if that is the case; otherwise the reason to wait.</returns>
+    public Task<StepResult.Requeue?> WaitForAclsAsync(KafkaUser user, CancellationToken cancellationToken) =>
+        WaitAsync(
+            user.ClusterKey,
+            user.UserName,
+            view => view.Acls.IsSupersetOf(AclBinding.Of(user)),
+            cancellationToken
+        );
 
     /// <summary>Waits until a client can use every broker under the user's name.</summary>
     /// <returns>Null if that is the case; otherwise the reason to wait.</returns>
@@ -61,14 +72,14 @@ internal sealed class BrokerPropagation(IKafkaAdminProvider kafka, TimeProvider 
             if (poll == MaxPolls)
                 return new StepResult.Requeue(
                     "CredentialNotPropagated",
-                    $"the rotation waits until all brokers have applied the changes of user {name}; "
+                    $"the change waits until all brokers have applied the changes of user {name}; "
                         + (
                             views.IsEmpty
                                 ? "no broker is live"
                                 : $"brokers that are behind: {string.Join(", ", behind)}"
                         )
                 );
-            await Task.Delay(PollInterval, time, cancellationToken);
+            await Task.Delay(poll * PauseIncrement, time, cancellationToken);
         }
     }
 }

@@ -55,7 +55,7 @@ internal static class ReasonsPage
         ],
         [
             "CredentialNotPropagated",
-            "A graceful rotation waits, because a broker has not applied the new password or ACLs yet.",
+            "A new user or a graceful rotation waits, because a broker has not applied the password or the ACLs yet.",
             "Check the brokers that the message names. Clients keep using the current credential.",
         ],
         [

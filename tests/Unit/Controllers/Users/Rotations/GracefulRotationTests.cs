@@ -295,8 +295,7 @@ public sealed class GracefulRotationTests
             var rotation = _fixture.RotateAsync("2027-01");
             await _fixture.Users.WaitAsync(20);
             Assert.Equal(first, await _fixture.ReadLoginAsync());
-            var ready = (await _fixture.StatusAsync()).Conditions.Single(condition => condition.Type == "Ready");
-            Assert.Equal("CredentialNotPropagated", ready.Reason);
+            Assert.Equal("CredentialNotPropagated", await ReadyReasonAsync());
 
             lagging.IsBehind = false;
             await rotation;
@@ -304,6 +303,26 @@ public sealed class GracefulRotationTests
             Assert.NotEqual(first, second);
             Assert.Equal([first, second], await WorkingAsync([first, second]));
         });
+
+    [Fact]
+    public void New_user_is_not_ready_while_a_broker_lacks_its_ACLs() =>
+        _fixture.Users.Run(async () =>
+        {
+            var lagging = new LaggingBroker(_fixture.Users.Kafka);
+            _fixture.Users.WorkerKafka = lagging;
+
+            var creation = _fixture.ApplyAsync(User(Scram, gracePeriod: null));
+            await _fixture.Users.WaitAsync(20);
+            Assert.Equal("CredentialNotPropagated", await ReadyReasonAsync());
+
+            lagging.IsBehind = false;
+            await creation;
+            Assert.Equal("UserReady", await ReadyReasonAsync());
+            Assert.True(await _fixture.Users.CanAuthenticateAsync());
+        });
+
+    private async Task<string> ReadyReasonAsync() =>
+        (await _fixture.StatusAsync()).Conditions.Single(condition => condition.Type == "Ready").Reason;
 
     private async Task<List<Login>> WorkingAsync(List<Login> logins)
     {
