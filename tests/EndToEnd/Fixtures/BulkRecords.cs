@@ -12,9 +12,18 @@ internal static class BulkRecords
     /// <summary>Produces the records evenly across the partitions of a topic.</summary>
     public static async Task WriteAsync(ClientConfig config, string topic, int partitions, int count)
     {
-        using var producer = new ProducerBuilder<Null, string>(
+        using var producer = Connect(config);
+        await WriteAsync(producer, topic, partitions, count);
+    }
+
+    /// <summary>Creates a producer for a test that must keep a rate, because a new one needs about a second.</summary>
+    public static IProducer<Null, string> Connect(ClientConfig config) =>
+        new ProducerBuilder<Null, string>(
             new ProducerConfig(config.Copy()) { EnableIdempotence = true, LingerMs = 50 }
         ).Build();
+
+    public static async Task WriteAsync(IProducer<Null, string> producer, string topic, int partitions, int count)
+    {
         // Produce in batches, because records stay in memory until the brokers acknowledge them.
         foreach (var batch in Enumerable.Range(0, count).Chunk(1000))
             await Task.WhenAll(

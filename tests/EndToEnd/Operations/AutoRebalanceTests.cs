@@ -13,6 +13,9 @@ public sealed class AutoRebalanceTests(OperationsPlatform platform, ITestOutputH
     private const string Topic = "views";
     private const int Partitions = 9;
 
+    /// <summary>Their reads put one broker 1.6 MB/s above its share. The worker always tolerates 1 MiB/s.</summary>
+    private const int Groups = 8;
+
     [SkippableFact]
     public Task Skewed_reads_and_an_added_volume_are_balanced_once() =>
         LocalDiskScenario.RunAsync(
@@ -31,7 +34,7 @@ public sealed class AutoRebalanceTests(OperationsPlatform platform, ITestOutputH
                 using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(8));
                 var load = Task.WhenAll(
                     Enumerable
-                        .Range(0, 6)
+                        .Range(0, Groups)
                         .Select(group => ReadAsync(scenario, group, hot, stop.Token))
                         .Append(WriteAsync(scenario, stop.Token))
                 );
@@ -81,9 +84,10 @@ public sealed class AutoRebalanceTests(OperationsPlatform platform, ITestOutputH
     /// <summary>Writes 900 kB per second, evenly.</summary>
     private static async Task WriteAsync(LocalDiskScenario scenario, CancellationToken stop)
     {
+        using var producer = BulkRecords.Connect(scenario.Express.Client);
         while (!stop.IsCancellationRequested)
             await Task.WhenAll(
-                BulkRecords.WriteAsync(scenario.Express.Client, Topic, Partitions, 90),
+                BulkRecords.WriteAsync(producer, Topic, Partitions, 90),
                 Task.Delay(1000, CancellationToken.None)
             );
     }

@@ -25,9 +25,10 @@ public sealed class VolumeGrowthTests(OperationsPlatform platform, ITestOutputHe
                 var pods = await scenario.Express.Pods.GetUidsAsync();
 
                 // Each broker receives 1.1 GB, at 10 MB/s at most. A failed write throws.
+                using var producer = BulkRecords.Connect(scenario.Express.Client);
                 foreach (var _ in Enumerable.Range(0, Rounds))
                     await Task.WhenAll(
-                        BulkRecords.WriteAsync(scenario.Express.Client, "letters", 3, RecordsPerRound),
+                        BulkRecords.WriteAsync(producer, "letters", 3, RecordsPerRound),
                         Task.Delay(1000)
                     );
 
