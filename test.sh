@@ -1,11 +1,17 @@
 #!/usr/bin/env bash
 # test.sh [TIER] [OPTION...]: builds everything and runs the tests.
 #
-#   unit         architecture, unit and simulation tests, and the formatting check
+#   quick        (default) architecture, unit and short simulation tests, and the main path on real Git, Kubernetes and
+#                Kafka. It needs no root, and keeps its dependencies in a cache folder.
+#   unit         architecture, unit and all simulation tests
+#
+# As root, the other tiers install packages on this machine. Each first prints what it will change.
+#
 #   integration  against a real control plane, real Kafka and real Git servers on loopback
 #   e2e          on a real cluster with real pods: three nodes on this machine (tests/cluster/nodes; requires root on
 #                Debian 12), or the cluster of the kubeconfig in GITOPSKAFKA_E2E_KUBECONFIG
-#   all          all of these (default)
+#   all          all of these
+#   slow         all of these, except for the quick tests
 #   soak         all tiers, plus the long variants (GITOPSKAFKA_SOAK=1) and the Soak category, which otherwise
 #                runs only with --filter
 #   chaos        random commits and faults on real pods under load (requires root on Debian 12)
@@ -14,9 +20,11 @@
 #   --shard I/N  with soak: run only part I of N
 #   --seed N     with chaos: the seed of the schedule (default: random)
 #   --minutes M  with chaos: for how long commits and faults occur (default: 20)
+#   --strict     also run the analyzers and the formatting check, as the tiers all and soak and CI=true do
 #   --no-format  skip the formatting check
+#   --no-build   use the last build
 #
-# The integration and end-to-end tests run the programs as the Dockerfile publishes them, or those in the folder
+# The slower tiers run the programs as the Dockerfile publishes them, or those in the folder
 # GITOPSKAFKA_PUBLISHED. With --filter, they run the build output by default, because publishing takes longer.
 # Tests whose dependencies are unavailable are skipped and listed with the reason. With CI=true, the restore is locked,
 # and a skipped test is a failure if the shared assets exist (../shared or SHARED_DIR).
@@ -34,10 +42,10 @@ e2e=(tests/EndToEnd)
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' "$0"; }
 reject() { echo "test.sh: $1" >&2; exit 2; }
 require() { if [[ -z $2 || $2 == --* ]]; then reject "$1"; fi; } # require MESSAGE VALUE
-tier='' filter='' shard='' seed='' minutes='' format=1
+tier='' filter='' shard='' seed='' minutes='' strict='' format=1 build=1
 while (($#)); do
   case $1 in
-    unit | integration | e2e | soak | chaos | all)
+    quick | unit | integration | e2e | all | slow | soak | chaos)
       if [ -n "$tier" ]; then reject "specify only one of the tiers $tier and $1"; fi
       tier=$1 ;;
     --filter) require "--filter needs a name" "${2:-}"; filter=$2; shift ;;
@@ -45,13 +53,18 @@ while (($#)); do
     --seed) require "--seed needs a number" "${2:-}"; seed=$2; shift ;;
     --minutes) require "--minutes needs a number" "${2:-}"; minutes=$2; shift ;;
     --filter=* | --shard=* | --seed=* | --minutes=*) set -- "${1%%=*}" "${1#*=}" "${@:2}"; continue ;;
+    --strict) strict=1 ;;
     --no-format) format='' ;;
+    --no-build) build='' format='' ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; reject "unknown argument $1" ;;
   esac
   shift
 done
-tier=${tier:-all}
+tier=${tier:-quick}
+if [[ $tier =~ ^(all|soak)$ || ${CI:-} = true ]]; then strict=1; fi
+if [ -z "$strict" ]; then format=''; fi
+if [ -n "$filter" ] || [ "$tier" = chaos ]; then export GITOPSKAFKA_SOAK_TESTS=1; fi # See tests/runner/SoakFilter.cs.
 if [ -n "$shard" ]; then
   if [ "$tier" != soak ] || [ -n "$filter" ]; then reject "--shard needs the tier soak, and excludes --filter"; fi
   tests/runner/shards select "$shard" <<< GitOpsKafka.Tests.Unit.Any.Test > /dev/null # Validates the option.
@@ -80,6 +93,8 @@ closing() { # Always prints the counts last, and preserves the exit code.
 trap closing EXIT
 
 case $tier in
+  quick) folders=("${unit[@]}" "${integration[@]}" "$simulation") ;;
+  slow) folders=("${integration[@]}" "${e2e[@]}" "$simulation") ;;
   unit) folders=("${unit[@]}" "$simulation") ;;
   integration) folders=("${integration[@]}") format='' ;;
   e2e | chaos) folders=("${e2e[@]}") format='' ;;
@@ -96,14 +111,27 @@ eager_jit=(env DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=100)
 
 report() { awk -v mode="$1" -f tests/runner/trx.awk "${@:2}"; } # report MODE TRX...
 
-obtain() { # obtain [--nodes|--soak]: prints the output of tests/cluster/parts if it succeeds.
+obtain() { # obtain [--quick|--nodes|--soak]: prints the output of tests/cluster/parts if it succeeds.
   local parts
   if parts=$(tests/cluster/parts "$@" 2> >(tee "$results/parts.log" >&2)); then echo "$parts"; else echo "test.sh: tests/cluster/parts failed; continuing with the available dependencies" >&2; fi
 }
+announce_changes() {
+  if [ "$(id -u)" != 0 ]; then return; fi
+  echo "As root, the tier $tier changes this machine:"
+  echo "- It installs the Debian packages that are missing, such as etcd, nginx, sshd and Chromium. Their services stay off."
+  if [ "$tier" != integration ]; then
+    echo "- It installs Docker, containerd and nftables, and keeps about 5 GB of images in ${NODES_DIR:-/var/lib/gitopskafka-nodes}."
+    echo "- Its kubelets create cgroups, load kernel modules, and set vm.overcommit_memory, vm.panic_on_oom, kernel.panic*"
+    echo "  and kernel.keys.root_max* until the next boot. Their network and firewall are in a namespace of their own."
+  fi
+  if [ -t 0 ]; then read -r -t 10 -p "It starts in 10 seconds. Press Enter to start now, or Ctrl-C to cancel. " || echo; fi
+}
+case $tier in quick | unit) ;; *) announce_changes ;; esac
 mkdir -p "$results"
 rm -f "$results"/*.trx "$results/parts.log"
 case $tier in # Download dependencies during the build: the build is CPU-bound, and the downloads are network-bound.
   unit) exec {parts}< /dev/null ;;
+  quick) exec {parts}< <(obtain --quick) ;;
   integration) exec {parts}< <(obtain) ;;
   soak) exec {parts}< <(obtain --soak) ;;
   *) exec {parts}< <(obtain --nodes) ;;
@@ -111,17 +139,20 @@ esac
 
 locked=()
 if [ "${CI:-}" = true ]; then locked=(--locked-mode); fi
-strict=-p:RunAnalyzers=true # This property also makes warnings and NuGet advisories errors.
-echo "restore and build"
-"$dotnet" restore "$solution" "${locked[@]}" "$strict" --verbosity quiet -clp:NoSummary
-"${eager_jit[@]}" "$dotnet" build "$solution" --no-restore -c Release "$strict" --verbosity quiet -nologo -clp:NoSummary
+analyzers=()
+if [ -n "$strict" ]; then analyzers=(-p:RunAnalyzers=true); fi # This property also makes warnings and NuGet advisories errors.
+if [ -n "$build" ]; then
+  echo "restore and build"
+  "$dotnet" restore "$solution" "${locked[@]}" "${analyzers[@]}" --verbosity quiet -clp:NoSummary
+  "${eager_jit[@]}" "$dotnet" build "$solution" --no-restore -c Release "${analyzers[@]}" --verbosity quiet -nologo -clp:NoSummary
+fi
 while IFS= read -r line; do
   if [ -n "$line" ]; then export "${line?}"; fi
 done <&"$parts"
 
 groups=''
 if [ -n "$shard" ]; then
-  groups=$(for folder in "${folders[@]}"; do "$dotnet" test "$folder" --no-build -c Release -nologo --list-tests || exit; done \
+  groups=$(for folder in "${folders[@]}"; do "$dotnet" test "$folder" --no-build -c Release -nologo --filter GitOpsKafka --list-tests || exit; done \
     | tests/runner/shards select "$shard")
   mapfile -t folders < <(cut -d. -f1 <<< "$groups" | uniq | sed -n 's|^.|tests/&|p')
   if [ "${shard%/*}" != 1 ]; then format=''; fi
@@ -144,7 +175,7 @@ in_background() {
 # The tests start the programs many times, and ReadyToRun code saves most of the JIT compilation at each start.
 # Publishing for one runtime would change the lock files, so it uses its own.
 published=$PWD/artifacts/published
-if [ "$tier" != unit ] && [ -z "$filter" ] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
+if [[ ! $tier =~ ^(quick|unit)$ ]] && [ -z "$filter" ] && [ -z "${GITOPSKAFKA_PUBLISHED:-}" ]; then
   rm -rf "$published/programs"
   in_background "$dotnet" publish cli --configuration Release --output "$published/programs" --use-current-runtime \
     --no-self-contained -p:PublishReadyToRun=true -p:RunAnalyzers=false -p:NuGetLockFilePath=obj/publish.lock.json \
@@ -161,15 +192,20 @@ await_publishing() {
   publishing=''
 }
 
+isolation=()
 case $tier in
-  unit | integration) ;;
+  quick | unit | integration) ;;
   *)
     if [ -z "${GITOPSKAFKA_E2E_KUBECONFIG:-}" ] && [ -z "$(tests/cluster/nodes missing)" ]; then # The tests retry and report any failure here.
       nice -n 19 tests/cluster/nodes bases > "$results/bases.log" 2>&1 &
       bases=$!
+      isolation=(tests/cluster/isolate)
     fi ;;
 esac
 
+# Each project's QuickTests is a conjunction, so its negation is the disjunction of the negated conditions.
+quick_tests() { sed -n 's/&amp;/\&/g; s|.*<QuickTests>\(.*\)</QuickTests>.*|\1|p' "tests/$1"/*.csproj; } # quick_tests PROJECT
+negate() { tr '&' '\n' | sed -E 's/!([=~])/\1/; t; s/[=~]/!&/' | paste -sd'|'; }
 selection() { # selection PROJECT: prints the filter for dotnet test
   if [ -n "$shard" ]; then
     tests/runner/shards filter "$1" <<< "$groups"
@@ -177,6 +213,10 @@ selection() { # selection PROJECT: prints the filter for dotnet test
     echo "FullyQualifiedName~.ChaosTests."
   elif [ -n "$filter" ] || [ "$tier" = soak ]; then
     echo "FullyQualifiedName~${filter:-GitOpsKafka}"
+  elif [ "$tier" = quick ] && [ -n "$(quick_tests "$1")" ]; then
+    echo "Category!=Soak&$(quick_tests "$1")"
+  elif [ "$tier" = slow ]; then
+    echo "Category!=Soak&($(quick_tests "$1" | negate))"
   else
     echo "Category!=Soak"
   fi
@@ -186,9 +226,12 @@ parallelism=()
 if (($(getconf _NPROCESSORS_ONLN) < 3)); then parallelism=(-- xUnit.MaxParallelThreads=3); fi
 run() { # run FOLDER [PREFIX...]: runs the tests in FOLDER under a command prefix, and writes NAME.trx.
   local name=${1##*/}
-  case $name in Unit | Simulation) set -- "$@" "${eager_jit[@]}" ;; esac
-  "${@:2}" "$dotnet" test "$1" --no-build -c Release -nologo --filter "$(selection "$name")" --results-directory "$results" \
-    --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal" "${parallelism[@]}"
+  case $name in
+    Unit | Simulation) set -- "$@" "${eager_jit[@]}" ;;
+    EndToEnd) set -- "$@" "${isolation[@]}" ;;
+  esac
+  "${@:2}" "$dotnet" test "$1"/bin/Release/*/"GitOpsKafka.Tests.$name.dll" --nologo --filter "$(selection "$name")" \
+    --results-directory "$results" --logger "trx;LogFileName=$name.trx" --logger "console;verbosity=minimal" "${parallelism[@]}"
 }
 reports=()
 for folder in "${folders[@]}"; do
@@ -197,8 +240,8 @@ for folder in "${folders[@]}"; do
   code=0
   case $name in Integration | EndToEnd) await_publishing ;; esac
   if [ "$name" = EndToEnd ] && [ -n "$bases" ]; then wait "$bases" || true; bases=''; fi
-  # Tests that wait for pods leave CPU idle, and simulations use a virtual clock. The integration tests use every CPU.
-  case $tier$shard/$name in all/EndToEnd | soak/EndToEnd)
+  # The main path and the tests with pods leave CPU idle, and simulations use a virtual clock.
+  case $tier$shard/$name in quick/Integration | all/EndToEnd | slow/EndToEnd | soak/EndToEnd)
     run "$simulation" in_background > "$results/beside.log" 2>&1 &
     beside=$! ;;
   esac
@@ -214,7 +257,7 @@ for folder in "${folders[@]}"; do
     read -r p f s < <(report count "$results/$name.trx")
     passed=$((passed + p)) failed=$((failed + f)) skipped=$((skipped + s))
     # Print the tables from passed tests, because the console logger shows only the output of failed tests.
-    case $folder in tests/Integration | tests/EndToEnd | "$simulation") report output "$results/$name.trx" ;; esac
+    if [[ $tier$filter != quick && $name =~ Integration|EndToEnd|Simulation ]]; then report output "$results/$name.trx"; fi
     if [ $code != 0 ] && [ "$f" = 0 ]; then broken="${broken:+$broken; }$name ended with exit code $code without a failed test"; fi
   elif [ $code != 0 ]; then
     broken="${broken:+$broken; }$name ended with exit code $code without a report"

@@ -430,7 +430,7 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
 }
 
 [Collection(OldServerCollection.Name)]
-[Trait("Category", "Soak")]
+[Trait("Category", "MainPath")]
 public sealed class OldServerAdmissionTests(OldServerPlatform platform, ITestOutputHelper output)
     : AdmissionTests(platform, output);
 

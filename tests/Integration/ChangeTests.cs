@@ -258,7 +258,7 @@ public abstract class ChangeTests(LivePlatform platform, ITestOutputHelper outpu
 }
 
 [Collection(OldServerCollection.Name)]
-[Trait("Category", "Soak")]
+[Trait("Category", "MainPath")]
 public sealed class OldServerChangeTests(OldServerPlatform platform, ITestOutputHelper output)
     : ChangeTests(platform, output);
 

@@ -241,6 +241,7 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
 }
 
 [Collection(OldServerCollection.Name)]
+[Trait("Category", "MainPath")]
 public sealed class OldServerDeletionTests(OldServerPlatform platform, ITestOutputHelper output)
     : DeletionTests(platform, output);
 

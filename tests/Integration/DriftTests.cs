@@ -457,6 +457,7 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
 }
 
 [Collection(OldServerCollection.Name)]
+[Trait("Category", "MainPath")]
 public sealed class OldServerDriftTests(OldServerPlatform platform, ITestOutputHelper output)
     : DriftTests(platform, output);
 

@@ -117,6 +117,7 @@ public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
 }
 
 [Collection(OldServerCollection.Name)]
+[Trait("Category", "MainPath")]
 public sealed class OldServerPathTests(OldServerPlatform platform, ITestOutputHelper output)
     : PathTests(platform, output);
 

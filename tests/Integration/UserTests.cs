@@ -188,6 +188,7 @@ public abstract class UserTests(LivePlatform platform, ITestOutputHelper output)
 }
 
 [Collection(OldServerCollection.Name)]
+[Trait("Category", "MainPath")]
 public sealed class OldServerUserTests(OldServerPlatform platform, ITestOutputHelper output)
     : UserTests(platform, output);
 

@@ -48,7 +48,10 @@ internal sealed class LocalNodes : IAsyncDisposable
     )
     {
         var missing = (await RunScriptAsync(dependencies, kubeconfig: "", cancellationToken, "missing")).Output.Trim();
-        return missing.Length == 0 ? null : missing;
+        return missing.Length > 0 ? missing
+            : Environment.GetEnvironmentVariable("GITOPSKAFKA_HOST_NETWORK") is null
+                ? "Kubernetes nodes need a network namespace of their own; run ./test.sh e2e"
+            : null;
     }
 
     /// <summary>Starts the nodes. Waits first if another test run has nodes on this machine.</summary>

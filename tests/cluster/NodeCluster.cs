@@ -51,8 +51,7 @@ public sealed class NodeCluster : IAsyncDisposable
     public bool IsLocal => localNodes is not null;
 
     /// <summary>
-    /// Returns why no cluster can run here, as a reason to skip a test, or null if one can. May install missing
-    /// dependencies.
+    /// Returns why no cluster can run here, as a reason to skip a test, or null if one can.
     /// </summary>
     public static async Task<string?> GetSkipReasonAsync(CancellationToken cancellationToken)
     {

@@ -14,9 +14,7 @@ public sealed class TestDependencies
     private const string ControllersVariable = "KUBE_CONTROLLER_MANAGER";
     private const string KafkaPrefix = "KAFKA_HOME_";
     private const string DiscoveredVariable = "GITOPSKAFKA_PARTS_FOUND";
-    private const string DiscoveredWithNodesValue = "nodes";
-    private static readonly Lazy<TestDependencies> Discovered = new(() => Discover(withNodes: false));
-    private static readonly Lazy<TestDependencies> DiscoveredWithNodes = new(() => Discover(withNodes: true).Modern);
+    private static readonly Lazy<TestDependencies> Discovered = new(Discover);
 
     private readonly Dictionary<string, string> paths;
 
@@ -29,15 +27,15 @@ public sealed class TestDependencies
 
     /// <summary>
     /// The dependencies on this machine. They come from the environment if it contains the output of
-    /// <c>tests/cluster/parts</c>, which test.sh and bench.sh export. Otherwise that script runs, and it may install
-    /// them first.
+    /// <c>tests/cluster/parts</c>, which test.sh and bench.sh export. Otherwise that script runs, but it installs
+    /// nothing.
     /// </summary>
     public static TestDependencies Current => Discovered.Value;
 
     /// <summary>
     /// Like <see cref="Current"/>, but with a current Kubernetes version and the programs that its nodes need.
     /// </summary>
-    public static TestDependencies WithNodes => DiscoveredWithNodes.Value;
+    public static TestDependencies WithNodes => Current.Modern;
 
     /// <summary>
     /// The folder with the Kubernetes binaries. They are an old version unless this instance is <see cref="Modern"/>.
@@ -250,21 +248,18 @@ public sealed class TestDependencies
     /// </exception>
     internal static string Require(string? path, string? reason) => path ?? throw new InvalidOperationException(reason);
 
-    private static TestDependencies Discover(bool withNodes)
+    private static TestDependencies Discover()
     {
         var environment = Environment
             .GetEnvironmentVariables()
             .Cast<System.Collections.DictionaryEntry>()
             .ToDictionary(pair => (string)pair.Key, pair => (string?)pair.Value ?? "", StringComparer.Ordinal);
-        var isExported =
-            environment.TryGetValue(DiscoveredVariable, out var marker)
-            && (!withNodes || marker == DiscoveredWithNodesValue);
-        return new TestDependencies(isExported ? environment : RunScript(withNodes ? ["--nodes"] : []));
+        return new TestDependencies(environment.ContainsKey(DiscoveredVariable) ? environment : RunScript());
     }
 
-    private static IEnumerable<KeyValuePair<string, string>> RunScript(string[] arguments)
+    private static IEnumerable<KeyValuePair<string, string>> RunScript()
     {
-        var info = new ProcessStartInfo(GetScriptPath("parts"), arguments)
+        var info = new ProcessStartInfo(GetScriptPath("parts"), ["--offline"])
         {
             UseShellExecute = false,
             RedirectStandardOutput = true,
@@ -303,7 +298,7 @@ public sealed class TestDependencies
         params ReadOnlySpan<string?> requiredPaths
     ) =>
         requiredPaths.Contains(null)
-            ? $"{dependency} is not available; set {variables} to enable this test, or see CONTRIBUTING.md"
+            ? $"{dependency} is not available; run tests/cluster/parts, set {variables} or see CONTRIBUTING.md"
             : null;
 
     private KafkaDistribution? FindKafka(string? version) =>
