@@ -110,7 +110,9 @@ internal sealed class UserController(
                 run.RecordOnce(effect);
         }
 
-        if (await WaitForFirstAclsAsync(user, live, policy, cancellationToken) is { } wait)
+        // A restored Secret may have a rotated certificate, whose name alone has the ACLs.
+        var active = RotationNames.Rename(user, RotationNames.Active(user, credential?.Names));
+        if (await WaitForFirstAclsAsync(active, live, policy, cancellationToken) is { } wait)
             return wait;
         await status.WriteAsync(
             run.Resource,

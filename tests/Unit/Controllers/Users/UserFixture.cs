@@ -30,6 +30,8 @@ internal sealed class UserFixture
     private readonly SimulatedPlatform _platform = new();
     private int _changeCount;
 
+    public IKubernetesApi Api => _platform.Api;
+
     public IKafkaAdmin Kafka => _platform.Orders;
 
     public DateTimeOffset Now => _platform.Clock.GetUtcNow();

@@ -321,6 +321,23 @@ public sealed class GracefulRotationTests
             Assert.True(await _fixture.Users.CanAuthenticateAsync());
         });
 
+    [Fact]
+    public void User_with_a_rotated_certificate_becomes_ready_after_losing_its_status() =>
+        _fixture.Run(User(Mtls), async () =>
+        {
+            await _fixture.RotateAsync("2027-01");
+            await _fixture.EndGracePeriodAsync();
+            var live = (await _fixture.Users.FindAsync(UserFixture.User))!;
+            var empty = live.ToApplyPatch("status", new() { ["observedGeneration"] = 0 });
+            await _fixture.Users.Api.ApplyStatusAsync(empty, new(MetadataKeys.StatusManager), default);
+            Assert.Null((await _fixture.StatusAsync()).UserName);
+
+            await _fixture.ApplyAsync();
+
+            Assert.Equal("UserReady", await ReadyReasonAsync());
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
     private async Task<string> ReadyReasonAsync() =>
         (await _fixture.StatusAsync()).Conditions.Single(condition => condition.Type == "Ready").Reason;
 
