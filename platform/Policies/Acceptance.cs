@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -11,7 +13,10 @@ namespace GitOpsKafka.Platform.Policies;
 /// without the webhook an author can write every annotation, label and field manager. Immutable.
 /// </summary>
 /// <param name="Serial">Increases with each change, so that an outdated copy can be recognized.</param>
-/// <param name="Spec">The generation of a resource from Git; otherwise a hash of its recorded spec.</param>
+/// <param name="Spec">
+/// For a resource from Git, its generation and a hash of its applied fields. One of them must match, because an
+/// autoscaler changes the first, and a new default in the CRD changes the second. Otherwise the recorded spec's hash.
+/// </param>
 /// <param name="Manifest">A prefix of the hash of the applied manifest.</param>
 /// <param name="Next">The same for a manifest that has passed the checks and is about to be applied.</param>
 public sealed record Acceptance(long Serial, string Spec, string Manifest, string Next)
@@ -49,7 +54,8 @@ public sealed record Acceptance(long Serial, string Spec, string Manifest, strin
     /// <returns>The accepted version of a resource; null if it has none, or if it no longer shows it.</returns>
     public Resource? FindVersion(KubeObject live)
     {
-        if (Spec != SpecOf(live, live.Annotation(MetadataKeys.AppliedSpec)))
+        var current = SpecOf(live, live.Annotation(MetadataKeys.AppliedSpec)).Split(':');
+        if (!Spec.Split(':').Intersect(current, StringComparer.Ordinal).Any())
             return null;
         var version = UnmanagedResources.IsUnmanaged(live)
             ? UnmanagedResources.LastApplied(live)
@@ -78,7 +84,24 @@ public sealed record Acceptance(long Serial, string Spec, string Manifest, strin
             : None;
 
     private static string SpecOf(KubeObject live, string? spec) =>
-        UnmanagedResources.IsUnmanaged(live) ? HashOf(spec) : live.Generation.ToString(CultureInfo.InvariantCulture);
+        UnmanagedResources.IsUnmanaged(live)
+            ? HashOf(spec)
+            : string.Create(CultureInfo.InvariantCulture, $"{live.Generation}:{HashAppliedFields(live)}");
+
+    /// <summary>Omits a replica count that Git does not set, which has its default until an autoscaler acts.</summary>
+    private static string HashAppliedFields(KubeObject live)
+    {
+        var applied = ForeignFields.RemoveFrom(live);
+        var replicas = ResourceKinds.Get(live.Key.Type.Kind).Scale?.SpecReplicas.TrimStart('.');
+        if (replicas is null || FieldOwners.IsAppliedByUs(live, replicas))
+            return Shorten(CanonicalJson.Hash(applied.At("spec") ?? applied.Json));
+
+        var json = applied.ToNode();
+        var path = replicas.Split('.');
+        var parent = path[..^1].Aggregate<string, JsonNode?>(json, (node, name) => node?[name]);
+        parent?.AsObject().Remove(path[^1]);
+        return Shorten(CanonicalJson.Hash(JsonSerializer.SerializeToElement(json["spec"])));
+    }
 
     private static string HashOf(string? spec) => Planner.Hash([spec ?? ""])[..HashLength];
 
