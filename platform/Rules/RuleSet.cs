@@ -61,7 +61,7 @@ public static class RuleSet
     /// <summary>Returns all violations, sorted by path, rule id and text, without duplicates.</summary>
     public static ValidationResult Validate(RuleInput input)
     {
-        if (input.Old?.Metadata.DeletionTimestamp is not null)
+        if (input.Old is { Metadata.DeletionTimestamp: not null } old && HaveSameTarget(old, input.New ?? old))
             return ValidationResult.Valid;
         var violations = FindViolations(Of(input.Subject.GetType().Name), input);
         if (input.IsPlanned)
@@ -70,6 +70,14 @@ public static class RuleSet
             ? ValidationResult.Valid
             : new ValidationResult(SortDistinct(ApplyRatchet(violations, input)));
     }
+
+    /// <summary>
+    /// Returns whether both versions manage the same object in a server. No rule applies to such an update of a
+    /// terminating resource. Any other update would direct its finalizer at an object that it never managed.
+    /// </summary>
+    public static bool HaveSameTarget(Resource old, Resource updated) =>
+        old.TryParentKey() == updated.TryParentKey()
+        && ResourceKinds.Of(old).GuardedNameOf(old) == ResourceKinds.Of(updated).GuardedNameOf(updated);
 
     private static List<Violation> FindViolations(IEnumerable<Rule> rules, RuleInput input) =>
         [.. SeverityPolicy.Apply(Rule.Evaluate(rules, input), input)];

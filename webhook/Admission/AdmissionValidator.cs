@@ -35,7 +35,7 @@ internal sealed class AdmissionValidator(
     {
         if (requester == Requester.User && WorkerMetadata.FindWrites(request, kind) is { IsEmpty: false } reserved)
             return new AdmissionDecision(reserved, []);
-        if (DeletionTimestamp.IsSet(request.OldObject))
+        if (DeletionTimestamp.IsSet(request.OldObject) && !MayChangeTarget(request, kind))
             return AdmissionDecision.Allow;
         var old = request.Operation == Operation.Create ? null : ResourceReader.ReadOld(kind, request);
         if (request.Operation == Operation.Delete)
@@ -71,6 +71,14 @@ internal sealed class AdmissionValidator(
             }
             : decision;
     }
+
+    private static bool MayChangeTarget(ReviewRequest request, ResourceKind kind) =>
+        request.Operation == Operation.Update
+        && ResourceReader.ReadOld(kind, request) is { } old
+        && (
+            ResourceReader.Read(kind, request, request.Object).Resource is not { } updated
+            || !RuleSet.HaveSameTarget(old, updated)
+        );
 
     private static ImmutableArray<Violation> ExceptPreexisting(
         ImmutableArray<Violation> problems,

@@ -245,8 +245,24 @@ public sealed class AdmissionReviewerTests
         );
     }
 
+    [Theory]
+    [InlineData("\"partitions\"", "\"topicName\":\"payments\",\"partitions\"", "KT-05")]
+    [InlineData("\"prod\"", "\"other\"", "GEN-02")]
+    public void Terminating_object_cannot_get_another_target(string before, string after, string rule)
+    {
+        var terminating = Reviews.Orders.Replace(
+            "\"name\":\"orders\"",
+            "\"name\":\"orders\",\"deletionTimestamp\":\"2026-01-01T00:00:00Z\""
+        );
+
+        var response = Reviews.Submit(Reviews.Update(terminating, terminating.Replace(before, after)));
+
+        Assert.False(response.IsAllowed());
+        Assert.Contains(rule, response.Message(), StringComparison.Ordinal);
+    }
+
     [Fact]
-    public void Terminating_object_can_always_be_updated()
+    public void Terminating_object_with_the_same_target_can_always_be_updated()
     {
         var terminating = Reviews.Orders.Replace(
             "\"name\":\"orders\"",
