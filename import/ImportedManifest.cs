@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Import;
 
@@ -14,6 +15,12 @@ internal sealed record ImportedManifest(string Kind, string Namespace, string Na
 
     /// <summary>The comments at the top of the file, without the number sign. They may contain any text.</summary>
     public IReadOnlyList<string> Comments { get; init; } = [];
+
+    /// <summary>The fields of the spec that the source could not determine, so that existing values stay.</summary>
+    public IReadOnlyList<string> UnknownFields { get; init; } = [];
+
+    /// <summary>Returns whether an external cluster has a quota only if this manifest lists it.</summary>
+    public Func<QuotaEntity, bool> CoversQuota { get; init; } = static _ => false;
 
     /// <summary>The file that already declares the resource, relative to the output directory; null if none.</summary>
     public string? ExistingPath { get; init; }

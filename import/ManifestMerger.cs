@@ -1,6 +1,10 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Import.Writing;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Import;
 
@@ -16,10 +20,16 @@ internal static class ManifestMerger
         // Tidying removes the defaults, which would otherwise take precedence over the existing values.
         var spec = JsonObject.Create(ManifestTidier.Tidy(imported).GetProperty("spec"))!;
         var previous = existing.Spec;
-        AddMissing(
-            spec,
-            previous.ExceptBy(ImportedFields.Of(imported.Kind), field => field.Key, StringComparer.Ordinal)
-        );
+        var determined = ImportedFields.Of(imported.Kind).Except(imported.UnknownFields, StringComparer.Ordinal);
+        AddMissing(spec, previous.ExceptBy(determined, field => field.Key, StringComparer.Ordinal));
+        if (imported.Kind == ExternalKafkaCluster.KindName && previous["quotas"] is JsonArray quotas)
+        {
+            foreach (var quota in quotas.OfType<JsonObject>())
+            {
+                if (!imported.CoversQuota(quota.Deserialize<ClientQuota>(ResourceJson.Options)!.ToEntity()))
+                    (spec["quotas"] ??= new JsonArray()).AsArray().Add(quota.DeepClone());
+            }
+        }
 
         // The delay is only a default for a new manifest.
         spec[DeletionDelay] = previous[DeletionDelay]?.DeepClone();

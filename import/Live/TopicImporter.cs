@@ -62,7 +62,10 @@ internal sealed class TopicImporter(ImportScope scope, bool includesInternal, Im
             ["replicationFactor"] = ReplicationFactorOf(topic),
             ["config"] = config,
         };
-        return new ImportedManifest(KafkaTopic.KindName, scope.Namespace, name, spec);
+        return new ImportedManifest(KafkaTopic.KindName, scope.Namespace, name, spec)
+        {
+            UnknownFields = spec["replicationFactor"] is null ? ["replicationFactor"] : [],
+        };
     }
 
     private int? PartitionsOf(TopicView topic)

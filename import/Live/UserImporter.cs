@@ -33,6 +33,7 @@ internal sealed class UserImporter(ImportScope scope, KafkaProvider provider, Im
             );
         }
 
+        string[] unknown = listing.QuotasFailure is null ? [] : ["quotas"];
         var byAccess = users.ToLookup(user => HasAccess(user.Value));
         var names = ResourceNames.Assign(byAccess[true].Select(user => user.Key));
         foreach (var (user, view) in byAccess[true])
@@ -40,7 +41,7 @@ internal sealed class UserImporter(ImportScope scope, KafkaProvider provider, Im
             if (ExplainOmission(user, listing) is { } reason)
                 Omit(user, null, reason);
             else
-                result.Manifests.Add(Convert(user, view, names[user]));
+                result.Manifests.Add(Convert(user, view, names[user]) with { UnknownFields = unknown });
         }
 
         var others = byAccess[false].Where(user => user.Value.Iterations is not null).Select(user => user.Key).ToList();
@@ -67,11 +68,15 @@ internal sealed class UserImporter(ImportScope scope, KafkaProvider provider, Im
                 declared.Add(quota);
         }
 
+        var index = result.Manifests.FindIndex(manifest => manifest.Kind == ExternalKafkaCluster.KindName);
+        var cluster = result.Manifests[index];
         if (declared.Count > 0)
-        {
-            var cluster = result.Manifests.Single(manifest => manifest.Kind == ExternalKafkaCluster.KindName);
             cluster.Spec["quotas"] = JsonSerializer.SerializeToNode(declared, ResourceJson.Options);
-        }
+        var omitted = quotas.Keys.Except(declared.Select(quota => quota.ToEntity())).ToHashSet();
+        result.Manifests[index] = cluster with
+        {
+            CoversQuota = entity => Includes(entity) && !omitted.Contains(entity),
+        };
     }
 
     private string? ExplainOmission(QuotaEntity entity, ClientQuota quota, int count)

@@ -359,6 +359,37 @@ public sealed class KafkaImportTests : IDisposable
         Assert.Equal(0, (await _cli.RunAsync("validate", "out")).Code);
     }
 
+    [Theory]
+    [InlineData("user/*", false, true)]
+    [InlineData("user/etl", false, true)]
+    [InlineData("user/other", true, true)]
+    [InlineData("user/other", false, false)]
+    public async Task Overwrite_keeps_the_quotas_that_it_has_not_read(string exclude, bool isDenied, bool isKept)
+    {
+        _kafka.Quotas[new QuotaEntity { ClientId = new QuotaName("etl") }] = new() { RequestPercentage = 5 };
+        await ImportAsync();
+        _kafka.Quotas.Clear();
+        _kafka.Users = _kafka.Users with { QuotasFailure = isDenied ? Denied : null };
+
+        await ImportAsync("--overwrite", "--exclude", exclude);
+
+        Assert.Equal(isKept, _cli.Read("out/clusters/external.yaml").Contains("etl", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Overwrite_keeps_the_unreadable_quotas_of_a_user()
+    {
+        const string User = "out/users/anna.yaml";
+        _kafka.AddUser("anna", QuotaLimits.None, Acl(AclOperation.Read));
+        await ImportAsync();
+        _cli.Write(User, _cli.Read(User) + "  quotas: {requestPercentage: 5}\n");
+        _kafka.Users = _kafka.Users with { QuotasFailure = Denied };
+
+        await ImportAsync("--overwrite");
+
+        Assert.Contains("requestPercentage: 5\n", _cli.Read(User));
+    }
+
     [Fact]
     public async Task User_whose_acls_are_unreadable_gets_no_manifest()
     {

@@ -117,7 +117,22 @@ public sealed class StrimziCompletenessTests
         && (path.Length == parent.Length || path[parent.Length] is '.' or '[');
 
     private static string ManifestsOf(ImportResult result) =>
-        JsonSerializer.Serialize(new { result.Manifests, result.Notes });
+        JsonSerializer.Serialize(
+            new
+            {
+                Manifests = result.Manifests.Select(manifest => new
+                {
+                    manifest.Kind,
+                    manifest.Namespace,
+                    manifest.Name,
+                    manifest.Labels,
+                    manifest.Annotations,
+                    manifest.Comments,
+                    manifest.Spec,
+                }),
+                result.Notes,
+            }
+        );
 
     private static JsonValue ChangedValueOf(JsonValue value) =>
         value.GetValueKind() switch
