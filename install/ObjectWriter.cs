@@ -25,6 +25,12 @@ internal sealed class ObjectWriter(IKubernetesApi api, IInstallReporter console)
     public async Task ApplyAsync(KubeObject desired, CancellationToken cancellationToken)
     {
         var live = await CheckAsync(desired, cancellationToken);
+        if (InstallationObjects.IsProvidedAccount(live))
+        {
+            console.Warn($"{NameOf(desired.Key)} already exists; it is not changed, but gets the roles of GitOpsKafka");
+            return;
+        }
+
         if (live is not null)
         {
             var predicted = await api.ApplyAsync(desired, Apply with { DryRun = true }, cancellationToken);
@@ -41,7 +47,8 @@ internal sealed class ObjectWriter(IKubernetesApi api, IInstallReporter console)
     public async Task<KubeObject?> CheckAsync(KubeObject desired, CancellationToken cancellationToken)
     {
         var live = await api.GetAsync(desired.Key, cancellationToken);
-        InstallationObjects.RequireReplaceable(live, desired);
+        if (!InstallationObjects.IsProvidedAccount(live))
+            InstallationObjects.RequireReplaceable(live, desired);
         return live;
     }
 

@@ -41,6 +41,16 @@ public static class InstallationObjects
     /// <summary>Returns whether an object has the labels of the installation only because a tool copied them.</summary>
     public static bool IsCopy(KubeObject live) => HasOtherOwner(live) && !WasWritten(live);
 
+    /// <summary>
+    /// Returns whether an administrator provides a ServiceAccount, typically with a cloud identity. The pods use it,
+    /// and the CLI does not change or delete it.
+    /// </summary>
+    public static bool IsProvidedAccount(KubeObject? live) =>
+        live is not null
+        && live.Key.Type == ResourceType.ServiceAccounts
+        && live.Label(ManagedBy) != MetadataKeys.CliManager
+        && IsUnclaimed(live);
+
     /// <summary>Rejects an object for which <see cref="IsForeignState"/> is true.</summary>
     /// <exception cref="KubernetesApiException">The object is foreign.</exception>
     public static void RequireState(KubeObject? live, params IEnumerable<string> ownKeys)
@@ -63,7 +73,10 @@ public static class InstallationObjects
     {
         if (live.Label(ManagedBy) == MetadataKeys.CliManager)
             return !IsCopy(live);
-        var isUnclaimed = !HasOtherOwner(live) && live.Annotation("meta.helm.sh/release-name") is null;
+        var isUnclaimed = IsUnclaimed(live);
+        // The user has passed new values for credentials that were stored in advance.
+        if (live.Key.Type == ResourceType.Secrets && KeysOf(desired, "data").Any())
+            return isUnclaimed && !IsForeignState(live, KeysOf(desired, "data"));
         // Every installation shares the CRDs, and a namespace that the user created gets only one label.
         if (live.Key.Type.Group != ResourceKinds.Group)
             return desired.Label(ManagedBy) is null || (isUnclaimed && IsRepository(live));
@@ -75,6 +88,9 @@ public static class InstallationObjects
         // A source that gets another repository prunes its resources.
         return isUnclaimed && live.At("spec")?.Text("url") == desired.At("spec")?.Text("url");
     }
+
+    private static bool IsUnclaimed(KubeObject live) =>
+        !HasOtherOwner(live) && live.Annotation("meta.helm.sh/release-name") is null;
 
     private static bool IsRepository(KubeObject live) =>
         live.Label(MetadataKeys.Cluster) == RepositoryConfigMap.ClusterLabel;

@@ -6,6 +6,8 @@ namespace GitOpsKafka.Tests.Unit.Cli.Install;
 
 public sealed class ForeignInstallTests : InstallTestBase
 {
+    private const string OtherOwner = """{"metadata": {"ownerReferences": [{"kind": "Other"}]}}""";
+
     [Fact]
     public async Task Foreign_object_with_any_name_of_the_installation_prevents_all_writes()
     {
@@ -16,10 +18,32 @@ public sealed class ForeignInstallTests : InstallTestBase
 
         foreach (var key in keys.Where(key => InstallTypes.Owned.Contains(key.Type)))
         {
-            Cluster.Put(key, "{}");
+            Cluster.Put(key, key.Type == ResourceType.ServiceAccounts ? OtherOwner : "{}");
             await AssertRejectedAsync("install", key.Name);
             Cluster.Objects.Remove(key);
         }
+    }
+
+    [Fact]
+    public async Task ServiceAccount_that_was_created_in_advance_is_used_unchanged()
+    {
+        var account = KeyOf(ResourceType.ServiceAccounts, "gitopskafka-worker");
+        Cluster.Put(account, """{"metadata": {"labels": {"app.kubernetes.io/managed-by": "eksctl"}}}""");
+
+        await SucceedAsync("install");
+
+        Assert.Equal("eksctl", Cluster.Objects[account].Label(InstallLabels.ManagedBy));
+    }
+
+    [Theory]
+    [InlineData("Bus__Kafka__sasl.password", 0)]
+    [InlineData("unrelated", 2)]
+    public async Task Secret_is_replaced_only_if_it_holds_the_same_credential(string entry, int code)
+    {
+        Cluster.Put(KeyOf(ResourceType.Secrets, "gitopskafka-bus"), $$"""{"data": {"{{entry}}": "b2xk"} }""");
+        Harness.Write("client.properties", "bootstrap.servers=kafka:9093\nsasl.password=new");
+
+        Assert.Equal(code, (await RunAsync("install --kafka-config client.properties")).Code);
     }
 
     [Fact]
