@@ -68,6 +68,7 @@ internal sealed class NodeReplacementStep(
         if (!await IsStillRequestedAsync(live, snapshot.Observed, node, health, cancellationToken))
             return await EndAsync(run, live, $"cancel the replacement of {node.Name}", cancellationToken);
         var obstacle = NodeShutdown.Replacing(node, live, snapshot.Observed).FindObstacle(node.Name, health)
+            ?? await FindUnmanagedPvcAsync(live, node, snapshot.Observed, cancellationToken)
             ?? await volumes.PrepareAsync(run, node, cancellationToken);
         if (obstacle is not null)
             return Postpone(run, snapshot, node, obstacle);
@@ -79,6 +80,31 @@ internal sealed class NodeReplacementStep(
             return new ClusterStepResult.Replan();
         await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
         return await DeleteAsync(run, snapshot.Observed, effect, node, record, cancellationToken);
+    }
+
+    /// <summary>The node would return with any of its <see cref="RestoredClaims"/>, which are never deleted.</summary>
+    /// <returns>What the replacement must wait for, or null.</returns>
+    private async Task<string?> FindUnmanagedPvcAsync(
+        KubeObject live,
+        NodeObjects node,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var claims =
+            from statefulSet in observed.InNamespace(ResourceType.StatefulSets, live.Key.Namespace)
+            from key in StatefulSetMembers.AddedBy(statefulSet, live: null)
+            where key.Type == ResourceType.PersistentVolumeClaims && observed.Find(key) is null
+            where key.Name.EndsWith($"-{node.Name}", StringComparison.Ordinal)
+            select key;
+        foreach (var claim in claims)
+        {
+            if (await kubernetes.GetAsync(claim, cancellationToken) is not null)
+                return $"PVC {claim.Name} to have the label {MetadataKeys.Cluster}={live.Key.Name}, "
+                    + "which allows its deletion";
+        }
+
+        return null;
     }
 
     /// <summary>A broker keeps running after its PVCs are deleted, and may since have become the last replica.</summary>
