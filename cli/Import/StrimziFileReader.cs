@@ -77,6 +77,22 @@ internal sealed class StrimziFileReader(CliServices services, ReadSettings setti
         foreach (var file in selection.PlainFiles.Concat(skipped[SkipCause.Unreadable].Where(IsStrimziJson)))
             ReadFile(file);
         _documents.Errors.AddRange(disk.Unreadable);
+
+        var inputs = selection.Jobs.SelectMany(job => job.Inputs.Keys).ToHashSet(StringComparer.Ordinal);
+        var unlisted = skipped[SkipCause.NotRendered]
+            .SelectMany(YamlFilesOf)
+            .Where(file => !inputs.Contains(file.Path));
+        foreach (var file in unlisted.Where(StrimziDocuments.MentionsStrimzi))
+            services.Console.Warn(
+                $"{file.DisplayPath} is not part of a kustomization or chart; it is imported only if --file names it"
+            );
+    }
+
+    private static IEnumerable<RepositoryEntry> YamlFilesOf(RepositoryEntry entry)
+    {
+        if (entry.Kind == EntryKind.Folder)
+            return entry.Children().Where(child => !child.Name.StartsWith('.')).SelectMany(YamlFilesOf);
+        return entry.Kind == EntryKind.File && ManifestTree.IsYaml(entry.Name) ? [entry] : [];
     }
 
     /// <summary>Schemas and state files of other tools also mention Strimzi, but do not start with a type.</summary>

@@ -84,6 +84,16 @@ public sealed class StrimziInputTests : IDisposable
     }
 
     [Fact]
+    public async Task File_that_a_kustomization_does_not_list_is_named()
+    {
+        _cli.Write("topic.yaml", Topic).Write("app/kustomization.yaml", "resources: []").Write("app/a/b.yaml", Topic);
+
+        var result = await ImportAsync("-f", ".", "-n", "streaming");
+
+        Assert.Contains("b.yaml is not part of a kustomization", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Misspelled_field_is_reported_with_its_line_and_exits_with_1()
     {
         _cli.Write("topic.yaml", Topic.Replace("partitions", "partitons", StringComparison.Ordinal) + "extra: 1\n");
