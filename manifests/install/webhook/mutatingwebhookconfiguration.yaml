@@ -1,5 +1,5 @@
-# Adds replication defaults to a KafkaCluster that is created outside Git. To disable the defaults, delete this object.
-# See docs/guides/kubectl.md.
+# Adds replication defaults to a KafkaCluster that is created outside Git, and drops the worker's annotations from
+# exported resources. To disable both, delete this object. See docs/guides/kubectl.md.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:
