@@ -1,4 +1,4 @@
-# Tests every change and builds the files of a release. A tag such as v0.1.0 also publishes them.
+# Tests every change and builds the files of a release. A tag such as v1.2.3 also signs and publishes them.
 # CONTRIBUTING.md lists the variables and secrets that name the registries.
 name: build
 
@@ -173,6 +173,8 @@ jobs:
     environment: release
     permissions:
       contents: write # Creates the GitHub release.
+      id-token: write # Gets the short-lived signing certificates from Sigstore.
+      attestations: write # Stores the provenance.
     env:
       VERSION: ${{ needs.package.outputs.version }}
     steps:
@@ -180,7 +182,18 @@ jobs:
         with:
           name: release
       - run: sha256sum --check checksums.txt
-      - name: Push the multi-architecture image
+      - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
+      - name: Attest the provenance of the files
+        uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+        with:
+          subject-path: "*"
+      - name: Sign the files
+        run: |
+          for file in checksums.txt *.tar.gz *.zip *.tgz *.nupkg; do
+            cosign sign-blob --yes --bundle "$file.sigstore.json" "$file"
+          done
+      - name: Push and sign the multi-architecture image
+        id: image
         if: vars.IMAGE_REPOSITORY != ''
         env:
           REPOSITORY: ${{ vars.IMAGE_REPOSITORY }}
@@ -194,7 +207,18 @@ jobs:
             docker push "$REPOSITORY:$VERSION-$architecture"
           done
           docker buildx imagetools create --tag "$REPOSITORY:$VERSION" "$REPOSITORY:$VERSION-amd64" "$REPOSITORY:$VERSION-arm64"
-      - name: Push the chart
+          digest=$(docker buildx imagetools inspect "$REPOSITORY:$VERSION" --format '{{json .Manifest}}' | jq -er .digest)
+          cosign sign --yes --recursive "$REPOSITORY@$digest"
+          echo "digest=$digest" >> "$GITHUB_OUTPUT"
+      - name: Attest the provenance of the image
+        if: vars.IMAGE_REPOSITORY != ''
+        uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+        with:
+          subject-name: ${{ vars.IMAGE_REPOSITORY }}
+          subject-digest: ${{ steps.image.outputs.digest }}
+          push-to-registry: true
+      - name: Push and sign the chart
+        id: chart
         if: vars.CHART_REPOSITORY != ''
         env:
           REPOSITORY: ${{ vars.CHART_REPOSITORY }}
@@ -202,7 +226,19 @@ jobs:
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
         run: |
           helm registry login "${REPOSITORY%%/*}" --username "$REGISTRY_USERNAME" --password-stdin <<< "$REGISTRY_PASSWORD"
-          helm push "gitopskafka-$VERSION.tgz" "oci://$REPOSITORY"
+          # Cosign and the attestation read Docker's credentials, and not Helm's.
+          docker login "${REPOSITORY%%/*}" --username "$REGISTRY_USERNAME" --password-stdin <<< "$REGISTRY_PASSWORD"
+          helm push "gitopskafka-$VERSION.tgz" "oci://$REPOSITORY" 2>&1 | tee "$RUNNER_TEMP/push.log"
+          digest=$(grep '^Digest: ' "$RUNNER_TEMP/push.log" | cut -d ' ' -f 2)
+          cosign sign --yes "$REPOSITORY/gitopskafka@$digest"
+          echo "digest=$digest" >> "$GITHUB_OUTPUT"
+      - name: Attest the provenance of the chart
+        if: vars.CHART_REPOSITORY != ''
+        uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3.0.0
+        with:
+          subject-name: ${{ vars.CHART_REPOSITORY }}/gitopskafka
+          subject-digest: ${{ steps.chart.outputs.digest }}
+          push-to-registry: true
       - name: Push the .NET tool
         if: vars.NUGET_SOURCE != ''
         env:
