@@ -66,6 +66,46 @@ jobs:
           name: test-results-${{ matrix.tier }}
           path: artifacts/test-results
 
+  # Only this job runs the official images of Kafka and Karapace.
+  quick-start:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@df4cb1c069e1874edd31b4311f1884172cec0e10 # v6.0.3
+        with:
+          path: GitOpsKafka
+          persist-credentials: false
+      - uses: actions/setup-dotnet@26b0ec14cb23fa6904739307f278c14f94c95bf1 # v5.4.0
+        with:
+          global-json-file: GitOpsKafka/global.json
+      - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
+        with:
+          install_only: true
+      - name: Serve a repository with one commit
+        run: |
+          git config --global user.name "Ada Lovelace"
+          git config --global user.email ada@example.com
+          cd "$RUNNER_TEMP"
+          git init --initial-branch main platform
+          echo "# Platform" > platform/README.md
+          git -C platform add README.md
+          git -C platform commit --message "Create the repository"
+          git clone --bare platform git/platform.git
+          # Both the runner and the pods reach the runner's address on Docker's bridge.
+          address=$(ip -4 -json address show docker0 | jq -er '.[0].addr_info[0].local')
+          git daemon --detach --listen="$address" --base-path="$PWD/git" --export-all --enable=receive-pack
+          echo "REPOSITORY=git://$address/platform.git" >> "$GITHUB_ENV"
+      - run: GitOpsKafka/tests/kind/quick-start "$REPOSITORY"
+      - if: failure()
+        run: kind export logs --name quick-start logs
+      - uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
+        if: failure()
+        with:
+          name: quick-start-logs
+          path: logs
+
   # Each image runs on its own hardware, because .NET does not support QEMU.
   image:
     runs-on: ${{ matrix.runner }}
