@@ -9,7 +9,7 @@ theme:
   name: material
   custom_dir: theme
   font: false
-  features: [content.code.copy, navigation.footer, navigation.indexes, navigation.prune, search.highlight, toc.follow]
+  features: [content.code.copy, navigation.footer, navigation.indexes, search.highlight, toc.follow]
   palette:
     - media: "(prefers-color-scheme: light)"
       scheme: default
@@ -18,11 +18,12 @@ theme:
       scheme: slate
       toggle: {icon: material/weather-sunny, name: Switch to light mode}
 extra_css: [manual.css]
+extra_javascript: [search-flags.js]
 
 plugins:
   - search:
-      # A field is found without its path. Hyphens do not separate words, so a rule id is one word.
-      separator: '[\s,:;=./()\[\]{}"]+'
+      # A field is found without its path. The theme always splits a query at hyphens, so the index must do the same.
+      separator: '[\s\-,:;=./()\[\]{}"]+'
 
 markdown_extensions:
   - toc: {permalink: true}
