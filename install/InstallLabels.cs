@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Install;
 

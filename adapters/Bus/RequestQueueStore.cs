@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 

@@ -2,7 +2,6 @@ using System.Reflection;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Worker;

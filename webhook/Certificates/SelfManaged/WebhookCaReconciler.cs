@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Security.Cryptography.X509Certificates;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;

@@ -72,7 +72,8 @@ public sealed class DeniedApplyTests
                 services.GetRequiredService<ChangeHandler>()
             );
             await handler.HandleAsync(ChangeRequests.Of(RollingRestartFixture.Cluster("good")), 1, default, default);
-            var desired = kind == KafkaCluster.KindName ? RollingRestartFixture.Cluster("kafka:better") : World.Connect();
+            var desired =
+                kind == KafkaCluster.KindName ? RollingRestartFixture.Cluster("kafka:better") : World.Connect();
             using var superseded = new CancellationTokenSource();
             board.Changed += _ => _statusMessages.Add(board.Get(desired.Key)?.Describe() ?? "");
             platform.Api.UseAdmission(review =>

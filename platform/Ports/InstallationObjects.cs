@@ -1,10 +1,10 @@
 using System.Net;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Platform.Planning;
+namespace GitOpsKafka.Platform.Ports;
 
 /// <summary>
 /// The ownership check for the objects of the installation itself, which no resource owns. A writer passes the object
