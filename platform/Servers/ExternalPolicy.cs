@@ -12,7 +12,7 @@ internal interface IExternalServer
     ExternalPolicy CreatePolicy();
 }
 
-/// <summary>The policy of a server that GitOpsKafka does not run. See decisions 0058 and 0060. Immutable.</summary>
+/// <summary>The policy of a server that GitOpsKafka does not run. See decision 0058. Immutable.</summary>
 internal sealed class ExternalPolicy : ServerPolicy
 {
     public ExternalPolicy(ManagementMode mode, bool allowDeletion)

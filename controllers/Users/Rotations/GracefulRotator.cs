@@ -10,7 +10,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Users.Rotations;
 
 /// <summary>
-/// Reconciles the users that have graceful rotation (decision 0064). A new credential reaches the Secret only after
+/// Reconciles the users that have graceful rotation (decision 0021). A new credential reaches the Secret only after
 /// every broker accepts it, and the previous one is revoked only after its grace period. Every step starts from the
 /// state in the Secret, so another worker can continue after a crash at any point. Thread-safe.
 /// </summary>

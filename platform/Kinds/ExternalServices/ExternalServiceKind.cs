@@ -9,7 +9,7 @@ using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
 
-/// <summary>What the definitions of external registries and Connect clusters share. See decision 0060.</summary>
+/// <summary>What the definitions of external registries and Connect clusters share. See decision 0058.</summary>
 public abstract class ExternalServiceKind<TService>(string plural)
     : ExternalServerKind<TService>(plural),
         IMultiTenantKind

@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
 
 /// <summary>
-/// The names in Kafka of a user with graceful rotation (decision 0064). Passwords alternate between the user's own name
+/// The names in Kafka of a user with graceful rotation (decision 0021). Passwords alternate between the user's own name
 /// and that name with the suffix <c>_alt</c>. Each rotated certificate gets a suffix that is never used again, because
 /// Kafka cannot revoke a certificate. Pure.
 /// </summary>
