@@ -12,7 +12,9 @@ public sealed class ReleaseScriptTests : IDisposable
     private static readonly string[] Scripts =
     [
         "release.sh",
+        "site.sh",
         "test.sh",
+        "tests/kind/quick-start",
         "tests/runner/shards",
         ".ci/run",
         "tests/cluster/build-release",

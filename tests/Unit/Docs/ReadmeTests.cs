@@ -82,7 +82,7 @@ public sealed partial class ReadmeTests
     private static IEnumerable<string> ProductFiles(string folder) =>
         Directory
             .GetDirectories(folder)
-            .Where(child => Path.GetFileName(child) is not ("tests" or "bin" or "obj" or ".git"))
+            .Where(child => Path.GetFileName(child) is not ("tests" or "bin" or "obj" or "artifacts" or ".git"))
             .SelectMany(ProductFiles)
             .Concat(Directory.GetFiles(folder).Where(file => SourceFile().IsMatch(file)));
 
