@@ -166,7 +166,7 @@ internal sealed class PairCluster : IAsyncDisposable
         var storage = Path.Combine(_folder.CreateFolder("image/tiered"), "plugin.jar");
         await JavaPlugin.CompileAsync(kafka, "FolderStorage.java", storage, default);
         File.Copy(
-            Path.Combine(kafka.Home, "libs", $"connect-file-{Manifests.Version}.jar"),
+            Directory.GetFiles(Path.Combine(kafka.Home, "libs"), "connect-file-*.jar").Single(),
             Path.Combine(_folder.CreateFolder("image/file"), "plugin.jar")
         );
         await _platform.Cluster.LoadPluginImageAsync(Manifests.PluginImage, _folder.File("image"), default);
