@@ -30,6 +30,7 @@ internal sealed class UserController(
     BrokerPropagation propagation,
     ReconciledSecrets reconciled,
     UserWriter users,
+    AclRevoker revoker,
     PolicyGuard guard,
     UserReader reader
 ) : DependentController(resources, cache), IRetriedController
@@ -86,6 +87,29 @@ internal sealed class UserController(
             return run.Complete(observed);
         }
 
+        try
+        {
+            var result = await WriteAsync(run, change, observed, policy, cancellationToken);
+            if (result is StepResult.Requeue)
+                await revoker.RevokeAsync(run, change, cancellationToken);
+            return result;
+        }
+        catch (KubernetesApiException rejection) when (rejection.IsRejection)
+        {
+            await revoker.RevokeAsync(run, change, cancellationToken);
+            throw;
+        }
+    }
+
+    private async Task<StepResult> WriteAsync(
+        ChangeRun run,
+        Change change,
+        ObservedState observed,
+        ServerPolicy policy,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = (KafkaUser)run.Desired.Value;
         // The ACLs of a principal that others authenticate must not wait for any Secret.
         var (access, missingAccess) =
             policy.HasOtherOwners && user.Spec.Authentication is null

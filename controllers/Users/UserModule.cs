@@ -12,6 +12,7 @@ internal static class UserModule
     public static IServiceCollection AddUserModule(this IServiceCollection services) =>
         services
             .AddKindController<UserController>()
+            .AddSingleton<AclRevoker>()
             .AddSingleton<ClientAccessReader>()
             .AddSingleton<CredentialReconciler>()
             .AddSingleton<PredecessorSecrets>()

@@ -60,6 +60,22 @@ public abstract record UserEffect : Effect
 
         public override RiskClass Risk =>
             AclRisks.CountRestrictions(Added, Removed, Added) > 0 ? RiskClass.AccessLoss : RiskClass.Safe;
+
+        /// <summary>
+        /// Returns the part that grants no new access. An ACL stays if an omitted grant may replace it, because its
+        /// clients would otherwise have neither.
+        /// </summary>
+        public AlterAcls WithoutGrants()
+        {
+            var grants = Added
+                .Where(acl => acl.Permission == AclPermission.Allow && !AclRisks.IsAllowedBy(acl, Removed))
+                .ToList();
+            var revoked = Removed.Where(acl =>
+                acl.Permission == AclPermission.Allow
+                && !grants.Exists(grant => AclRisks.Overlap(grant.Resource, acl.Resource))
+            );
+            return new AlterAcls(User, [.. Added.Except(grants)], [.. revoked]);
+        }
     }
 
     /// <summary>Names what the finalizer of a deleted KafkaUser removes from Kafka.</summary>

@@ -89,6 +89,25 @@ public sealed class PrivilegedNameTests
             Assert.Null(await ReadStalledReasonAsync());
         });
 
+    [Fact]
+    public void ACL_is_removed_although_the_renewal_is_rejected() =>
+        Users.Run(async () =>
+        {
+            const string Spec = $$"""
+                "userName": "{{Node}}", "authentication": {"type": "mtls"},
+                "acls": [{"resource": {"type": "topic", "name": "orders"}, "operations": ["Write"]}]
+                """;
+            await ProvideAsync("sibling");
+            await _fixture.ApplyAsync(World.User(Spec));
+            Assert.Single(await _fixture.NamesInKafkaAsync());
+            await ProvideAsync("child");
+
+            await Users.ApplyAsync(User(Node));
+
+            Assert.Equal("PrivilegedName", await ReadStalledReasonAsync());
+            Assert.Empty(await _fixture.NamesInKafkaAsync());
+        });
+
     private static DesiredResource User(string name, string rotation = "") =>
         World.User($$""" "userName": "{{name}}", "authentication": {"type": "mtls"{{rotation}} } """);
 
