@@ -47,12 +47,13 @@ internal sealed class JobContext : IDisposable
     /// <summary>Applies the <see cref="SyncRequest.External"/> of a request. A read-only job stays read-only.</summary>
     public void UpdateLimits(ExternalTarget? current)
     {
-        if (current is not null && Job.Kafka.External is { } rendered)
-            Kafka.External = current with { IsReadOnly = current.IsReadOnly || rendered.IsReadOnly };
+        if (current is null || Job.Kafka.External is not { } rendered)
+            return;
+        Kafka.External = current with { IsReadOnly = current.IsReadOnly || rendered.IsReadOnly };
         _limitsReceived.TrySetResult();
     }
 
-    /// <summary>Waits for the worker's first request, because a pod can restart with outdated limits.</summary>
+    /// <summary>Waits until the worker has sent the limits, because a pod can restart with outdated ones.</summary>
     public Task WaitForLimitsAsync(CancellationToken cancellationToken) =>
         Job.Kafka.External is null ? Task.CompletedTask : _limitsReceived.Task.WaitAsync(cancellationToken);
 

@@ -23,7 +23,7 @@ public sealed record SyncRequest
 
     /// <summary>
     /// What the external cluster allows now. The job of a pod is outdated while its resource is suspended or blocked.
-    /// Null for another cluster, or if it is unknown, in which case the pod keeps its limits.
+    /// Null for another cluster, or if it is unknown, in which case the pod keeps its limits or waits for them.
     /// </summary>
     public ExternalTarget? External { get; init; }
 

@@ -23,6 +23,7 @@ internal sealed class BackupProcess : IAsyncDisposable
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
     private readonly int _shard;
     private ChildProcess? _process;
+    private ExternalTarget? _external;
 
     public BackupProcess(int shard = 0)
     {
@@ -57,6 +58,7 @@ internal sealed class BackupProcess : IAsyncDisposable
     {
         if (_process is not null)
             await _process.DisposeAsync();
+        _external = job.Kafka.External;
         var jobFile = _folder.File("job.json");
         File.WriteAllText(jobFile, JsonSerializer.Serialize(job with { TokenFile = TokenFile }, ResourceJson.Options));
         string[] arguments =
@@ -82,7 +84,9 @@ internal sealed class BackupProcess : IAsyncDisposable
 
     public async Task<JobReport> SyncAsync(SyncRequest? request = null)
     {
-        var body = JsonSerializer.Serialize(request ?? new SyncRequest(), ResourceJson.Options);
+        request ??= new SyncRequest();
+        request = request with { External = request.External ?? _external };
+        var body = JsonSerializer.Serialize(request, ResourceJson.Options);
         using var response = await PostAsync(BackupJob.SyncRoute, body, Token);
         response.EnsureSuccessStatusCode();
         return (await response.Content.ReadFromJsonAsync<JobReport>(ResourceJson.Options))!;
