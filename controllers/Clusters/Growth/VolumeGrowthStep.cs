@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -25,6 +26,7 @@ internal sealed class VolumeGrowthStep(
     DiskHistory disks,
     ClusterRequestWriter requests,
     RestartRequester restarts,
+    VolumeRetainer retainer,
     OutcomeReporter reporter
 ) : IClusterStep
 {
@@ -131,6 +133,8 @@ internal sealed class VolumeGrowthStep(
         var key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, node.Name);
         if (!isOffline)
         {
+            if (await retainer.FindUnobservedLossAsync(run, node.Name, observed, cancellationToken) is { } unlabeled)
+                return unlabeled;
             await reporter.ReportProgressAsync(
                 run.Request,
                 live,

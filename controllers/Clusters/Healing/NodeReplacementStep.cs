@@ -97,14 +97,9 @@ internal sealed class NodeReplacementStep(
             where key.Type == ResourceType.PersistentVolumeClaims && observed.Find(key) is null
             where key.Name.EndsWith($"-{node.Name}", StringComparison.Ordinal)
             select key;
-        foreach (var claim in claims)
-        {
-            if (await kubernetes.GetAsync(claim, cancellationToken) is not null)
-                return $"PVC {claim.Name} to have the label {MetadataKeys.Cluster}={live.Key.Name}, "
-                    + "which allows its deletion";
-        }
-
-        return null;
+        return await volumes.ReadPvcsAsync([.. claims], cancellationToken) is [var pvc, ..]
+            ? $"PVC {pvc.Key.Name} to have the label {MetadataKeys.Cluster}={live.Key.Name}, which allows its deletion"
+            : null;
     }
 
     /// <summary>A broker keeps running after its PVCs are deleted, and may since have become the last replica.</summary>

@@ -15,6 +15,7 @@ internal sealed class RemountStep(
     IKubernetesApi kubernetes,
     ClusterReader reader,
     FailureObserver observer,
+    VolumeRetainer volumes,
     ClusterRequestWriter requests,
     OutcomeReporter reporter
 ) : IClusterStep
@@ -41,6 +42,9 @@ internal sealed class RemountStep(
         }
         else if (await IsStillDueAsync(live, snapshot.Observed, effect, cancellationToken))
         {
+            var obstacle = await volumes.FindUnobservedLossAsync(run, effect.Pod, snapshot.Observed, cancellationToken);
+            if (obstacle is not null)
+                return new ClusterStepResult.Wait(obstacle);
             await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
             await kubernetes.DeleteAsync(key, effect.PodUid, cancellationToken);
         }

@@ -29,12 +29,49 @@ internal sealed class VolumeRetainer(IKubernetesApi kubernetes, FailureObserver 
         if (observed.Find(run.Desired.Manifest.Key) is not { } live || !ReadableClusters.Contains(live))
             return null;
         var nodes = NodeObjects.Of(ReadableClusters.Read(live), observed);
-        foreach (var node in nodes.Where(node => node.HoldsDeletedPvc && pods.Contains(node.Name)))
+        foreach (var node in nodes.Where(node => pods.Contains(node.Name)))
         {
-            if (await PrepareAsync(run, node, cancellationToken) is { } obstacle)
+            if (await FindUnobservedLossAsync(run, node.Name, observed, cancellationToken) is { } unlabeled)
+                return new ClusterStepResult.Wait(unlabeled);
+            if (node.HoldsDeletedPvc && await PrepareAsync(run, node, cancellationToken) is { } obstacle)
                 return new ClusterStepResult.Wait($"{obstacle}, before {node.Name} restarts and loses its deleted PVC");
         }
         return null;
+    }
+
+    /// <summary>
+    /// Finds a deleted PVC among the <see cref="RestoredClaims"/> of a pod. The safety checks observe only the PVCs
+    /// with the cluster label, so they assume that the node returns with that volume.
+    /// </summary>
+    /// <returns>What the deletion of the pod must wait for, or null.</returns>
+    public async Task<string?> FindUnobservedLossAsync(
+        ClusterRun run,
+        string podName,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = run.Desired.Key;
+        var pod = observed.Find(new ObjectKey(ResourceType.Pods, cluster.Namespace, podName));
+        if (pod is not { IsTerminating: false } || pod.At("spec", "nodeName") is null)
+            return null;
+        var claims = StatefulSetMembers
+            .ClaimsOf(pod)
+            .Where(key => key.Name.EndsWith($"-{podName}", StringComparison.Ordinal) && observed.Find(key) is null);
+        var deleted = (await ReadPvcsAsync([.. claims], cancellationToken)).Find(pvc => pvc.IsTerminating);
+        return deleted is null
+            ? null
+            : $"the deleted PVC {deleted.Key.Name} to have the label {MetadataKeys.Cluster}={cluster.Name}, "
+                + $"so that the worker can check whether {podName} may lose it";
+    }
+
+    /// <summary>Returns those PVCs of one namespace that exist. The worker may list PVCs, but not get them.</summary>
+    public async Task<List<KubeObject>> ReadPvcsAsync(List<ObjectKey> keys, CancellationToken cancellationToken)
+    {
+        if (keys is not [var first, ..])
+            return [];
+        var all = await kubernetes.ListAsync(first.Type, first.Namespace, null, cancellationToken);
+        return [.. all.Items.IntersectBy(keys, pvc => pvc.Key)];
     }
 
     /// <returns>What the deletion must wait for, or null.</returns>

@@ -13,6 +13,7 @@ public sealed class DeletedPvcTests
     private const string Storage = "storage: {volumes: [{id: 0, size: 10Gi}]}";
     private const string Spec = $"controllers: {{replicas: 1, {Storage}}}, brokers: {{replicas: 4, {Storage}}}";
     private const string Restarting = $"{Spec}, image: 'example.com/kafka:4.3.1'";
+    private const string LabelWait = "PVC data-0-orders-brokers-1 to have the label";
 
     [Theory]
     [InlineData(true, false)]
@@ -58,6 +59,37 @@ public sealed class DeletedPvcTests
         });
 
     [Fact]
+    public void Restart_waits_for_the_label_of_a_deleted_PVC() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            var pod = cluster.Pod("brokers-1")!;
+            await cluster.CreateTopicAsync("single", partitions: 4, replicas: 1);
+            await LabelPvcAsync(cluster, pod, value: null);
+            await DeletePvcAsync(cluster, pod);
+
+            await cluster.PushAsync(Restarting);
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains(LabelWait));
+            await LabelPvcAsync(cluster, pod, "orders");
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("another in-sync replica of single-"));
+
+            Assert.Equal(pod.Uid, cluster.Pod("brokers-1")?.Uid);
+        });
+
+    [Fact]
+    public void Replacement_waits_for_the_label_of_a_PVC() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            var pod = cluster.Pod("brokers-1")!;
+            var pvc = cluster.Find(ResourceType.PersistentVolumeClaims, $"data-0-{pod.Key.Name}")!;
+            await LabelPvcAsync(cluster, pod, value: null);
+
+            await cluster.AnnotateAsync("gitopskafka.io/replace", "1");
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains(LabelWait));
+            Assert.Equal(pod.Uid, cluster.Pod("brokers-1")?.Uid);
+
+            await LabelPvcAsync(cluster, pod, "orders");
+            await cluster.WaitUntilAsync(() => cluster.Find(pvc.Key.Type, pvc.Key.Name)?.Uid != pvc.Uid);
+        });
+
+    [Fact]
     public void Only_controller_is_not_restarted() => OperatedCluster.Run(Spec, async cluster =>
         {
             var pod = cluster.Pod("controllers-0")!;
@@ -95,6 +127,13 @@ public sealed class DeletedPvcTests
     {
         var volume = Assert.Single(cluster.Kubernetes.Store.List(ResourceType.PersistentVolumes, null).Items);
         Assert.Equal("Retain", volume.At("spec")?.Text("persistentVolumeReclaimPolicy"));
+    }
+
+    private static async Task LabelPvcAsync(OperatedCluster cluster, KubeObject pod, string? value)
+    {
+        var key = new ObjectKey(ResourceType.PersistentVolumeClaims, pod.Key.Namespace, $"data-0-{pod.Key.Name}");
+        var metadata = new JsonObject { ["labels"] = new JsonObject { [MetadataKeys.Cluster] = value } };
+        await cluster.Kubernetes.PatchAsync(key, new() { ["metadata"] = metadata }, "kubectl", default);
     }
 
     private static async Task<KubeObject> DeletePvcAsync(OperatedCluster cluster, KubeObject pod)
