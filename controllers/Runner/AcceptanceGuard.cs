@@ -97,7 +97,7 @@ internal sealed class AcceptanceGuard(
                 await kubernetes.GetAsync(known.Key, cancellationToken) is { ObservedGeneration: > 0 } live
                 && acceptances.Of(live) != Acceptance.Of(live)
             )
-                await status.WriteAcceptanceAsync(live, resourceVersion: null, cancellationToken);
+                await status.WriteAcceptanceAsync(live, cancellationToken);
         }
         catch (KubernetesApiException failure) when (failure.IsRejection || failure.Status == HttpStatusCode.NotFound)
         {

@@ -27,7 +27,7 @@ internal sealed class AcceptanceLoop(StatusWriter status) : ControlLoop
     {
         try
         {
-            await status.WriteAcceptanceAsync(item.Live, item.Live.ResourceVersion, cancellationToken);
+            await status.WriteAcceptanceOrConflictAsync(item.Live, cancellationToken);
             return LoopResult.Done;
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict || outdated.Status == HttpStatusCode.NotFound)

@@ -61,8 +61,17 @@ internal sealed class StatusWriter(
     }
 
     /// <returns>False if the live status was already equal.</returns>
-    public async Task<bool> WriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken) =>
-        !ReferenceEquals(await WriteIfChangedAsync(live, status, isConditional: false, cancellationToken), live);
+    public async Task<bool> WriteAsync<T>(KubeObject live, T status, CancellationToken cancellationToken)
+    {
+        var written = acceptances is null
+            ? await WriteIfChangedAsync(live, status, isConditional: false, cancellationToken)
+            : await KeepAcceptanceAsync(
+                live,
+                current => WriteIfChangedAsync(current, status, isConditional: true, cancellationToken),
+                cancellationToken
+            );
+        return !ReferenceEquals(written, live);
+    }
 
     /// <summary>Writes a status on the condition that the resource has not changed.</summary>
     /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
@@ -131,11 +140,46 @@ internal sealed class StatusWriter(
     }
 
     /// <summary>Writes only the record of the accepted version.</summary>
-    /// <param name="resourceVersion">The precondition; null for none.</param>
-    public Task WriteAcceptanceAsync(KubeObject live, string? resourceVersion, CancellationToken cancellationToken)
+    public Task WriteAcceptanceAsync(KubeObject live, CancellationToken cancellationToken) =>
+        KeepAcceptanceAsync(
+            live,
+            current => WriteAcceptanceOrConflictAsync(current, cancellationToken),
+            cancellationToken
+        );
+
+    /// <summary>Like <see cref="WriteAcceptanceAsync"/>, but only if the resource has not changed.</summary>
+    /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
+    public Task<KubeObject> WriteAcceptanceOrConflictAsync(KubeObject live, CancellationToken cancellationToken)
     {
         var json = acceptances!.AddTo(JsonElement.Parse("{}"), live);
-        return ApplyAsync(live, json, MetadataKeys.AcceptanceManager, resourceVersion, cancellationToken);
+        return ApplyAsync(live, json, MetadataKeys.AcceptanceManager, live.ResourceVersion, cancellationToken);
+    }
+
+    /// <summary>
+    /// Repeats a conditional write with the current resource, because another worker may have accepted a newer version.
+    /// The older record would exempt its manifest from the checks, and would no longer excuse existing violations.
+    /// </summary>
+    /// <returns>The result of the write, or the given resource if it was deleted.</returns>
+    private async Task<KubeObject> KeepAcceptanceAsync(
+        KubeObject live,
+        Func<KubeObject, Task<KubeObject>> write,
+        CancellationToken cancellationToken
+    )
+    {
+        var current = live;
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await write(current);
+            }
+            catch (KubernetesApiException outdated) when (outdated.IsConflict && attempt < MaxAttempts)
+            {
+                if (await kubernetes.GetAsync(live.Key, cancellationToken) is not { } found || found.Uid != live.Uid)
+                    return live;
+                current = found;
+            }
+        }
     }
 
     /// <returns>The updated resource, or the given one if its status was already equal.</returns>
