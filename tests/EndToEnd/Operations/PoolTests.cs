@@ -55,7 +55,7 @@ public sealed class PoolTests(OperationsPlatform platform, ITestOutputHelper out
     /// <summary>Empties the default pool, and replaces the named one with three new brokers.</summary>
     private static string ReplacePools(string manifests) =>
         manifests
-            .Replace("replicas: 2", "replicas: 0")
+            .Replace("  brokers:\n    replicas: 2", "  brokers:\n    replicas: 0")
             .Replace("name: extra", "name: fast")
             .Replace("firstId: 50\n    replicas: 1", "firstId: 100\n    replicas: 3");
 
