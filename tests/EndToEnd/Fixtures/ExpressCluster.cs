@@ -32,6 +32,7 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
 
     private VerifyingLoad? _load;
     private V1Secret? _credentials;
+    private bool _hasNamespace;
 
     /// <summary>Whether the cluster has the manifests of <see cref="ExpressManifests.Production"/>.</summary>
     public bool IsProduction { get; init; }
@@ -69,6 +70,7 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
         }
 
         await platform.Namespaces.CreateAsync(Namespace);
+        _hasNamespace = true;
         await PushAsync(version, brokers: brokers);
         await platform.WaitForConditionAsync(Resource, "True", TimeSpan.FromMinutes(5), Namespace);
         await platform.WaitForConditionAsync("kafkatopic/parcels", "True", TimeSpan.FromMinutes(5), Namespace);
@@ -177,6 +179,13 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
             async () => (await Pods.GetUidsAsync()).Count == 0,
             "the pods of express to be deleted",
             TimeSpan.FromMinutes(4)
+        );
+        if (!_hasNamespace)
+            return;
+        // The next scenario must not find the PVCs that outlast a cluster, such as ZooKeeper's after a migration.
+        await platform.Cluster.Kubectl.GetAsync(
+            CancellationToken.None,
+            ["delete", "pvc", "--all", $"--namespace={Namespace}", "--ignore-not-found", "--timeout=2m"]
         );
     }
 
