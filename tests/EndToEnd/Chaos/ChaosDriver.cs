@@ -23,6 +23,9 @@ internal sealed class ChaosDriver(
     /// <summary>The worker removes a leftover throttle after two checks that are 5 minutes apart.</summary>
     private static readonly TimeSpan ConvergenceLimit = TimeSpan.FromMinutes(12);
 
+    /// <summary>With internal TLS, each of the three phases of a CA rotation waits 3 minutes and restarts nodes.</summary>
+    private static readonly TimeSpan CaRotationTime = TimeSpan.FromMinutes(15);
+
     /// <summary>Exceeds the time for which all nodes are up between two steps of a rolling restart.</summary>
     private static readonly TimeSpan RestartPause = TimeSpan.FromSeconds(5);
 
@@ -70,7 +73,7 @@ internal sealed class ChaosDriver(
                     .. await installation.FindOtherVolumesAsync(Commits[^1].Platform.BrokerVolume),
                     .. await check.FindDifferencesAsync(),
                 ],
-            ConvergenceLimit
+            Commits[^1].Platform.CaRotations > 0 ? ConvergenceLimit + CaRotationTime : ConvergenceLimit
         );
         if (differences.Count == 0)
             ConvergenceTime = Stopwatch.GetElapsedTime(ended);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Load;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Observation;
@@ -19,6 +20,12 @@ internal sealed class ConvergenceCheck(
 )
 {
     private static readonly TimeSpan MaxSampleAge = TimeSpan.FromSeconds(15);
+
+    /// <summary>
+    /// A certificate is backdated by 5 minutes. The worker requests the restart of its controller in the first check
+    /// that is 3 minutes after the issue, and only then does a plan show that restart.
+    /// </summary>
+    private static readonly TimeSpan CertificateAgeAtRestart = TimeSpan.FromMinutes(5 + 3 + 1);
 
     /// <summary>
     /// Returns what has not converged, or an empty list. The commands run only after everything else has converged,
@@ -124,9 +131,18 @@ internal sealed class ConvergenceCheck(
         if (!key.Annotations().Values.Contains($"cluster:{desired.CaRotations}") || key.Data.ContainsKey("next.crt"))
             return ["the last CA does not issue certificates yet"];
         var trusted = ClientCredentials.Of(await ReadAsync(DesiredPlatform.User)).CaBundle;
-        return trusted.Trim() == Encoding.UTF8.GetString(key.Data["ca.crt"]).Trim()
-            ? []
-            : ["the user does not trust exactly the last CA"];
+        var last = Encoding.UTF8.GetString(key.Data["ca.crt"]).Trim();
+        if (trusted.Trim() != last)
+            return ["the user does not trust exactly the last CA"];
+
+        var voters = $"{DesiredPlatform.Cluster}-{(desired.HasDedicatedControllers ? "controllers" : "brokers")}";
+        var files = (await ReadAsync($"{voters}-certs")).Data;
+        if (Encoding.UTF8.GetString(files["cluster-ca.crt"]).Trim() != last)
+            return ["the controllers do not trust exactly the last CA"];
+        using var certificate = X509Certificate2.CreateFromPem(Encoding.UTF8.GetString(files[$"{voters}-0.crt"]));
+        return DateTime.UtcNow - certificate.NotBefore.ToUniversalTime() < CertificateAgeAtRestart
+            ? ["the controllers may still have to restart for their last certificates"]
+            : [];
 
         Task<V1Secret> ReadAsync(string name) =>
             cluster.Kubernetes.CoreV1.ReadNamespacedSecretAsync(name, DesiredPlatform.Namespace);
