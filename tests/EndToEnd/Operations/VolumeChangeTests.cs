@@ -42,7 +42,8 @@ public sealed class VolumeChangeTests(OperationsPlatform platform, ITestOutputHe
                     await BulkRecords.AssertAllPresentAsync(scenario.Express.Client, topic, partitions: 1, count: 5);
 
                 await scenario.PushAsync(manifests => LocalDiskScenario.ReplaceForBrokers(manifests, New, Third));
-                await WaitForCopyAsync(scenario, $"data-2-{ExpressManifests.PoolBroker}", "letters-*");
+                // The pools move in turn, so only a revert during the first one finds all old volumes still in use.
+                await WaitForCopyAsync(scenario, "data-2-express-brokers-1", "letters-*");
                 var reverted = (await scenario.ListPvcsAsync()).FindAll(pvc => pvc.Spec.StorageClassName == "local");
                 await scenario.PushAsync(manifests => manifests.Replace(Third, New));
                 await scenario.WaitUntilReadyAsync("the revert");
