@@ -19,6 +19,7 @@ public sealed class LaptopTests(ITestOutputHelper output)
             await laptop.StartRunAsync();
             await laptop.WaitForReadyAsync("kafkatopic/orders.v1");
             await laptop.WaitForReadyAsync("kafkacluster/orders");
+            await laptop.WaitForReadyAsync("kafkauser/checkout");
 
             var routes = await laptop.ExecuteAsync("cat", "/proc/self/net/route");
             Assert.Single(routes.Output.Split('\n', StringSplitOptions.RemoveEmptyEntries));
