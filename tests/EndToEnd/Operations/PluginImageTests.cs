@@ -150,7 +150,7 @@ public sealed class PluginImageTests(OperationsPlatform platform, ITestOutputHel
         return JsonElement.Parse(run.EnsureSuccess().Output).GetProperty("records").GetInt32();
     }
 
-    /// <summary>At least four of the 18 replicas move, and each has 10 MB with its remote segments.</summary>
+    /// <summary>The new broker takes three of the six replicas in its rack. Each has 10 MB with its remote segments.</summary>
     private async Task AssertPlanCountsLocalBytesAsync(LocalDiskScenario scenario)
     {
         var plan = await platform.PlanAsync(
