@@ -7,6 +7,7 @@ using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Connectors;
 using GitOpsKafka.Cli.Create;
 using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Docs;
 using GitOpsKafka.Cli.Import;
 using GitOpsKafka.Cli.Init;
 using GitOpsKafka.Cli.Install;
@@ -46,6 +47,7 @@ internal static class RootCommandFactory
             "Inspect",
             GetCommand.Create(services),
             StatusCommand.Create(services),
+            ReasonsCommand.Create(services),
             ReportCommand.Create(services),
             AuditCommand.Create(services),
             OffsetsCommand.Create(services),
@@ -74,6 +76,7 @@ internal static class RootCommandFactory
             GenerateCommand.Create(services),
             CompletionCommand.Create(services),
             VersionCommand.Create(services),
+            DocsCommand.Create(services),
             HelpCommand.Create(services)
         );
 

@@ -131,6 +131,8 @@ public sealed class KubectlConventionTests : IDisposable
     [Theory]
     [InlineData("di", "diff")]
     [InlineData("--con", "--context")]
+    [InlineData("reasons NameT", "NameTaken")]
+    [InlineData("docs trouble", "troubleshooting.md")]
     [InlineData("help au", "audit")]
     [InlineData("help audit ", "list")]
     [InlineData("-n streaming get top", "topics")]

@@ -31,6 +31,7 @@ public sealed class KubectlPluginTests : IDisposable
     [InlineData("--help", "\n  kubectl gitopskafka COMMAND [options]\n")]
     [InlineData("--help", "Run 'kubectl gitopskafka COMMAND --help'")]
     [InlineData("help help", "\n  kubectl gitopskafka help audit list\n")]
+    [InlineData("reasons RulesBroken", "Details: kubectl gitopskafka docs reference/rules.md\n")]
     [InlineData("audit list --colour", "See 'kubectl gitopskafka audit list --help' for usage.")]
     public async Task Help_and_usage_errors_show_the_plugin_name(string arguments, string expected)
     {

@@ -1,0 +1,78 @@
+using System.CommandLine;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.CrdSchemas;
+
+namespace GitOpsKafka.Cli.Docs;
+
+/// <summary><c>gitopskafka docs</c> prints the pages that messages refer to, for users without a checkout.</summary>
+internal static class DocsCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # Print the table of contents
+        gitopskafka docs
+
+        # Print a page
+        gitopskafka docs troubleshooting
+
+        # Print the section that a message refers to
+        gitopskafka docs docs/guides/node-maintenance.md#controller-recovery
+        """,
+        """
+        0  Success
+        1  The page or the section was not found
+        2  Invalid usage
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var page = new Argument<string?>("PAGE")
+        {
+            Description = "The path or name of a page. To print one section, append # and its anchor.",
+            HelpName = "PAGE",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        page.CompletionSources.Add(_ => EmbeddedManual.Pages.AsEnumerable());
+        var command = new DocumentedCommand("docs", "Print a page or a section of the manual.", Help) { page };
+        command.SetAction(parsed => Run(services, parsed.GetValue(page) ?? "README.md"));
+        return command;
+    }
+
+    private static int Run(CliServices services, string link)
+    {
+        // A path that is copied from a message may include the period that ends the sentence.
+        var parts = link.TrimEnd('.').Split('#', 2);
+        if (EmbeddedManual.Find(parts[0]) is not { } page)
+        {
+            var names = EmbeddedManual.Pages.Select(path => Path.GetFileNameWithoutExtension(path));
+            var remedy = WordSuggestion.FindClosest(Path.GetFileNameWithoutExtension(parts[0]), names) is { } closest
+                ? $"did you mean {closest}?"
+                : $"run '{services.ProgramName} docs' for the table of contents";
+            services.Console.NoteError($"page {link} not found; {remedy}");
+            return ExitCode.Findings;
+        }
+
+        if (parts is [_, { Length: > 0 } anchor])
+            return PrintSection(services.Console, page, anchor);
+        services.Console.WriteData(EmbeddedManual.Read(page));
+        return ExitCode.Success;
+    }
+
+    private static int PrintSection(CliConsole console, string page, string anchor)
+    {
+        var sections = PageSection.AllOf(EmbeddedManual.Read(page)).ToList();
+        var found = sections.Find(section => section.Anchor.Equals(anchor, StringComparison.OrdinalIgnoreCase));
+        if (found is null)
+        {
+            var remedy = WordSuggestion.FindClosest(anchor, sections.Select(section => section.Anchor)) is { } closest
+                ? $"did you mean {closest}?"
+                : "omit the section to print the whole page";
+            console.NoteError($"section {anchor} not found in {page}; {remedy}");
+            return ExitCode.Findings;
+        }
+
+        console.WriteData(found.Text);
+        return ExitCode.Success;
+    }
+}

@@ -1,0 +1,90 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.CrdSchemas;
+
+namespace GitOpsKafka.Cli.Docs;
+
+/// <summary><c>gitopskafka reasons</c> explains the reasons of conditions and events.</summary>
+internal static class ReasonsCommand
+{
+    private static readonly HelpSections Help = new(
+        """
+        # List all reasons
+        gitopskafka reasons
+
+        # Show the meaning and the remedy of a reason
+        gitopskafka reasons NameTaken
+        """,
+        """
+        0  Success
+        1  The reason was not found
+        2  Invalid usage
+        """
+    );
+
+    public static Command Create(CliServices services)
+    {
+        var name = new Argument<string?>("NAME")
+        {
+            Description = "The reason of a condition or an event, such as NameTaken.",
+            HelpName = "NAME",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        name.CompletionSources.Add(_ => Names());
+        var output = CommonOptions.Output("table", "json", "yaml");
+        var command = new DocumentedCommand(
+            "reasons",
+            "List the status and event reasons, or explain one reason.",
+            Help
+        )
+        {
+            name,
+            output,
+        };
+        command.SetAction(parsed => Run(services, parsed.GetValue(name), parsed.GetRequiredValue(output)));
+        return command;
+    }
+
+    private static IEnumerable<string> Names() =>
+        ReasonCatalog.Load().Select(reason => reason.Name).Distinct(StringComparer.Ordinal);
+
+    private static int Run(CliServices services, string? name, string format)
+    {
+        var console = services.Console;
+        var reasons = ReasonCatalog
+            .Load()
+            .Where(reason => name is null || reason.Name.Equals(name, StringComparison.OrdinalIgnoreCase))
+            .OrderBy(reason => reason.Name, StringComparer.OrdinalIgnoreCase)
+            .ToList();
+        if (name is not null && reasons.Count == 0)
+        {
+            var remedy = WordSuggestion.FindClosest(name, Names()) is { } closest
+                ? $"did you mean {closest}?"
+                : $"run '{services.ProgramName} reasons' to list the reasons";
+            console.NoteError($"reason {name} not found; {remedy}");
+            return ExitCode.Findings;
+        }
+
+        if (format != "table")
+            console.WriteData(DocumentSerializer.Serialize(format, reasons));
+        else if (name is null)
+            console.Write(new TextTable("Name", "Category", "Meaning").Lines([.. reasons.Select(Row)]));
+        else
+            console.Write(reasons.SelectMany(reason => Explain(reason, services.ProgramName)));
+        return ExitCode.Success;
+    }
+
+    private static ImmutableArray<StyledText> Row(ReasonEntry reason) => [reason.Name, reason.Category, reason.Meaning];
+
+    private static IEnumerable<StyledLine> Explain(ReasonEntry reason, string programName)
+    {
+        var condition = reason.Condition is null ? "" : $" ({reason.Condition})";
+        yield return StyledLine.Of((reason.Name, Tone.Strong), ($"  {reason.Category}{condition}", Tone.Plain));
+        yield return StyledLine.Plain($"  {reason.Meaning}");
+        if (reason.Remedy is not null)
+            yield return StyledLine.Plain($"  Remedy: {reason.Remedy}");
+        foreach (var link in reason.Links)
+            yield return StyledLine.Plain($"  Details: {programName} docs {link}");
+    }
+}
