@@ -37,9 +37,13 @@ internal sealed partial record IgnoredFile(
     [GeneratedRegex("""\bname(Prefix|Suffix)["']?\s*:\s*["']?(?<affix>[\w.-]*)""", RegexOptions.ExplicitCapture)]
     private static partial Regex RenamingField { get; }
 
-    /// <summary>Matches a Git LFS pointer, Ansible Vault, an armored message and binary content.</summary>
+    /// <summary>
+    /// Matches a Git LFS pointer, Ansible Vault, an armored message, binary content, and Base64 or a similar encoding
+    /// that is longer than a checksum.
+    /// </summary>
     [GeneratedRegex(
-        @"\A(version https://git-lfs\.|\$ANSIBLE_VAULT|-----BEGIN (PGP MESSAGE|AGE)|GITCRYPT)|[\x01-\x08\x0E-\x1A]",
+        @"\A(version https://git-lfs\.|\$ANSIBLE_VAULT|-----BEGIN (PGP MESSAGE|AGE|PKCS7|CMS)|GITCRYPT)"
+            + @"|\A(?=\S{40})[\w+/=.:\r\n-]{140,}\z|[\x01-\x08\x0E-\x1A]",
         RegexOptions.ExplicitCapture
     )]
     private static partial Regex OpaqueContent { get; }

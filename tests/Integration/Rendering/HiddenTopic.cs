@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using GitOpsKafka.TestCluster;
 
@@ -58,6 +59,12 @@ internal sealed record HiddenTopic(string Name, string Message, params string[] 
         new("sops-in-chart", "SOPS", "Chart.yaml", Chart, "topic.yaml", Encrypt(Topic)),
         new("vault", "encrypted", "topic.yaml", "$ANSIBLE_VAULT;1.1;AES256\n6231336539\n"),
         new("gpg", "encrypted", "topic.yaml.asc", "-----BEGIN PGP MESSAGE-----\n"),
+        new(
+            "base64",
+            "encrypted",
+            "topic.yaml.aes",
+            Convert.ToBase64String(Encoding.UTF8.GetBytes(Topic), Base64FormattingOptions.InsertLineBreaks)
+        ),
         new("archive", "binary", "topics.zip", "PK\u0003\u0004"),
         new("json-lfs", "Git LFS", "topic.json", Pointer),
         new("json-git-crypt", "binary", "topic.json", GitCrypt),
