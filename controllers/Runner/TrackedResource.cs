@@ -37,6 +37,9 @@ internal sealed class TrackedResource(ObjectKey key)
     /// </summary>
     public Outcome.Superseded? FindNewerCommit(PlatformEvent.ChangeRequested request)
     {
+        // A resource that has left Git keeps the sequence number of its last commit.
+        if (request.Cause.IsHandApplied && Live?.Label(MetadataKeys.Source) is null)
+            return null;
         var commit = request.Cause.Commit;
         var isSameSource = (Live?.Label(MetadataKeys.Source) ?? commit.SourceLabel) == commit.SourceLabel;
         if (!isSameSource || !long.TryParse(Live?.Annotation(MetadataKeys.Sequence), out var sequence))

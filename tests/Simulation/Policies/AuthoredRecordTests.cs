@@ -131,6 +131,19 @@ public sealed class AuthoredRecordTests
             }
         });
 
+    [Fact]
+    public void Sequence_of_a_former_source_does_not_outrank_an_edit() => RunWithoutWebhook("", async platform =>
+        {
+            var topic = TopicOf("carts", 1);
+            await ApplyAsync(platform, topic);
+
+            topic["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.Sequence] = "99" };
+            topic["spec"]!["config"]!["max.message.bytes"] = "2000000";
+            await ApplyAsync(platform, topic);
+
+            Assert.Equal("2000000", platform.Kafka.Topics.Find("carts")!.Config.GetValueOrDefault("max.message.bytes"));
+        });
+
     private static async Task RemoveAcceptanceAsync(GroupPlatform platform, ObjectKey key)
     {
         var api = platform.Platform.Environment.Kubernetes;
