@@ -9,7 +9,8 @@ namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
 /// Implements GEN-147: a user cannot write the metadata that records what a worker has done, which the planner and the
-/// rules rely on. A user can remove it, as <c>kubectl replace</c> does, because the resource then counts as new. Pure.
+/// rules rely on. A user can remove the annotations, as <c>kubectl replace</c> does, because the resource then counts
+/// as new. Pure.
 /// </summary>
 internal static class WorkerMetadata
 {
@@ -27,6 +28,7 @@ internal static class WorkerMetadata
             :
             [
                 .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
+                .. FindRemovedSource(request),
                 .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
                 .. FindManagers(request)
                     .Select(manager =>
@@ -63,6 +65,19 @@ internal static class WorkerMetadata
                 }
                 : new JsonObject { ["op"] = "remove", ["path"] = path },
         ];
+    }
+
+    /// <summary>Without its label, a resource would survive the commit that removes it.</summary>
+    private static IEnumerable<Violation> FindRemovedSource(ReviewRequest request)
+    {
+        if (
+            TextAt(request.OldObject, "metadata", "labels", MetadataKeys.Source) is not null
+            && TextAt(request.Object, "metadata", "labels", MetadataKeys.Source) is null
+        )
+            yield return Deny(
+                FieldPath.Metadata.Field("labels").Key(MetadataKeys.Source),
+                "only an administrator may take a resource out of Git; keep the label"
+            );
     }
 
     private static IEnumerable<string> FindAnnotations(ReviewRequest request, ResourceKind kind) =>

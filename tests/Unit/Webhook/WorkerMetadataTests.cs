@@ -35,6 +35,19 @@ public sealed class WorkerMetadataTests
     }
 
     [Theory]
+    [InlineData("shop", false)]
+    [InlineData("system:masters", true)]
+    public void Only_an_administrator_can_remove_the_source_label(string group, bool isAllowed)
+    {
+        var labeled = JsonNode.Parse(Reviews.Orders)!;
+        labeled["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = "platform" };
+        var review = JsonNode.Parse(Reviews.Update(labeled.ToJsonString(), Reviews.Orders, "KafkaTopic"))!;
+        review["request"]!["userInfo"]!["groups"] = new JsonArray(group);
+
+        Assert.Equal(isAllowed, Reviews.Submit(review.ToJsonString()).IsAllowed());
+    }
+
+    [Theory]
     [InlineData(null, "shop", """[{"op":"remove","path":"PATH"}]""")]
     [InlineData("newer", "shop", """[{"op":"replace","path":"PATH","value":"newer"}]""")]
     [InlineData("exported", "shop", null)]
