@@ -39,15 +39,20 @@ public sealed record ResourceState(string Name, StatusLevel Level, string Reason
     /// Returns the state of a terminating resource. A cluster reports the progress of its deletion. Conditions from
     /// before the deletion are ignored.
     /// </summary>
-    private static ResourceState OfTerminating(KubeObject live) =>
-        live.FindCondition("Ready") is { } ready && ready.Reason is "Deleting" or "DeletionProtected"
-            ? new ResourceState(
-                "terminating",
-                live.IsConditionTrue("Stalled") ? StatusLevel.Error : StatusLevel.Warning,
-                ready.Reason,
-                ready.Message
-            )
+    private static ResourceState OfTerminating(KubeObject live)
+    {
+        if (live.FindCondition("Ready") is { Reason: "Deleting" or "DeletionProtected" } ready)
+        {
+            var level = live.IsConditionTrue("Stalled") ? StatusLevel.Error : StatusLevel.Warning;
+            return new ResourceState("terminating", level, ready.Reason, ready.Message);
+        }
+
+        return
+            ReportedBlock.Of(live) is { Reason: { Code: not TerminatingResources.Code } reason } block
+            && block.Since >= live.At("metadata", "deletionTimestamp")?.GetDateTimeOffset()
+            ? new ResourceState("terminating", LevelOfBlock(reason.Code), reason.Code, reason.Explanation)
             : new ResourceState("terminating", StatusLevel.Warning, "Deleting", "");
+    }
 
     private static (string Name, StatusLevel Level) Classify(KubeObject live, LiveCondition ready)
     {
