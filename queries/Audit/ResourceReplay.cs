@@ -23,6 +23,8 @@ internal sealed class ResourceReplay(ResourceKey key, DateTimeOffset at)
 
     private ChangeOperation? _firstOperation;
     private PastResource? _state;
+    private PastResource? _lastApplied;
+    private string? _awaitedDeletion;
     private DateTimeOffset _lastSuccess;
     private bool _isManagedByGit;
     private (string ChangeId, DateTimeOffset Time)? _lastStart;
@@ -64,6 +66,9 @@ internal sealed class ResourceReplay(ResourceKey key, DateTimeOffset at)
     public PastResource Complete(PastState log)
     {
         var state = _state ?? new PastResource(key, IsKnownToBeAbsent(log) ? Existence.Absent : Existence.Unknown);
+        // After an admitted deletion, a finalizer keeps the resource until a worker has deleted its object.
+        if (_awaitedDeletion is not null && _pending.ContainsKey(_awaitedDeletion))
+            state = _lastApplied ?? state;
         if (state.Manifest is { } manifest)
             state = state with { Manifest = Redaction.OfManifest(manifest) };
         if (_earlyOutcomes.Values.Any(time => time > _lastSuccess))
@@ -83,6 +88,8 @@ internal sealed class ResourceReplay(ResourceKey key, DateTimeOffset at)
             return;
         if (time <= at)
             _succeeded.Remove(request.ChangeId);
+        if (time <= at && request is { Operation: ChangeOperation.Delete, Cause.IsHandApplied: true })
+            _awaitedDeletion = request.ChangeId;
         _pending[request.ChangeId] = request;
         if (_earlyOutcomes.Remove(request.ChangeId, out var outcomeTime))
             AddSuccess(request.ChangeId, outcomeTime);
@@ -100,8 +107,9 @@ internal sealed class ResourceReplay(ResourceKey key, DateTimeOffset at)
 
         _succeeded.Add(changeId);
         _lastSuccess = time;
+        _awaitedDeletion = null;
         if (!KeepsState(request))
-            _state = StateAfter(request, time);
+            _state = _lastApplied = StateAfter(request, time);
         _isManagedByGit = !request.Cause.IsHandApplied;
     }
 

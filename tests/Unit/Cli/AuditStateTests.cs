@@ -104,6 +104,19 @@ public sealed class AuditStateTests : IDisposable
         Assert.Equal("eve", (string?)deleted["author"]);
     }
 
+    [Fact]
+    public async Task Resource_exists_until_its_finalizer_has_finished()
+    {
+        var kubectl = new CauseData("kubectl", SampleEvents.Commit, ["kubectl-apply"]) { IsHandApplied = true };
+        Change(40, Request("one", Payments, ChangeOperation.Update, partitions: 1, kubectl));
+        Publish(50, new PlatformEvent.AdmissionReviewed("u1", true, Payments, "DELETE", "eve", [], false, []));
+        Publish(50, Request("two", Payments, ChangeOperation.Delete, partitions: 1, kubectl));
+        Publish(60, new PlatformEvent.ChangeApplied("two", Payments, [], 1, false));
+
+        Assert.Equal("exists", (string?)(await StateAsync(Payments, 55)).Resource["state"]);
+        Assert.Equal("deleted", (string?)(await StateAsync(Payments, 65)).Resource["state"]);
+    }
+
     [Theory]
     [InlineData(3, 10)]
     [InlineData(4, 15)]
