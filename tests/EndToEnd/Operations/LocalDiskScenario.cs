@@ -24,6 +24,9 @@ internal sealed class LocalDiskScenario(
     public const string Volume = "{id: 0, size: 1Gi}";
     private const string Newest = "4.3.1";
 
+    /// <summary>Test nodes use only the first JIT tier, in which AES is six times slower than ChaCha20.</summary>
+    private const string FastCipher = "ssl.cipher.suites: TLS_CHACHA20_POLY1305_SHA256";
+
     /// <summary>The Kafka version in the next commit.</summary>
     public string Version { get; set; } = Newest;
 
@@ -49,7 +52,8 @@ internal sealed class LocalDiskScenario(
         {
             IsProduction = true,
         };
-        express.Edit = manifests => manifests.Replace(Volume, volume, StringComparison.Ordinal);
+        express.Edit = manifests =>
+            manifests.Replace(Volume, volume).Replace("min.insync.replicas:", $"{FastCipher}, min.insync.replicas:");
         await platform.RunWithDiagnosticsAsync(output, async () =>
         {
             await express.StartAsync(version, Newest);

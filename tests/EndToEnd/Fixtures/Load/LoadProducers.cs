@@ -11,7 +11,8 @@ internal sealed class LoadProducers(ClientConfig client, string topic, LoadLedge
 {
     public const int Partitions = 3;
 
-    private static readonly TimeSpan BatchInterval = TimeSpan.FromMilliseconds(100);
+    /// <summary>Each batch costs dozens of requests, and all nodes share the CPUs of one machine.</summary>
+    private static readonly TimeSpan BatchInterval = TimeSpan.FromMilliseconds(300);
 
     /// <summary>Runs an idempotent producer with acks=all that sends one record to each partition at a time.</summary>
     public async Task ProduceAsync(CancellationToken cancellationToken)
