@@ -25,6 +25,10 @@ public static class DeletionDelays
     /// <summary>The value of the field in the manifests that GitOpsKafka writes for users.</summary>
     public const string Recommended = "24h";
 
+    private const string OverPrefix = "the deletion delay is over";
+
+    private const string RunningPrefix = "the deletion delay still ";
+
     /// <summary>
     /// A worker reports the block after it has recorded the deadline, which may be only seconds away.
     /// </summary>
@@ -37,11 +41,17 @@ public static class DeletionDelays
     public static bool IsReported(KubeObject live) => ReportedBlock.Of(live)?.Reason.Code is Reason or Due;
 
     /// <summary>
-    /// Returns whether the resource has a deadline. The annotation counts only while a block is reported, which may be
-    /// another one for a time, such as that of a rejected commit.
+    /// Returns whether the resource has a deadline. Without the webhook, any author can write the annotation, so it
+    /// counts only while the status reports the delay, or another block that mentions it.
     /// </summary>
     public static bool HasStarted(KubeObject live) =>
-        live.Annotation(MetadataKeys.DeleteAt) is not null && ReportedBlock.Of(live) is not null;
+        live.Annotation(MetadataKeys.DeleteAt) is not null
+        && ReportedBlock.Of(live)?.Reason is { } block
+        && (
+            block.Code is Reason or Due
+            || block.Explanation.StartsWith(RunningPrefix, StringComparison.Ordinal)
+            || block.Explanation.StartsWith(OverPrefix, StringComparison.Ordinal)
+        );
 
     /// <summary>Returns whether a deletion waits for its delay, even if something else blocks it for now.</summary>
     internal static bool IsWaiting(Change deletion, ObservedState observed) =>
@@ -103,10 +113,13 @@ public static class DeletionDelays
             || !IsWaiting(change, observed)
         )
             return change;
-        if (DeadlineOf(observed.Find(ResourceKinds.ObjectOf(change.Key))!) is not { } deadline)
-            return change;
-        var end = deadline == DateTimeOffset.MinValue ? "is over" : $"still ends at {Format(deadline)}";
-        return change with { Blocked = block with { Explanation = $"the deletion delay {end}; {block.Explanation}" } };
+        var delay = DeadlineOf(observed.Find(ResourceKinds.ObjectOf(change.Key))!) switch
+        {
+            null => $"{RunningPrefix}has no valid end",
+            { } deadline when deadline == DateTimeOffset.MinValue => OverPrefix,
+            { } deadline => $"{RunningPrefix}ends at {Format(deadline)}",
+        };
+        return change with { Blocked = block with { Explanation = $"{delay}; {block.Explanation}" } };
     }
 
     /// <summary>Returns the block of a deletion that is still delayed, or the deletion unchanged.</summary>

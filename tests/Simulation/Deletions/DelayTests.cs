@@ -151,6 +151,22 @@ public sealed class DelayTests
         });
 
     [Fact]
+    public void Deadline_that_no_worker_set_does_not_lift_the_limit() =>
+        Run(async () =>
+        {
+            var topics = Enumerable.Range(0, 11).Select(index => Key(Topic.Kind, $"carts.v{index}")).ToList();
+            await _platform.CommitAsync("carts.yaml", string.Concat(topics.Select(key => Manifest(key, Orders))));
+            await _platform.CommitAsync("carts.yaml", null);
+            _platform.Environment.Kubernetes.UseAdmission(null);
+
+            await AnnotateAsync(topics[0], "now");
+            await _platform.WaitAsync(minutes: 2);
+
+            Assert.NotNull(Kafka.Topics.Find(topics[0].Name));
+            Assert.Equal("TooManyDeletes", (await BlockAsync(topics[0]))?.Code);
+        });
+
+    [Fact]
     public void Removed_cluster_keeps_everything_until_the_delay_is_over() =>
         Run(async () =>
         {

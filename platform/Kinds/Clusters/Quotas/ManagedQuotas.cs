@@ -16,12 +16,15 @@ public static class ManagedQuotas
 {
     public const string Annotation = MetadataKeys.Prefix + "quotas";
 
-    /// <summary>Returns the recorded entities. A value that was edited and is unreadable records none.</summary>
+    /// <summary>
+    /// Returns the recorded entities. A value that was edited and is unreadable records none. A cluster cannot declare
+    /// the quota of a named user, so such an entry is not from a worker, and must not remove that quota.
+    /// </summary>
     public static ImmutableHashSet<QuotaEntity> Of(KubeObject live) =>
         [
-            .. (AnnotationJson.TryRead<ClientQuota[]>(live.Annotation(Annotation)) ?? []).Select(quota =>
-                quota.ToEntity()
-            ),
+            .. (AnnotationJson.TryRead<ClientQuota[]>(live.Annotation(Annotation)) ?? [])
+                .Where(quota => quota is { User: null or ClientQuota.Default } or { ClientId: not null })
+                .Select(quota => quota.ToEntity()),
         ];
 
     /// <summary>Returns the metadata that records the entities, which has no annotation if there are none.</summary>
