@@ -91,7 +91,7 @@ internal sealed class DeletionGate(
     public void RequireForFinalization() =>
         RequireNoDoubt(run =>
         {
-            if (updates.AwaitSource(run) is { } wait)
+            if (updates.AwaitSource(run, "the finalization") is { } wait)
                 throw new DeletionDeniedException("the previous metadata", "the newest commit is unknown", wait);
             return run.HasAwaitedSource ? "the source may have a new commit" : updates.DescribeIfSuspended(run);
         });
@@ -121,10 +121,32 @@ internal sealed class DeletionGate(
             RequireRecentRequest();
         else if (mayLoseData || changesCleanup)
             RequireNoDoubt(deletions.DescribeIfStale);
-
-        static bool IsAboutCleanup(string setting) =>
-            setting.Split('.').Any(word => word is "retention" or "cleanup" or "compaction");
     }
+
+    /// <summary>
+    /// Returns if broker settings may change now. A revert of a lower retention sends no request if its commit is
+    /// rejected or its change is blocked.
+    /// </summary>
+    /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>
+    public void RequireForBrokerSettings(IEnumerable<string> settings) =>
+        RequireNoDoubt(run =>
+        {
+            const string Target = "the records that the brokers retain";
+            if (!run.MayLoseData || run.Request.PublishedAt is null || !settings.Any(IsAboutCleanup))
+                return null;
+            if (run.IsSuperseded)
+            {
+                var outcome = new StepResult.Done(new Outcome.Superseded(0));
+                throw new DeletionDeniedException(Target, "their cluster has a newer desired state", outcome);
+            }
+
+            if (updates.AwaitSource(run, "the deletion of records") is { } wait)
+                throw new DeletionDeniedException(Target, "the newest commit is unknown", wait);
+            return run.HasAwaitedSource || updates.HasNewerBlock(run) ? "the source may have a new commit" : null;
+        });
+
+    private static bool IsAboutCleanup(string setting) =>
+        setting.Split('.').Any(word => word is "retention" or "cleanup" or "compaction");
 
     private static void RequireNoDoubt(Func<ChangeRun, string?> findDoubt)
     {

@@ -22,7 +22,7 @@ internal sealed class UpdateCheck(WatchCaches caches, TimeProvider time)
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
 
     /// <returns>The wait for a source whose newest commit is unread or rejected; otherwise null.</returns>
-    public StepResult? AwaitSource(ChangeRun run)
+    public StepResult? AwaitSource(ChangeRun run, string action)
     {
         var source = run.Request.Cause.ActiveCommit.Source;
         if (!caches.IsSynced || !UnknownHeads.IsReportedBy(source, new ObservedState(caches.Observe())))
@@ -30,11 +30,17 @@ internal sealed class UpdateCheck(WatchCaches caches, TimeProvider time)
 
         run.HasAwaitedSource = true;
         return StepResult.Requeue.ForRollout(
-            $"{source} to read a valid commit, because the finalization cannot be undone",
+            $"{source} to read a valid commit, because {action} cannot be undone",
             "source",
             new RolloutDeadline(SourceTimeout) { IsIntentional = true }
         );
     }
+
+    /// <summary>Returns whether a change that followed the request is blocked. It may contain a revert.</summary>
+    public bool HasNewerBlock(ChangeRun run) =>
+        caches.IsSynced
+        && Observe().Find(run.Resource.Key) is { } live
+        && ReportedBlock.Of(live)?.Since > run.Request.PublishedAt;
 
     /// <returns>Null if neither the resource nor its source is known to be suspended.</returns>
     public string? DescribeIfSuspended(ChangeRun run)
