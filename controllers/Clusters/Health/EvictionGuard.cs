@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -15,6 +16,7 @@ namespace GitOpsKafka.Controllers.Clusters.Health;
 /// </summary>
 internal sealed class EvictionGuard(
     WorkerAssignment assignment,
+    IKubernetesApi kubernetes,
     ObjectWriter writer,
     TimeProvider time,
     ILogger<EvictionGuard> logger
@@ -35,8 +37,42 @@ internal sealed class EvictionGuard(
     {
         if (!assignment.Owns(cluster.Key))
             return;
+        try
+        {
+            observed = await AddRestoredClaimsAsync(cluster.Key, observed, cancellationToken);
+        }
+        catch (KubernetesApiException failure)
+        {
+            if (_failures.IsNew(ResourceKinds.ObjectOf(cluster.Key), failure.Message))
+                logger.DisruptionBudgetUpdateFailed(failure, cluster.Key);
+            return;
+        }
+
         foreach (var budget in EvictionHold.PlanBudgetUpdates(cluster, observed, health))
             await WriteAsync(cluster.Key, budget, cancellationToken);
+    }
+
+    /// <summary>The cache lacks the <see cref="RestoredClaims"/>, and an eviction loses one that is deleted.</summary>
+    private async Task<ObservedState> AddRestoredClaimsAsync(
+        ResourceKey cluster,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var missing = (
+            from pod in observed.InNamespace(ResourceType.Pods, cluster.Namespace)
+            where pod.Label(MetadataKeys.Cluster) == cluster.Name && pod.At("spec", "nodeName") is not null
+            from claim in StatefulSetMembers.ClaimsOf(pod)
+            where claim.Name.EndsWith(pod.Key.Name, StringComparison.Ordinal) && observed.Find(claim) is null
+            select claim
+        ).ToHashSet();
+        if (missing.Count == 0)
+            return observed;
+
+        var type = ResourceType.PersistentVolumeClaims;
+        var all = await kubernetes.ListAsync(type, cluster.Namespace, null, cancellationToken);
+        var restored = all.Items.Where(claim => missing.Contains(claim.Key)).ToDictionary(claim => claim.Key);
+        return observed with { Objects = observed.Objects.SetItem(type, observed.OfType(type).SetItems(restored)) };
     }
 
     private async Task WriteAsync(ResourceKey cluster, Effect.ApplyObject budget, CancellationToken cancellationToken)

@@ -75,6 +75,27 @@ public sealed class DeletedPvcTests
         });
 
     [Fact]
+    public void Deleted_PVC_without_the_label_holds_evictions() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            var pod = cluster.Pod("brokers-1")!;
+            await cluster.CreateTopicAsync("single", partitions: 4, replicas: 1);
+            await LabelPvcAsync(cluster, pod, value: null);
+            await cluster.WaitAsync(minutes: 1);
+            Assert.Equal(1, MaxUnavailable());
+
+            await DeletePvcAsync(cluster, pod);
+            await cluster.WaitAsync(minutes: 1);
+
+            Assert.Equal(0, MaxUnavailable());
+
+            int? MaxUnavailable()
+            {
+                var budget = cluster.Find(ResourceType.PodDisruptionBudgets, "orders-brokers")!;
+                return budget.At("spec", "maxUnavailable")?.GetInt32();
+            }
+        });
+
+    [Fact]
     public void Replacement_waits_for_the_label_of_a_PVC() => OperatedCluster.Run(Spec, async cluster =>
         {
             var pod = cluster.Pod("brokers-1")!;
