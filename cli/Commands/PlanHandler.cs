@@ -5,6 +5,7 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -69,7 +70,9 @@ internal sealed class PlanHandler(CliServices services)
             unknown.Add,
             cancellationToken
         );
-        plan = ExternalPreview.Refine(plan, revision, observed);
+        plan = IgnoredManifest.AddReportedBlocks(ExternalPreview.Refine(plan, revision, observed), revision, observed);
+        var writes = new WritePreview(kubernetes.Api, notes.Add);
+        previews = await writes.AddToAsync(previews, plan, observed, cancellationToken);
         var notices = PlanNotices.Of(plan, revision, observed, unknown, previews) with { Notes = notes };
         var retention = new MirrorRetention(plan, revision, observed);
         notices = notices with

@@ -32,6 +32,29 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
     /// <summary>Whether the file is known to contain a manifest.</summary>
     private bool IsCertain => Name is not null || (Cause == SkipCause.Encrypted && Kind is not null);
 
+    /// <summary>
+    /// Adds the blocks that files of other sources cause to a plan that has not read those sources. Only the status
+    /// shows them, after the reconciler has planned the deletion.
+    /// </summary>
+    public static Plan AddReportedBlocks(Plan plan, Revision revision, ObservedState observed)
+    {
+        return plan with { Changes = [.. plan.Changes.Select(AddBlock)] };
+
+        Change AddBlock(Change change) =>
+            change.Operation == ChangeOperation.Delete
+            && (change.Blocked is null || change.IsScheduled)
+            && !revision.AcknowledgedDeletions.Contains(change.Key)
+            && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { } live
+            && ReportedBlock.Of(live)?.Reason is { Code: Code } block
+            && block.Explanation.Contains($"in {revision.Commit.Source.Kind}/", StringComparison.Ordinal)
+                ? change with
+                {
+                    Blocked = block,
+                    Delay = null,
+                }
+                : change;
+    }
+
     /// <summary>Returns the reason for each resource that an ignored manifest describes or may describe.</summary>
     /// <param name="resources">Live resources that the revision does not contain.</param>
     internal static Dictionary<ResourceKey, BlockReason> FindBlocks(
