@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.General;
@@ -21,9 +22,11 @@ internal static class ExceptionRules
     private static IEnumerable<Finding> Check(Resource resource, RuleInput input) =>
         SeverityPolicy
             .ExceptionsOf(resource)
-            .Select(entry => Check(entry.Exception, FieldPath.Spec.Field("exceptions").Index(entry.Index), input.Time));
+            .Select(entry =>
+                Check(entry.Exception, FieldPath.Spec.Field("exceptions").Index(entry.Index), resource, input)
+            );
 
-    private static Finding Check(RuleException exception, FieldPath path, DateTimeOffset? time) =>
+    private static Finding Check(RuleException exception, FieldPath path, Resource resource, RuleInput input) =>
         !SeverityPolicy.WaivableRules.Contains(exception.Rule)
             ? Finding.Unsupported(path.Field("rule"), Print.Value(exception.Rule ?? ""), SeverityPolicy.WaivableRules)
         : exception.LastDay is null
@@ -35,12 +38,23 @@ internal static class ExceptionRules
         : Finding
             .Remark(
                 path,
-                SeverityPolicy.HasExpired(exception, time)
+                SeverityPolicy.HasExpired(exception, input.Time)
                     ? $"the exception for rule {exception.Rule} expired on {exception.Until}; "
                         + "fix the violation and remove the exception, or ask "
                         + $"{Print.Value(exception.Owner ?? "")} to extend it"
-                    : $"rule {exception.Rule} is waived until {exception.Until}; "
+                    : $"{DescribeEffect(exception, resource, input)}; "
                         + $"the owner is {Print.Value(exception.Owner ?? "")}"
             )
             .AsWarning();
+
+    private static string DescribeEffect(RuleException exception, Resource resource, RuleInput input)
+    {
+        var waived = $"rule {exception.Rule} is waived until {exception.Until}";
+        if (!PolicyRule.Ids.Contains(exception.Rule))
+            return waived;
+        var policies = AppliedPolicy.For(resource, input.Related).ToList();
+        return policies.Count > 0 && policies.TrueForAll(applied => !applied.Policy.AllowExceptions)
+            ? $"the exception for rule {exception.Rule} has no effect, because no policy allows exceptions"
+            : $"{waived} in the policies that allow exceptions";
+    }
 }

@@ -99,6 +99,18 @@ public sealed class StricterPolicyTests
         Assert.Equal(code is null, new PolicyPlatform().Read(cluster + topic).IsValid);
     }
 
+    [Theory]
+    [InlineData("true", "is waived until 2026-03-01 in the policies that allow exceptions")]
+    [InlineData("false", "has no effect, because no policy allows exceptions")]
+    public void Warning_says_whether_an_exception_has_an_effect(string allowExceptions, string expected)
+    {
+        var cluster = Cluster($"allowExceptions: {allowExceptions}, topics: {{partitions: {{max: 4}}}}");
+
+        var revision = new PolicyPlatform().Read(cluster + Topic("shop.carts", 1, Exception("PO-04", "2026-03-01")));
+
+        Assert.Contains(expected, Assert.Single(revision.Warnings, warning => warning.RuleId == "GEN-11").Message);
+    }
+
     [Fact]
     public void Expiry_of_an_exception_does_not_reject_the_commits_of_a_live_topic()
     {
