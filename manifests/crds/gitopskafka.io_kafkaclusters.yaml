@@ -25,7 +25,7 @@ spec:
       jsonPath: .spec.version
     - name: Brokers
       type: integer
-      jsonPath: .spec.brokers.replicas
+      jsonPath: .status.desiredBrokers
     - name: Ready brokers
       type: integer
       jsonPath: .status.readyBrokers
@@ -3462,6 +3462,10 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              desiredBrokers:
+                description: Number of desired brokers, including those of all pools.
+                type: integer
+                format: int32
               diskForecast:
                 description: The broker volume that will be full first. Absent if none will be full within seven days, and for ten minutes after the worker starts.
                 type: object

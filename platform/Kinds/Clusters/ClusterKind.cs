@@ -42,7 +42,7 @@ public sealed class ClusterKind
     public override ImmutableArray<PrinterColumn> Columns { get; } =
     [
         new("Version", "string", ".spec.version"),
-        new("Brokers", "integer", ".spec.brokers.replicas"),
+        new("Brokers", "integer", ".status.desiredBrokers"),
         new("Ready brokers", "integer", ".status.readyBrokers"),
         .. PrinterColumn.Common,
     ];

@@ -321,6 +321,9 @@ public sealed record KafkaClusterStatus
     [Description("The kstatus conditions Ready, Reconciling and Stalled, and the results of health checks.")]
     public IReadOnlyList<Condition> Conditions { get; init; } = [];
 
+    [Description("Number of desired brokers, including those of all pools.")]
+    public int? DesiredBrokers { get; init; }
+
     [Description("Number of desired brokers that are ready.")]
     public int ReadyBrokers { get; init; }
 

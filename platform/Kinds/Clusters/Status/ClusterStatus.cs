@@ -65,6 +65,7 @@ public static class ClusterStatus
                 ),
                 .. Conditions.Next(previous, checks, ClusterChecks.Types, live.Generation, now),
             ],
+            DesiredBrokers = cluster.BrokerCount(),
             ReadyBrokers = brokers.Ready,
             ReadyControllers = identity.Voters.IsZooKeeper ? 0 : nodes.Roles[0].Ready,
             ReadyZookeeper = identity.Migration is { IsFinal: true } ? null : nodes.Ensemble?.Ready,

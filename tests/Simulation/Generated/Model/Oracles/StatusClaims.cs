@@ -49,6 +49,7 @@ internal static class StatusClaims
             ],
             "KafkaCluster" =>
             [
+                new("desiredBrokers", status.Text("desiredBrokers"), $"{cluster.Items("brokers").Count}"),
                 new("readyBrokers", status.Text("readyBrokers"), $"{cluster.Items("brokers").Count}"),
                 new("clusterId", status.Text("clusterId"), cluster.Text("id")),
             ],
