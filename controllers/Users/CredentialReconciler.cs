@@ -42,23 +42,22 @@ internal sealed class CredentialReconciler(
     public async Task<Awaited<CredentialInfo?>> ProvisionAsync(
         KubeObject live,
         ClientAccess access,
+        KafkaPasswords inKafka,
         CancellationToken cancellationToken,
         bool keepsKafkaPassword = false,
         int? defaultIterations = null
     )
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
-        if (user.Spec.Authentication is not { } authentication)
+        if (user.Spec.Authentication is null)
             return new(Value: null);
-        authentication = authentication with { Iterations = authentication.Iterations ?? defaultIterations };
-        user = user with { Spec = user.Spec with { Authentication = authentication } };
         if (user.Status is null)
         {
             try
             {
                 // A user without a status rarely has a Secret, so it is not read. The write is create-only, so it
                 // cannot replace the credential that an interrupted attempt or another owner has stored.
-                return await ProvisionAsync(live, user, secret: null, access, keepsKafkaPassword, cancellationToken);
+                return await ProvisionFromAsync(secret: null);
             }
             catch (KubernetesApiException exists) when (exists.IsConflict)
             {
@@ -66,49 +65,49 @@ internal sealed class CredentialReconciler(
             }
         }
 
-        var secret = await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken);
-        return await ProvisionAsync(live, user, secret, access, keepsKafkaPassword, cancellationToken);
+        return await ProvisionFromAsync(await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken));
+
+        async Task<Awaited<CredentialInfo?>> ProvisionFromAsync(KubeObject? secret)
+        {
+            var rotation = live.Annotation(MetadataKeys.Rotate);
+            var (credential, wait) = await ChooseAsync(user, secret, rotation, access, inKafka, cancellationToken);
+            if (wait is not null)
+                return wait;
+            var result = await WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
+            if (!keepsKafkaPassword)
+                await SetPasswordAsync(user, credential, cancellationToken, defaultIterations);
+            return new(result);
+        }
     }
 
     /// <param name="secret">The user's Secret; null if it does not exist.</param>
-    private async Task<Awaited<CredentialInfo?>> ProvisionAsync(
-        KubeObject live,
+    private async Task<Awaited<UserCredential>> ChooseAsync(
         KafkaUser user,
         KubeObject? secret,
+        string? requestedRotation,
         ClientAccess access,
-        bool keepsKafkaPassword,
+        KafkaPasswords inKafka,
         CancellationToken cancellationToken
     )
     {
         var authentication = user.Spec.Authentication!;
         if (!await predecessors.MayShareAsync(user, secret, cancellationToken))
             EnsureOwned(user, secret);
-        var requestedRotation = live.Annotation(MetadataKeys.Rotate);
         var previousSecret = await FindCurrentSecretAsync(user, secret, cancellationToken)
             ?? await predecessors.FindSecretAsync(user, cancellationToken);
         var mustRotate =
             (requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate))
             || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
+        var stored = UserCredential.Read(previousSecret, authentication.Type);
         var (credential, wait) = await ResolveCredentialAsync(
             user,
-            mustRotate ? null : UserCredential.Read(previousSecret, authentication.Type),
+            mustRotate ? null : stored,
             access,
             cancellationToken
         );
         if (wait is not null)
             return wait;
-        var result = await WriteSecretAsync(
-            live,
-            user,
-            secret,
-            credential,
-            access,
-            requestedRotation,
-            cancellationToken
-        );
-        if (!keepsKafkaPassword)
-            await SetPasswordAsync(user, credential, cancellationToken);
-        return new(result);
+        return new(inKafka.AssignRevision(user, stored, credential));
     }
 
     /// <summary>
@@ -153,11 +152,17 @@ internal sealed class CredentialReconciler(
     }
 
     /// <summary>Sets the password of a user in Kafka. It does nothing for a certificate.</summary>
-    public async Task SetPasswordAsync(KafkaUser user, UserCredential credential, CancellationToken cancellationToken)
+    public async Task SetPasswordAsync(
+        KafkaUser user,
+        UserCredential credential,
+        CancellationToken cancellationToken,
+        int? defaultIterations = null
+    )
     {
-        if (credential is not UserCredential.WithPassword { Password: var password })
+        if (credential is not UserCredential.WithPassword { Password: var password, Revision: var revision })
             return;
-        var iterations = user.Spec.Authentication!.Iterations ?? UserAuthentication.DefaultIterations;
+        var declared = user.Spec.Authentication!.Iterations ?? defaultIterations;
+        var iterations = PasswordRevisions.ToIterations(declared, revision);
         await kafka.For(user.ClusterKey).SetPasswordAsync(user.UserName, password, iterations, cancellationToken);
     }
 

@@ -120,9 +120,10 @@ internal sealed class UserController(
         var live = run.Resource.Live!;
         var rotatesGracefully =
             policy.HasManagedSecurity && RotationNames.AreUsedBy(user, CredentialsStatus.Read(live));
+        var inKafka = await reader.ReadPasswordsAsync(run, observed, cancellationToken);
         var (credential, missingInput) = rotatesGracefully
-            ? await rotator.ReconcileAsync(run, access, cancellationToken)
-            : await ProvisionAsync(run, change, observed, access, cancellationToken);
+            ? await rotator.ReconcileAsync(run, access, inKafka, cancellationToken)
+            : await ProvisionAsync(run, change, observed, access, inKafka, cancellationToken);
         if (missingInput is not null)
             return missingInput;
         if (!rotatesGracefully && !change.Effects.Any(IsProvisioned))
@@ -140,7 +141,12 @@ internal sealed class UserController(
             return wait;
         await status.WriteAsync(
             run.Resource,
-            current => UserStatus.Ready(current, user.UserName, credential, status.Now),
+            current =>
+                UserStatus.Ready(current, user.UserName, credential, status.Now) with
+                {
+                    // The Secret loop must not report this, because Kafka may not have the Secret's password yet.
+                    PasswordRevision = credential?.PasswordRevision,
+                },
             cancellationToken
         );
         if (credential is not null)
@@ -167,12 +173,13 @@ internal sealed class UserController(
         Change change,
         ObservedState observed,
         ClientAccess access,
+        KafkaPasswords inKafka,
         CancellationToken cancellationToken
     )
     {
         var user = (KafkaUser)run.Desired.Value;
         if (!ServerPolicy.Of(user.ClusterKey, observed).HasOtherOwners)
-            return await credentials.ProvisionAsync(run.Resource.Live!, access, cancellationToken);
+            return await credentials.ProvisionAsync(run.Resource.Live!, access, inKafka, cancellationToken);
         if (user.Spec.Authentication is null)
             return new(Value: null);
         var isAdopted = change.Effects.OfType<ExternalEffect.AdoptPassword>().Any();
@@ -181,7 +188,14 @@ internal sealed class UserController(
 
         // An iteration count that the manifest omits is left alone, like every other undeclared setting.
         var iterations = observed.ViewsOf<UserListing>()[user.ClusterKey].ViewOf(user.UserName).Iterations;
-        return await credentials.ProvisionAsync(run.Resource.Live!, access, cancellationToken, isAdopted, iterations);
+        return await credentials.ProvisionAsync(
+            run.Resource.Live!,
+            access,
+            inKafka,
+            cancellationToken,
+            isAdopted,
+            iterations
+        );
     }
 
     /// <summary>

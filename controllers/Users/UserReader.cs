@@ -19,6 +19,35 @@ internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policie
             ? ObservePermittedPartsAsync(run, user, cancellationToken)
             : ObserveAllNamesAsync(run, user, cancellationToken);
 
+    /// <summary>Returns the passwords that Kafka has under the names of an observed user.</summary>
+    public async Task<KafkaPasswords> ReadPasswordsAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = (KafkaUser)run.Desired.Value;
+        if (user.Spec.Authentication?.Type != ListenerAuthenticationType.ScramSha512)
+            return new KafkaPasswords([]);
+        if (ServerPolicy.ForKindOf(user.ClusterKey).HasLimitedAccess)
+        {
+            var listing = observed.ViewsOf<UserListing>()[user.ClusterKey];
+            return new KafkaPasswords([listing.ViewOf(user.UserName).Iterations]);
+        }
+
+        var iterations = new List<int?>();
+        foreach (var name in RotationNames.Managed(user, CredentialsStatus.Read(run.Resource.Live)))
+        {
+            // The observation of a repair omits the password, although other brokers may have it.
+            var views = RepairsLostPassword(run)
+                ? await kafka.For(user.ClusterKey).DescribeUsersAsync(name, cancellationToken)
+                : observed.Users[user.ClusterKey];
+            iterations.Add(views.GetValueOrDefault(name, UserView.None).Iterations);
+        }
+
+        return new KafkaPasswords(iterations);
+    }
+
     private async Task<ObservedState> ObserveAllNamesAsync(
         ChangeRun run,
         KafkaUser user,
@@ -68,7 +97,7 @@ internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policie
         ChangeRun run
     )
     {
-        if (!run.Request.Deltas.Any(delta => delta is { Path: UserView.IterationsPath, Before: null }))
+        if (!RepairsLostPassword(run))
             return views;
         return views.SetItems(
             from user in views
@@ -77,4 +106,7 @@ internal sealed class UserReader(IKafkaAdminProvider kafka, PolicyReader policie
             select KeyValuePair.Create(user.Key, user.Value with { Iterations = null })
         );
     }
+
+    private static bool RepairsLostPassword(ChangeRun run) =>
+        run.Request.Deltas.Any(delta => delta is { Path: UserView.IterationsPath, Before: null });
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Controllers.Clusters.Certificates;
@@ -26,7 +25,6 @@ namespace GitOpsKafka.Controllers.Users;
 /// left to that change.
 /// </summary>
 internal sealed class UserSecretLoop(
-    IKubernetesApi kubernetes,
     DependentIndex dependents,
     WorkerAssignment assignment,
     UncachedObserver observer,
@@ -128,12 +126,6 @@ internal sealed class UserSecretLoop(
         var credential = CredentialsStatus.Read(live) is null
             ? await credentials.RefreshAsync(live, access, cancellationToken)
             : await rotator.RefreshAsync(live, access, cancellationToken);
-        if (credential is not null && reconciled.FindRevertedRotation(live, credential) is { } rotation)
-        {
-            await RepeatRotationAsync(live, rotation, cancellationToken);
-            return;
-        }
-
         var refreshed = UserStatus.Ready(live, live.Status.UserName!, credential, status.Now);
         // The manifest of an observed user was not applied, so the user may not be up to date.
         if (ExternalReasons.IsOnlyObserved(live))
@@ -146,26 +138,6 @@ internal sealed class UserSecretLoop(
         await status.WriteOrConflictAsync(live, refreshed, cancellationToken);
         if (credential is not null)
             reconciled.Record(live, access, credential);
-    }
-
-    /// <summary>
-    /// Requests a rotation again. Kafka does not reveal its password, and the one in the Secret must not become valid
-    /// again, because it may have been rotated after a leak.
-    /// </summary>
-    private async Task RepeatRotationAsync(KubeObject live, string rotation, CancellationToken cancellationToken)
-    {
-        if (live.Annotation(MetadataKeys.Rotate) is { } pending && pending != live.Status.Rotation)
-            return;
-        var metadata = new JsonObject
-        {
-            ["resourceVersion"] = live.ResourceVersion,
-            ["annotations"] = new JsonObject { [MetadataKeys.Rotate] = rotation },
-        };
-        await kubernetes.ApplyAsync(
-            live.ToApplyPatch("metadata", metadata),
-            new ApplyOptions(MetadataKeys.RotationManager),
-            cancellationToken
-        );
     }
 
     /// <summary>Returns whether a grace period has ended and the status does not report that yet.</summary>

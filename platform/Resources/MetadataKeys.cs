@@ -59,9 +59,6 @@ public static class MetadataKeys
     /// <summary>The field manager of the annotation of a cluster that lists its managed quotas.</summary>
     public const string QuotaManager = "gitopskafka-quotas";
 
-    /// <summary>The field manager of the request to repeat a rotation that a restore of etcd has reverted.</summary>
-    public const string RotationManager = "gitopskafka-rotation";
-
     /// <summary>The field manager of the <see cref="Scaling"/> annotation.</summary>
     public const string ScalingManager = "gitopskafka-scaling";
 
@@ -123,7 +120,6 @@ public static class MetadataKeys
         CertificateManager,
         LoggingManager,
         QuotaManager,
-        RotationManager,
         ScalingManager,
         EvictionManager,
         ValidationManager,
@@ -248,6 +244,9 @@ public static class MetadataKeys
 
     /// <summary>The annotation on a user's Secret with the start of that grace period.</summary>
     public const string RotatedAt = Prefix + "rotated-at";
+
+    /// <summary>The annotation on a user's Secret with the revision of its newest password.</summary>
+    public const string PasswordRevision = Prefix + "password-revision";
 
     /// <summary>
     /// The annotation that requests the rotation of a CA, on a KafkaCluster or on the Secret of the webhook's CA.

@@ -112,7 +112,7 @@ public abstract class UserTests(LivePlatform platform, ITestOutputHelper output)
 
             var users = await Platform.Admin.DescribeUsersAsync(null, default);
             Assert.Equal(users["bob_alt"] with { Iterations = null }, users["bob"]);
-            Assert.Equal(4096, users["bob_alt"].Iterations);
+            Assert.Equal(4097, users["bob_alt"].Iterations);
             var secret = await GetLiveAsync(KeyOf(ResourceType.Secrets, "bob"));
             Assert.Equal(
                 ("bob_alt", null),

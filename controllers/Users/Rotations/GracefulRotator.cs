@@ -27,6 +27,7 @@ internal sealed class GracefulRotator(
     public async Task<Awaited<CredentialInfo?>> ReconcileAsync(
         ChangeRun run,
         ClientAccess access,
+        KafkaPasswords inKafka,
         CancellationToken cancellationToken
     )
     {
@@ -47,20 +48,29 @@ internal sealed class GracefulRotator(
             user,
             await credentials.FindCurrentSecretAsync(user, liveSecret, cancellationToken)
         );
+        var previous = stored?.Credential;
+        var isOutdated = inKafka.AreNewerThan(user, previous);
+        var isRequested = live.Annotation(MetadataKeys.Rotate) is { } request && request != stored?.Request;
+        // An outdated password gets no grace period, so the user starts again as if its Secret were lost.
+        if (isOutdated)
+            stored = null;
         var current = RotationNames.Rename(user, RotationStep.CurrentNameOf(user, stored));
         var (resolved, wait) = await credentials.ResolveCredentialAsync(
             current,
-            stored?.Credential,
+            isOutdated && isRequested ? null : previous,
             access,
             cancellationToken
         );
         if (wait is not null)
             return wait;
 
-        // A revocation precedes the Secret, which is the only record that the previous credential exists.
-        var step = RotationStep.Of(user, stored, resolved, time.GetUtcNow());
-        await accessWriter.WriteAsync(run, step.Access, step.IsTransition, cancellationToken);
+        var step = RotationStep.Of(user, stored, inKafka.AssignRevision(user, previous, resolved), time.GetUtcNow());
         var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);
+        // Revoking the newer password removes the evidence that the Secret is outdated.
+        if (isOutdated)
+            await secret.SaveAsync(step.State, cancellationToken);
+        // A revocation otherwise precedes the Secret, which is the only record that the previous credential exists.
+        await accessWriter.WriteAsync(run, step.Access, step.IsTransition, cancellationToken);
         await secret.SaveAsync(step.State, cancellationToken);
         await credentials.SetPasswordAsync(current, step.State.Credential, cancellationToken);
         if (stored is not null)
@@ -142,6 +152,7 @@ internal sealed class GracefulRotator(
         CancellationToken cancellationToken
     )
     {
+        var current = (UserCredential.WithPassword)step.State.Credential;
         var password = step.State.StagedPassword;
         if (password is null)
         {
@@ -150,10 +161,14 @@ internal sealed class GracefulRotator(
             if (await propagation.WaitUntilNoPasswordAsync(next, cancellationToken) is { } wait)
                 return wait;
             password = step.Provided ?? Password.Create();
-            await secret.SaveAsync(step.State with { StagedPassword = password }, cancellationToken);
+            // The Secret gets the revision first, so that the staged password does not make it look outdated.
+            var revision = PasswordRevisions.OrDeclared(current.Revision, next.Spec.Authentication);
+            current = current with { Revision = PasswordRevisions.Next(revision) };
+            var staged = step.State with { Credential = current, StagedPassword = password };
+            await secret.SaveAsync(staged, cancellationToken);
         }
 
-        var credential = new UserCredential.WithPassword(password);
+        var credential = current with { Password = password };
         await credentials.SetPasswordAsync(next, credential, cancellationToken);
         return new(credential);
     }

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
@@ -17,8 +15,8 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
     /// <summary>The names in Kafka of a user with graceful rotation; otherwise null.</summary>
     public CredentialsStatus? Names { get; init; }
 
-    /// <summary>Identifies a password in memory; empty for a certificate. It must not be stored or logged.</summary>
-    public ReadOnlyMemory<byte> PasswordHash { get; init; }
+    /// <summary>The number from <see cref="PasswordRevisions"/>; null for revision 0 and for a certificate.</summary>
+    public int? PasswordRevision { get; init; }
 
     public static CredentialInfo Of(KafkaUser user, UserCredential credential, string? rotation)
     {
@@ -30,9 +28,9 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
             rotation
         )
         {
-            PasswordHash = credential is UserCredential.WithPassword { Password: var password }
-                ? SHA256.HashData(Encoding.UTF8.GetBytes(password.Reveal()))
-                : [],
+            PasswordRevision = credential is UserCredential.WithPassword { Revision: > 0 } password
+                ? password.Revision
+                : null,
         };
     }
 }

@@ -96,6 +96,9 @@ public sealed record KafkaUserStatus : ResourceStatus
     [Description("Last handled value of the gitopskafka.io/rotate annotation.")]
     public string? Rotation { get; init; }
 
+    [Description("Counts the replacements of the password, and returns to 1 after 128.")]
+    public int? PasswordRevision { get; init; }
+
     [Description("Names and grace period of the credentials. Set only with spec.authentication.rotation.")]
     public CredentialsStatus? Credentials { get; init; }
 }

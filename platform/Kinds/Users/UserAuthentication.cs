@@ -26,7 +26,10 @@ public sealed record UserAuthentication
     public SecretValue? Password { get; init; }
 
     [Range(4096, 16_384)]
-    [Description("Number of hash iterations for scram-sha-512, from 4096 to 16384. Defaults to 4096.")]
+    [Description(
+        "Number of hash iterations for scram-sha-512, from 4096 to 16384. Defaults to 4096. "
+            + "After a rotation, the count in Kafka differs by up to 255, because it records the password's revision."
+    )]
     public int? Iterations { get; init; }
 
     [Range(1, 3650)]

@@ -14,7 +14,11 @@ public abstract record UserCredential
 {
     private UserCredential() { }
 
-    public sealed record WithPassword(Password Password) : UserCredential;
+    public sealed record WithPassword(Password Password) : UserCredential
+    {
+        /// <summary>The number from <see cref="PasswordRevisions"/>, or 0 if none is recorded.</summary>
+        public int Revision { get; init; }
+    }
 
     public sealed record WithCertificate(IssuedCertificate Issued) : UserCredential;
 
@@ -25,7 +29,7 @@ public abstract record UserCredential
     public static UserCredential? Read(KubeObject? secret, ListenerAuthenticationType type) =>
         type == ListenerAuthenticationType.Mtls ? ReadCertificate(secret)
         : SecretText.Read(secret, UserSecrets.PasswordFile) is { Length: > 0 } text
-            ? new WithPassword(new Password(text))
+            ? new WithPassword(new Password(text)) { Revision = PasswordRevisions.Read(secret) }
         : null;
 
     private static WithCertificate? ReadCertificate(KubeObject? secret)

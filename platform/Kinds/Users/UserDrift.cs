@@ -35,11 +35,12 @@ internal sealed class UserDrift(ResourceDifference difference, KafkaUser user, S
 
     private FieldDelta? OfCredential(UserView view)
     {
-        var iterations = user.Spec.Authentication?.Iterations ?? UserAuthentication.DefaultIterations;
+        var revision = difference.Live?.Status.PasswordRevision ?? 0;
+        var iterations = PasswordRevisions.ToIterations(user.Spec.Authentication?.Iterations, revision);
         var inKafka = Comparison.Delta(UserView.IterationsPath, view.Iterations, iterations);
         // Before the adoption, the user has never had a Secret.
         if (policy.HasOtherOwners)
-            return iterations == view.Iterations ? null : inKafka;
+            return UserPlanning.HasPassword(difference, user.Spec.Authentication, view) ? null : inKafka;
         if (isRotating)
             return null;
         return UserPlanning.IsPasswordManaged(difference)

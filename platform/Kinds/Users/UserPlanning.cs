@@ -116,7 +116,7 @@ internal static class UserPlanning
     {
         var rotation = user.Spec.Authentication is null ? null : PendingRotationRequest(difference, user);
         var isRotating = rotation is not null;
-        if (policy.KeepsUndeclared)
+        if (policy.KeepsUndeclared && !HasNewerPassword(difference, user.Spec.Authentication, view))
             user = WithIterationsOf(view, user);
         ImmutableArray<Effect> effects =
         [
@@ -152,7 +152,7 @@ internal static class UserPlanning
         var authentication = user.Spec.Authentication;
         if (authentication is not null && (isRotating || !HasCredential(difference, authentication, view)))
         {
-            yield return policy.HasOtherOwners && !isRotating && HasIterations(authentication, view)
+            yield return policy.HasOtherOwners && !isRotating && HasPassword(difference, authentication, view)
                 ? new ExternalEffect.AdoptPassword(user.UserName)
                 : new UserEffect.GiveCredential(user.UserName, authentication.Type);
         }
@@ -194,13 +194,29 @@ internal static class UserPlanning
         && (
             authentication.Type == ListenerAuthenticationType.Mtls
                 ? difference.Live?.Status.HasCertificate is true
-                : HasIterations(authentication, view)
+                : HasPassword(difference, authentication, view)
         );
 
     internal static bool IsPasswordManaged(ResourceDifference difference) => difference.Live?.Status.Secret is not null;
 
-    private static bool HasIterations(UserAuthentication authentication, UserView view) =>
-        view.Iterations == (authentication.Iterations ?? UserAuthentication.DefaultIterations);
+    /// <summary>An older revision is accepted, because a broker can be behind a rotation.</summary>
+    internal static bool HasPassword(ResourceDifference difference, UserAuthentication? authentication, UserView view)
+    {
+        var revision = PasswordRevisions.FromIterations(view.Iterations);
+        return view.Iterations == PasswordRevisions.ToIterations(authentication?.Iterations, revision)
+            && !HasNewerPassword(difference, authentication, view);
+    }
+
+    private static bool HasNewerPassword(
+        ResourceDifference difference,
+        UserAuthentication? authentication,
+        UserView view
+    ) =>
+        IsPasswordManaged(difference)
+        && PasswordRevisions.IsNewer(
+            PasswordRevisions.FromIterations(view.Iterations),
+            PasswordRevisions.OrDeclared(difference.Live?.Status.PasswordRevision ?? 0, authentication)
+        );
 
     /// <summary>
     /// Returns the value of the rotation annotation, from Git or set with kubectl. Returns null if there is none or a

@@ -13,6 +13,8 @@ public static class UserStatusExtensions
 
         public string? Rotation => status.Text("rotation");
 
+        public int? PasswordRevision => status.Number("passwordRevision");
+
         public bool HasCertificate => status.Text("certificateExpiry") is not null;
     }
 }

@@ -18,33 +18,56 @@ public sealed class RevertedRotationTests : ServiceScenario
     private static readonly ResourceKey User = ResourceKey.Parse("KafkaUser/streaming/checkout");
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Rotation_that_an_etcd_restore_reverts_is_repeated(bool wasRotatedBefore) =>
+    [InlineData("", 0, 1)]
+    [InlineData("", 1, 1)]
+    [InlineData(", rotation: {gracePeriod: 0s}", 0, 1)]
+    [InlineData(", rotation: {gracePeriod: 0s}", 0, 2)]
+    public void Password_that_an_etcd_restore_brings_back_is_reported_and_never_set_again(
+        string rotation,
+        int rotationsBefore,
+        int rotationsAfter
+    ) =>
         Platform.Run(async () =>
         {
-            await CommitAsync(
-                Manifest(Cluster, ClusterSpec),
-                Manifest(User, "clusterRef: {name: secure}, authentication: {type: scram-sha-512}")
-            );
+            var spec = "clusterRef: {name: secure}, authentication: {type: scram-sha-512" + rotation + "}";
+            await CommitAsync(Manifest(Cluster, ClusterSpec), Manifest(User, spec));
             await Platform.WaitAsync(minutes: 5);
-            if (wasRotatedBefore)
-                await RotateAsync("routine");
+            for (var count = 0; count < rotationsBefore; count++)
+                await RotateAsync($"routine-{count}");
             var leaked = await ReadPasswordAsync();
             var snapshot = new EtcdSnapshot(Platform.Environment.Kubernetes);
-            await RotateAsync("leak");
+            for (var count = 0; count < rotationsAfter; count++)
+                await RotateAsync($"leak-{count}");
+            var current = await ReadPasswordAsync();
 
             snapshot.Restore();
-            Assert.False(Accepts(await ReadPasswordAsync()));
+            Platform.KillWorker();
             await Platform.WaitAsync(minutes: 7);
+            Assert.Equal("PasswordOutdated", await ReadStalledReasonAsync());
 
-            var password = await ReadPasswordAsync();
-            await Platform.WaitAsync(minutes: 7);
-            Assert.True(Accepts(password));
+            await CommitAsync(
+                Manifest(Cluster, ClusterSpec),
+                Manifest(User, spec + ", quotas: {requestPercentage: 5}")
+            );
+            await Platform.WaitAsync(minutes: 2);
+            Assert.Equal("PasswordOutdated", await ReadStalledReasonAsync());
+            Assert.True(Accepts(current));
+            Assert.False(Accepts(leaked));
+
+            await RotateAsync("restored");
+            Assert.Null(await ReadStalledReasonAsync());
+            Assert.True(Accepts(await ReadPasswordAsync()));
             Assert.False(Accepts(leaked));
         });
 
-    private bool Accepts(string password) => Platform.Environment.Kafka.Cluster(Cluster).Accepts(User.Name, password);
+    private bool Accepts(string password)
+    {
+        var kafka = Platform.Environment.Kafka.Cluster(Cluster);
+        return kafka.Accepts("checkout", password) || kafka.Accepts("checkout_alt", password);
+    }
+
+    private async Task<string?> ReadStalledReasonAsync() =>
+        (await Platform.FindAsync(ResourceKinds.ObjectOf(User)))!.FindTrueCondition("Stalled")?.Reason;
 
     private async Task<string> ReadPasswordAsync()
     {
@@ -61,6 +84,6 @@ public sealed class RevertedRotationTests : ServiceScenario
               {"name": "checkout", "namespace": "streaming", "annotations": {"gitopskafka.io/rotate": "{{value}}"} } }
             """
         );
-        await Platform.WaitAsync(minutes: 2);
+        await Platform.WaitAsync(minutes: 4);
     }
 }

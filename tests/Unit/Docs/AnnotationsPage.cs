@@ -185,6 +185,7 @@ internal static class AnnotationsPage
         ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
+        ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],
         ["gitopskafka.io/ca-rotated-for", "Secret with a CA key", "The last rotation request that was handled."],
         [
             "gitopskafka.io/ca-trusted-since",
@@ -364,7 +365,6 @@ internal static class AnnotationsPage
         ["gitopskafka-logging", "The annotation `gitopskafka.io/log-levels`."],
         ["gitopskafka-machines", "The annotation `gitopskafka.io/stranded`."],
         ["gitopskafka-quotas", "The annotation `gitopskafka.io/quotas`."],
-        ["gitopskafka-rotation", "The annotation `gitopskafka.io/rotate` when the worker repeats a reverted rotation."],
         ["gitopskafka-cli", "The annotation `gitopskafka.io/rebalance` when the CLI sets it."],
         ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
         ["gitopskafka-cli-replace", "The annotation `gitopskafka.io/replace` when the CLI sets it."],

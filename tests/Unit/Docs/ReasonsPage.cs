@@ -48,6 +48,11 @@ internal static class ReasonsPage
             "Wait for the cluster, or see [TLS certificates](../guides/listeners.md#tls-certificates).",
         ],
         [
+            "PasswordOutdated",
+            "Kafka has a newer password than the Secret of a KafkaUser, as after a restore of etcd.",
+            "[Rotate the password](../guides/users.md#rotate-a-password-or-certificate).",
+        ],
+        [
             "PrivilegedName",
             "The certificate of a KafkaUser is not issued or renewed, because the internal ports of a cluster could "
                 + "accept it as a node or another super user.",

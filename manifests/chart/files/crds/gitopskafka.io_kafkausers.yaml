@@ -135,7 +135,7 @@ spec:
                 type: object
                 properties:
                   iterations:
-                    description: Number of hash iterations for scram-sha-512, from 4096 to 16384. Defaults to 4096.
+                    description: Number of hash iterations for scram-sha-512, from 4096 to 16384. Defaults to 4096. After a rotation, the count in Kafka differs by up to 255, because it records the password's revision.
                     type: integer
                     format: int32
                     minimum: 4096
@@ -409,6 +409,10 @@ spec:
                 description: The metadata.generation that this status is based on.
                 type: integer
                 format: int64
+              passwordRevision:
+                description: Counts the replacements of the password, and returns to 1 after 128.
+                type: integer
+                format: int32
               rotation:
                 description: Last handled value of the gitopskafka.io/rotate annotation.
                 type: string

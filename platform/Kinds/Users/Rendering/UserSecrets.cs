@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
@@ -69,6 +70,12 @@ public static class UserSecrets
         var annotations = new Dictionary<string, string>(user.Spec.Secret.Annotations, StringComparer.Ordinal);
         if (rotation is not null)
             annotations[MetadataKeys.Rotate] = rotation;
+        annotations.Remove(MetadataKeys.PasswordRevision);
+        var revision = credential is UserCredential.WithPassword password
+            ? PasswordRevisions.OrDeclared(password.Revision, user.Spec.Authentication)
+            : 0;
+        if (revision > 0)
+            annotations[MetadataKeys.PasswordRevision] = revision.ToString(CultureInfo.InvariantCulture);
         return Rendered.Object(
             ResourceType.Secrets,
             new V1Secret

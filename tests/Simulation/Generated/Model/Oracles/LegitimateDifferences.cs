@@ -22,6 +22,11 @@ internal static partial class LegitimateDifferences
                 && !step.Active.Declaring(difference.Name).Any(),
         },
         new("connector", @"offsets\b.*", "The offsets record what a connector has copied, and outlive it."),
+        new(
+            "KafkaUser|Secret",
+            @"status\.passwordRevision|metadata\.annotations\.gitopskafka\.io/password-revision",
+            "It counts the passwords that the user has had."
+        ),
         new("KafkaConnector", @"status\.offsetRequests.*", "It lists the requests that the resource has seen."),
         new("KafkaMirror", @"status\.connection\.copiesTopicDefaults", MirrorKeepsDefaults) { When = HadOtherDefaults },
         new("connector", @"config\.(use\.defaults\.from|config\.properties\.exclude)", MirrorKeepsDefaults)

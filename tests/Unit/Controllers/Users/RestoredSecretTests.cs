@@ -1,0 +1,65 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+
+/// <summary>Tests users whose Secret and whose password in Kafka are from different times.</summary>
+public sealed class RestoredSecretTests
+{
+    private const string Provided = ""","password":{"secretKeyRef":{"name":"provided","key":"password"} }""";
+
+    private readonly RotationFixture _fixture = new();
+
+    private UserFixture Users => _fixture.Users;
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Rotation_does_not_set_a_provided_password_that_was_replaced(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod, extra: Provided), async () =>
+        {
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("second"), 4097, default);
+            await Users.RotateAsync("2027-01");
+
+            OutcomeAssert.Rejected("PasswordOutdated", await Users.ApplyAsync(_fixture.Desired));
+            Assert.False(Users.Accepts("first"));
+
+            await _fixture.WriteSecretAsync("provided", ("password", "second"));
+            await _fixture.RotateAsync("2027-02");
+            Assert.Equal("second", await Users.GetPasswordAsync());
+            Assert.True(await Users.CanAuthenticateAsync());
+            Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Fact]
+    public void New_resource_keeps_a_saved_password_that_an_intact_Kafka_has() =>
+        Users.Run(async () =>
+        {
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("saved"), 4101, default);
+            await _fixture.WriteSecretAsync("provided", ("password", "saved"));
+
+            await _fixture.ApplyAsync(User(Scram, gracePeriod: null, extra: Provided));
+
+            Assert.True(Users.Accepts("saved"));
+            Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Fact]
+    public void Empty_Kafka_gets_the_rotated_password_of_the_Secret() =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            await _fixture.RotateAsync("2027-01");
+            var password = await Users.GetPasswordAsync();
+            await Users.Kafka.RemovePasswordAsync("checkout", default);
+
+            Assert.IsType<Outcome.Applied>(
+                await Users.ApplyAsync(_fixture.Desired, operation: ChangeOperation.Restore)
+            );
+
+            Assert.True(Users.Accepts(password));
+            Assert.Null(await _fixture.PlanAsync());
+        });
+}
