@@ -230,7 +230,7 @@ internal sealed class CredentialReconciler(
     }
 
     /// <inheritdoc cref="UserCertificates.KeepOrIssue"/>
-    /// <exception cref="KubernetesApiException">A new certificate would make the user a super user.</exception>
+    /// <exception cref="KubernetesApiException">The existing or the new certificate makes the user a super user.</exception>
     public async Task<UserCredential.WithCertificate?> RenewAsync(
         KafkaUser user,
         UserCredential.WithCertificate? existing,
@@ -245,10 +245,10 @@ internal sealed class CredentialReconciler(
             times,
             time.GetUtcNow()
         );
-        if (issued is null || issued == existing?.Issued)
-            return existing;
-        await names.RequireAsync(user, access, cancellationToken);
-        return new UserCredential.WithCertificate(issued);
+        if (issued is null)
+            return null;
+        await names.RequireAsync(user, existing?.Issued, issued, access, cancellationToken);
+        return issued == existing?.Issued ? existing : new UserCredential.WithCertificate(issued);
     }
 
     /// <summary>The resource versions of one type are increasing integers.</summary>

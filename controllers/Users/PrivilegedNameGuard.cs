@@ -29,23 +29,66 @@ internal sealed class PrivilegedNameGuard(
 
     private readonly CoalescedReads<WatchScope, ObjectList> _lists = new();
 
-    /// <exception cref="KubernetesApiException">The user must not get a certificate, or a read failed.</exception>
-    public async Task RequireAsync(KafkaUser user, ClientAccess access, CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns whether the name of a user's certificate is privileged in a cached cluster. What that cluster trusts can
+    /// change although no input of the user's Secret does.
+    /// </summary>
+    public static bool NeedsCheck(KubeObject user, IEnumerable<KafkaCluster> clusters) =>
+        user.Status.HasCertificate
+        && (CredentialsStatus.Read(user)?.ActiveUserName ?? user.Status.UserName) is { } name
+        && clusters.Any(cluster => InternalPorts.IsPrivileged(cluster, name));
+
+    public List<KafkaCluster> ListCachedClusters() =>
+        [
+            .. (caches.Find(ResourceKinds.Clusters)?.Snapshot.Values ?? [])
+                .Select(live => ResourceJson.TryRead<KafkaCluster>(live.Json))
+                .OfType<KafkaCluster>(),
+        ];
+
+    /// <param name="existing">
+    /// The certificate in the Secret, or null. It is checked even if it is being replaced, because it stays valid.
+    /// </param>
+    /// <param name="desired">The certificate to store, which may be the existing one.</param>
+    /// <exception cref="KubernetesApiException">The user must not have a certificate, or a read failed.</exception>
+    public async Task RequireAsync(
+        KafkaUser user,
+        IssuedCertificate? existing,
+        IssuedCertificate desired,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
     {
         foreach (var cluster in await ListClustersAsync(user, cancellationToken))
         {
-            if (!InternalPorts.IsPrivileged(cluster, user.UserName))
+            if (
+                !InternalPorts.IsPrivileged(cluster, user.UserName)
+                || await ReadCertificatesAsync(cluster, cancellationToken) is not (var nodes, var state)
+            )
                 continue;
             var issuers = await ReadIssuersAsync(user.ClusterKey, access, cancellationToken);
-            if (await FindTrustAsync(cluster, issuers, cancellationToken) is { } trust)
-                throw new KubernetesApiException(
-                    HttpStatusCode.Forbidden,
-                    PrivilegedName,
-                    $"no certificate is issued for {user.UserName}, because that name is a super user on the internal "
-                        + $"ports of cluster {cluster.Metadata.Name}, and {trust}, or use another user name"
+            var trust = InternalPorts.FindTrust(issuers.AddRange(desired.Chain), nodes, state);
+            var ports = $"a super user on the internal ports of cluster {cluster.Metadata.Name}";
+            if (existing is not null && existing.Certificate.NotAfter > time.GetUtcNow())
+            {
+                var cause = existing == desired ? trust : InternalPorts.FindKnownTrust(existing.Chain, nodes, state);
+                if (cause is not null)
+                    throw Rejection(
+                        $"the certificate that was already issued for {user.UserName} may be {ports}, because {cause}. "
+                            + "Kafka cannot revoke it, so if the cluster CA is in its chain, replace the cluster CA; "
+                            + "a new clients CA, a rotation or the deletion of the user does not end that access"
+                    );
+            }
+
+            if (trust is not null)
+                throw Rejection(
+                    $"no certificate is issued for {user.UserName}, because that name is {ports}, and {trust}, "
+                        + "or use another user name"
                 );
         }
     }
+
+    private static KubernetesApiException Rejection(string message) =>
+        new(HttpStatusCode.Forbidden, PrivilegedName, message);
 
     /// <summary>
     /// Other namespaces count only for internal names, so that their super users cannot block an ordinary user.
@@ -91,9 +134,8 @@ internal sealed class PrivilegedNameGuard(
         ];
     }
 
-    private async Task<string?> FindTrustAsync(
+    private async Task<(DesiredCertificates Desired, CertificateState State)?> ReadCertificatesAsync(
         KafkaCluster cluster,
-        ImmutableArray<Certificate> issuers,
         CancellationToken cancellationToken
     )
     {
@@ -111,6 +153,6 @@ internal sealed class PrivilegedNameGuard(
         {
             StartTimes = ClusterCertificates.StartTimes(cluster, observed),
         };
-        return InternalPorts.FindTrust(issuers, desired, state);
+        return (desired, state);
     }
 }

@@ -32,6 +32,7 @@ internal sealed class UserSecretLoop(
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
     GracefulRotator rotator,
+    PrivilegedNameGuard names,
     ReconciledSecrets reconciled,
     StatusWriter status,
     IOptions<CertificateOptions> options,
@@ -85,8 +86,13 @@ internal sealed class UserSecretLoop(
 
         _missingInputs.Clear(ResourceKinds.ObjectOf(cluster));
         var accessHash = ReconciledSecrets.HashOf(access);
+        var clusters = users.Exists(user => user.Status.HasCertificate) ? names.ListCachedClusters() : [];
         await Loops.ForEachAsync(
-            users.Where(user => !reconciled.IsCurrent(user, accessHash) || HasGracePeriodEnded(user)),
+            users.Where(user =>
+                !reconciled.IsCurrent(user, accessHash)
+                || HasGracePeriodEnded(user)
+                || PrivilegedNameGuard.NeedsCheck(user, clusters)
+            ),
             user =>
                 TryReconcileAsync(ResourceKinds.ResourceOf(user.Key), () =>
                     ReconcileAsync(user, access, cancellationToken)
@@ -115,7 +121,7 @@ internal sealed class UserSecretLoop(
         }
         catch (KubernetesApiException rejection) when (rejection.Reason == PrivilegedNameGuard.PrivilegedName)
         {
-            // The reconciler requests a change for a stalled user, and that change retries the renewal.
+            // The reconciler requests a change for a stalled user, and that change repeats the check.
             var stalled = UserStatus.Of(live, new Health.Stalled(rejection.Reason, rejection.Message), status.Now);
             await status.WriteOrConflictAsync(live, stalled, cancellationToken);
         }

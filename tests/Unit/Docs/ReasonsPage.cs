@@ -54,9 +54,9 @@ internal static class ReasonsPage
         ],
         [
             "PrivilegedName",
-            "The certificate of a KafkaUser is not issued or renewed, because the internal ports of a cluster could "
-                + "accept it as a node or another super user.",
-            "Use another user name, or separate the clients CA from the cluster CA as the message describes.",
+            "The certificate of a KafkaUser could be a node or another super user on the internal ports of a cluster. "
+                + "It is not issued or renewed, but an existing one stays valid.",
+            "Separate the CAs as the message describes. If no certificate was issued, you can use another user name.",
         ],
         [
             "CredentialNotPropagated",

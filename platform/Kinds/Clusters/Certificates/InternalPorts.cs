@@ -23,9 +23,8 @@ public static class InternalPorts
             || cluster.Spec.Authorization?.SuperUsers?.Contains($"CN={name}", StringComparer.Ordinal) == true
         );
 
-    /// <summary>Returns why the ports may accept a certificate, with the remedy, or null if they reject it.</summary>
-    /// <param name="issuers">The CA of the certificate, followed by the CAs that may be above it.</param>
-    public static string? FindTrust(
+    /// <summary>Returns why the ports accept a chain, with the remedy, or null if no known CA proves that.</summary>
+    public static string? FindKnownTrust(
         ImmutableArray<Certificate> issuers,
         DesiredCertificates desired,
         CertificateState state
@@ -33,12 +32,7 @@ public static class InternalPorts
     {
         const string Restart = "running nodes still trust a CA in the chain of the clients CA: restart the nodes";
         var live = state.Cluster;
-        var provided = (live.UserProvided as CaReadResult.Usable)?.Ca;
-        var isProvided = desired.UserProvidedCaSecrets.ContainsKey(CaKind.Cluster);
-        var issuing = new[] { live.Certificate, live.Next?.Certificate, provided?.Certificate }
-            .OfType<Certificate>()
-            .ToList();
-        if (issuing.Exists(IsInChain))
+        if (IssuingCasOf(live).Exists(IsInChain))
             return "the clients CA is its cluster CA or is below it: provide separate CAs";
         foreach (var nodes in desired.Nodes)
         {
@@ -50,18 +44,40 @@ public static class InternalPorts
                 return Restart;
         }
 
-        if (isProvided && issuing.Count == 0)
+        return null;
+
+        bool IsInChain(Certificate ca) =>
+            issuers.Any(issuer => issuer.PublicKey == ca.PublicKey || NodeTrust.IsIssuedBy(issuer, ca));
+
+        bool HasKeyId(string keyId) => issuers.Any(issuer => issuer.KeyId == keyId || issuer.IssuerKeyId == keyId);
+    }
+
+    /// <summary>Returns why the ports may accept a certificate, with the remedy, or null if they reject it.</summary>
+    /// <param name="issuers">The CA of the certificate, followed by the CAs that may be above it.</param>
+    public static string? FindTrust(
+        ImmutableArray<Certificate> issuers,
+        DesiredCertificates desired,
+        CertificateState state
+    )
+    {
+        if (FindKnownTrust(issuers, desired, state) is { } trust)
+            return trust;
+        var live = state.Cluster;
+        var provided = (live.UserProvided as CaReadResult.Usable)?.Ca;
+        var isProvided = desired.UserProvidedCaSecrets.ContainsKey(CaKind.Cluster);
+        if (isProvided && IssuingCasOf(live).Count == 0)
             return "its cluster CA is not known yet: provide that CA";
         // The holder of a certificate can present the intermediate CAs that the Secret omits.
         var known = issuers.Concat(live.LastTrust).Concat(provided?.Certificates ?? []).ToList();
         return isProvided && !ReachesRoot(issuers[0], known)
             ? "the clients CA may be below its cluster CA: add the whole chain to ca.crt of the clients CA"
             : null;
+    }
 
-        bool IsInChain(Certificate ca) =>
-            issuers.Any(issuer => issuer.PublicKey == ca.PublicKey || NodeTrust.IsIssuedBy(issuer, ca));
-
-        bool HasKeyId(string keyId) => issuers.Any(issuer => issuer.KeyId == keyId || issuer.IssuerKeyId == keyId);
+    private static List<Certificate> IssuingCasOf(LiveCa live)
+    {
+        var provided = (live.UserProvided as CaReadResult.Usable)?.Ca;
+        return [.. new[] { live.Certificate, live.Next?.Certificate, provided?.Certificate }.OfType<Certificate>()];
     }
 
     /// <summary>A controller trusts a replaced cluster CA until it restarts, although no Secret has that CA.</summary>

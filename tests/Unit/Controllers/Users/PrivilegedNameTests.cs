@@ -89,6 +89,39 @@ public sealed class PrivilegedNameTests
             Assert.Null(await ReadStalledReasonAsync());
         });
 
+    [Theory]
+    [InlineData("")]
+    [InlineData(""", "rotation": {"gracePeriod": "5m"}""")]
+    public void Issued_certificate_is_reported_for_as_long_as_a_cluster_trusts_it_as_a_node(string rotation) =>
+        Users.Run(async () =>
+        {
+            await ProvideAsync("copy");
+            await _fixture.ApplyAsync(User("payments-brokers-0", rotation));
+            await Users.RunWithLoopsAsync(async _ =>
+            {
+                await Users.WaitAsync(70);
+                Assert.Null(await ReadStalledReasonAsync());
+                await ApplyClusterAsync("payments");
+                await Users.WaitAsync(70);
+            });
+
+            var message = (await Users.FindAsync(UserFixture.User))!.FindTrueCondition("Stalled")?.Message;
+            Assert.Contains("replace the cluster CA", message, StringComparison.Ordinal);
+
+            var ca = CertificateAuthority.Create("users", TimeSpan.FromDays(900), Users.Now);
+            await _fixture.WriteSecretAsync(
+                "orders-clients-ca-key",
+                ("ca.crt", ca.CertificatesPem),
+                ("ca.key", ca.Key.Reveal())
+            );
+            await Users.ApplyAsync(_fixture.Desired);
+            Assert.Equal("PrivilegedName", await ReadStalledReasonAsync());
+
+            await ProvideAsync("sibling");
+            await _fixture.ApplyAsync();
+            Assert.Null(await ReadStalledReasonAsync());
+        });
+
     [Fact]
     public void ACL_is_removed_although_the_renewal_is_rejected() =>
         Users.Run(async () =>
