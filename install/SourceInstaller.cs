@@ -121,7 +121,18 @@ internal sealed class SourceInstaller(
     /// <summary>Returns whether two GitSources agree in all fields that the flags set.</summary>
     private static bool HasFieldsOf(KubeObject live, KubeObject other)
     {
-        string[] fields = ["url", "branch", "path", "defaultNamespace", "credentials", "trustedCertificates"];
+        string[] fields =
+        [
+            "url",
+            "branch",
+            "tag",
+            "semver",
+            "commit",
+            "path",
+            "defaultNamespace",
+            "credentials",
+            "trustedCertificates",
+        ];
         return Array.TrueForAll(fields, field => JsonNode.DeepEquals(SpecOf(live)[field], SpecOf(other)[field]));
 
         static JsonNode SpecOf(KubeObject source) => source.ToNode()["spec"]!;

@@ -25,6 +25,7 @@ internal static class SourceReadiness
         reason switch
         {
             "RevisionRejected" => "fix the errors that 'gitopskafka validate' reports, and push a commit",
+            "TagNotFound" or "CommitNotFound" => "push the tag or commit, or correct --tag, --semver or --commit",
             "HeldByAnotherSource" => "remove the manifest from one of the repositories",
             _ => "correct the URL, the branch or the credentials, and check that the pods can reach the Git server",
         };

@@ -36,6 +36,12 @@ internal sealed partial record SourceRequest(
 
     public string? Branch { get; init; }
 
+    public string? Tag { get; init; }
+
+    public string? Semver { get; init; }
+
+    public string? Commit { get; init; }
+
     public string? Path { get; init; }
 
     public string? DefaultNamespace { get; init; }
@@ -71,7 +77,7 @@ internal sealed partial record SourceRequest(
     public KubeObject RenderSource(KubeObject? live)
     {
         var spec = new JsonObject { ["url"] = Url };
-        SetText(spec, "branch", Branch, live);
+        SetRevision(spec, live);
         SetText(spec, "path", Path, live);
         SetText(spec, "defaultNamespace", DefaultNamespace, live);
         // Stored credentials must never be sent to another server.
@@ -94,6 +100,19 @@ internal sealed partial record SourceRequest(
         var source = InstallLabels.CreateObject(Key, "spec", spec);
         Validate(source);
         return source;
+    }
+
+    /// <summary>Sets what the source tracks. A flag removes the installed fields that would override it.</summary>
+    private void SetRevision(JsonObject spec, KubeObject? live)
+    {
+        (string, string?)[] byPrecedence = [("branch", Branch), ("tag", Tag), ("semver", Semver), ("commit", Commit)];
+        var installed = live;
+        foreach (var (name, requested) in byPrecedence)
+        {
+            SetText(spec, name, requested, installed);
+            if (!string.IsNullOrEmpty(requested))
+                installed = null;
+        }
     }
 
     private static void SetText(JsonObject spec, string field, string? requested, KubeObject? live)

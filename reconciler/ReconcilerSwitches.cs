@@ -14,6 +14,9 @@ internal static class ReconcilerSwitches
             [
                 SharedSwitches.Repository,
                 SharedSwitches.Branch,
+                SharedSwitches.Tag,
+                SharedSwitches.Semver,
+                SharedSwitches.Commit,
                 SharedSwitches.Path,
                 SharedSwitches.Source.WithNote("Defaults to the repository name in the URL."),
                 SharedSwitches.DefaultNamespace,

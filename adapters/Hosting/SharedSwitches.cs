@@ -23,6 +23,24 @@ public static class SharedSwitches
             "BRANCH"
         );
 
+    public static Switch Tag { get; } = new("--tag", "Git:Tag", "The Git tag to track. Overrides --branch.", "TAG");
+
+    public static Switch Semver { get; } =
+        new(
+            "--semver",
+            "Git:Semver",
+            "Track the highest Git tag in this semantic version range, such as 1.x. Overrides --tag and --branch.",
+            "RANGE"
+        );
+
+    public static Switch Commit { get; } =
+        new(
+            "--commit",
+            "Git:Commit",
+            "The full SHA of the commit to apply, for example to roll back. Overrides --semver, --tag and --branch.",
+            "SHA"
+        );
+
     public static Switch Path { get; } =
         new(
             "--path",

@@ -195,10 +195,15 @@ internal static class RuleCatalog
             ),
             Error(
                 "GIT-08",
-                "The commit is signed by an allowed signer",
+                "The commit or annotated tag is signed by an allowed signer",
                 "The source is configured to verify signatures."
             ),
             Error("GIT-09", "File names are distinct", "Rename the files whose names are not UTF-8."),
+            Error(
+                "GIT-10",
+                "A tracked tag moves forward",
+                "An older commit can delete topics and records. To roll back on purpose, pin the commit."
+            ),
             Error("GIT-20", "Kustomizations and charts render", "The message has the cause. See docs/repositories.md."),
             Error("GIT-21", "Kustomize and Helm are installed", "Rendering needs kustomize or helm on PATH."),
             Error(

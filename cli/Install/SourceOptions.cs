@@ -26,6 +26,9 @@ internal sealed partial class SourceOptions
         Required = true,
     };
     private readonly Option<string?> _branch = CommonOptions.Text(SharedSwitches.Branch);
+    private readonly Option<string?> _tag = CommonOptions.Text(SharedSwitches.Tag);
+    private readonly Option<string?> _semver = CommonOptions.Text(SharedSwitches.Semver);
+    private readonly Option<string?> _commit = CommonOptions.Text(SharedSwitches.Commit);
     private readonly Option<string?> _path = CommonOptions.Text(SharedSwitches.Path);
     private readonly Option<string?> _defaultNamespace = CommonOptions.Text(SharedSwitches.DefaultNamespace);
     private readonly Option<string?> _name = CommonOptions.Text(
@@ -55,6 +58,9 @@ internal sealed partial class SourceOptions
         [
             _url,
             _branch,
+            _tag,
+            _semver,
+            _commit,
             _path,
             _defaultNamespace,
             _name,
@@ -101,6 +107,9 @@ internal sealed partial class SourceOptions
             IsNamed = parsed.GetValue(_name) is not null,
             Username = parsed.GetValue(_username),
             Branch = parsed.GetValue(_branch),
+            Tag = parsed.GetValue(_tag),
+            Semver = parsed.GetValue(_semver),
+            Commit = parsed.GetValue(_commit),
             Path = parsed.GetValue(_path),
             DefaultNamespace = parsed.GetValue(_defaultNamespace),
         };

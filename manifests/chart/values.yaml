@@ -26,6 +26,12 @@ source:
   name: platform
   # The branch to track. If it is empty, the default branch of the repository is tracked.
   branch: ""
+  # The Git tag to track. It overrides `branch`.
+  tag: ""
+  # The semantic version range whose highest tag is tracked, such as `1.x`. It overrides `tag` and `branch`.
+  semver: ""
+  # The full SHA of the commit to apply, for example to roll back. It overrides `semver`, `tag` and `branch`.
+  commit: ""
   # The directory that contains the manifests. If it is empty, the whole repository is read.
   path: ""
   # The Secret in the release namespace with the Git credentials: `token`, or `username` and `password`, or

@@ -3,9 +3,12 @@ using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
-/// <summary>A commit of a tracked branch. Immutable.</summary>
+/// <summary>A commit of a source. Immutable.</summary>
 /// <param name="Source">The key of the source, <c>GitSource/namespace/name</c>.</param>
 /// <param name="Repository">The repository URL without credentials.</param>
+/// <param name="Branch">
+/// The tracked branch. Without one, <c>refs/tags/NAME</c>, the SHA of a pinned commit, or a detached <c>HEAD</c>.
+/// </param>
 /// <param name="Sha">40 hex digits.</param>
 /// <param name="Author"><c>Name &lt;address&gt;</c>.</param>
 /// <param name="Message">The subject and body, at most 4,096 characters.</param>

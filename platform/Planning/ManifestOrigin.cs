@@ -98,6 +98,9 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
 
     private string? EditorUrl(string action, string path)
     {
+        // Git hosts edit files only on a branch.
+        if (!GitRefs.IsBranch(Branch))
+            return null;
         var url = WebUrlOf(Repository);
         var prefix =
             HostHas(url, "github") || HostHas(url, ".ghe.com") ? ""

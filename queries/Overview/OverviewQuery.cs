@@ -122,7 +122,7 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
             entry.Key,
             entry.State,
             settings?.Url,
-            settings?.Branch,
+            settings?.Revision ?? settings?.Branch,
             source?.Status?.Commit,
             managedCounts.GetValueOrDefault(MetadataKeys.SourceLabelOf(entry.Key))
         );

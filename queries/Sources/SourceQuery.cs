@@ -50,6 +50,7 @@ public sealed class SourceQuery(ResourceViewQuery views, LiveResources resources
         )
         {
             Head = source.Status?.Head,
+            ActiveTag = source.Status?.Tag,
             ActiveCommit = source.Status?.Commit,
             AppliedCommit = source.Status?.AppliedCommit,
             LastReadAt = source.Status?.LastReadAt,
@@ -71,6 +72,9 @@ public sealed record SourceDetails(
     /// <summary>The latest valid commit, which is the desired state.</summary>
     public string? ActiveCommit { get; init; }
 
+    /// <summary>The tag of the active commit; null if it was not read from a tag.</summary>
+    public string? ActiveTag { get; init; }
+
     /// <summary>The latest commit that was applied completely.</summary>
     public string? AppliedCommit { get; init; }
 
@@ -88,6 +92,9 @@ public sealed record SourceSettings(
     bool RequiresSignatures
 )
 {
+    /// <summary>Describes the tag, range or commit that overrides the branch; null if there is none.</summary>
+    public string? Revision { get; init; }
+
     internal static SourceSettings? Of(GitSourceSpec spec) =>
         spec.Url.Length == 0
             ? null
@@ -99,7 +106,16 @@ public sealed record SourceSettings(
                 spec.Prune,
                 spec.RestoreDrift,
                 RequiresSignatures: spec.Signers is not null
-            );
+            )
+            {
+                Revision = spec switch
+                {
+                    { Commit: { } commit } => $"commit {commit}",
+                    { Semver: { } range } => $"tags in {range}",
+                    { Tag: { } tag } => $"tag {tag}",
+                    _ => null,
+                },
+            };
 }
 
 /// <param name="Commit">The last applied commit.</param>

@@ -3,6 +3,7 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Feedback;
@@ -144,8 +145,9 @@ internal sealed class CommitStatusClient(
             ["description"] = FeedbackText.ToLine(status.Description, limit - suffix.Length) + suffix,
         };
         // Without the branch, GitLab may attach the status to the pipeline of another branch that has the commit.
-        if (IsGitLab)
-            body["ref"] = status.Branch;
+        var reference = GitRefs.IsBranch(status.Branch) ? status.Branch : GitRefs.TagOf(status.Branch);
+        if (IsGitLab && reference is not null)
+            body["ref"] = reference;
         // GitLab would reject the whole status because of a long link.
         if (CreateLink(status) is { } link && (!IsGitLab || link.Length <= CommitStatusSpec.MaxTextLength))
             body["target_url"] = link;

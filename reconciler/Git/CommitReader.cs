@@ -71,12 +71,16 @@ internal sealed class CommitReader<TFile>(
     /// <summary>Stops a running render when the source is closed.</summary>
     public CancellationToken ClosingToken { get; init; }
 
-    public Revision Read(Repository repository, Commit commit, string branch)
+    public required RollbackGuard Guard { get; init; }
+
+    public Revision Read(Repository repository, RemoteTip tip)
     {
         var isRetry = _isRetryable;
         _isRetryable = false;
-        var revision = ReadHead(repository, commit, branch);
-        _lastUsable = revision.IsValid ? revision : _lastUsable ?? ReadLastActive(repository, commit, branch);
+        var revision = ReadHead(repository, tip);
+        if (revision.IsValid && !tip.IsBranch)
+            Guard.Accept(repository, tip);
+        _lastUsable = revision.IsValid ? revision : _lastUsable ?? ReadLastActive(repository, tip);
         _lastUsedSha = _lastUsable?.Commit.Sha ?? _lastUsedSha;
         _files.EvictUnusedRenders();
         if (!revision.IsValid)
@@ -92,17 +96,17 @@ internal sealed class CommitReader<TFile>(
         _files.Read([CommitEntry.Folder(repository, commit, options.Path, _folders)], isTrusted: false, ClosingToken);
 
     /// <summary>Adds the commit to a failure, so that the failure can be reported on that commit.</summary>
-    private Revision ReadHead(Repository repository, Commit commit, string branch)
+    private Revision ReadHead(Repository repository, RemoteTip tip)
     {
         try
         {
-            return ReadCommit(repository, commit, branch);
+            return ReadCommit(repository, tip);
         }
         catch (DesiredSourceException failure)
         {
             throw new DesiredSourceException(failure.Reason, failure.Message, failure)
             {
-                Commit = Describe(commit, branch, number: 0),
+                Commit = Describe(tip.Peel(repository), tip.Name, number: 0),
             };
         }
     }
@@ -118,14 +122,23 @@ internal sealed class CommitReader<TFile>(
     /// place: a later one may be the middle of a push, which was never the head of the branch, and an earlier one would
     /// revert the changes since.
     /// </summary>
-    /// <returns>Null if that commit is unknown, is no first-parent ancestor or is no longer valid.</returns>
-    private Revision? ReadLastActive(Repository repository, Commit commit, string branch)
+    /// <returns>Null if that commit is unknown, is unavailable or is no longer valid.</returns>
+    private Revision? ReadLastActive(Repository repository, RemoteTip tip)
+    {
+        var active = tip.IsBranch ? FindActiveAncestor(repository, tip) : Guard.FindActive(repository);
+        if (active is null || active == tip)
+            return null;
+        return TryRead(repository, active) is { IsValid: true } revision ? revision : null;
+    }
+
+    /// <returns>Null if the last active commit is no first-parent ancestor of the branch.</returns>
+    private RemoteTip? FindActiveAncestor(Repository repository, RemoteTip tip)
     {
         var history = repository
             .Commits.QueryBy(
                 new CommitFilter
                 {
-                    IncludeReachableFrom = commit,
+                    IncludeReachableFrom = tip.Peel(repository),
                     FirstParentOnly = true,
                     SortBy = CommitSortStrategies.None,
                 }
@@ -138,17 +151,15 @@ internal sealed class CommitReader<TFile>(
         // The live resources do not record a commit that only deleted some, and the status can be outdated.
         var reportedSha = _lastUsedSha is null ? sequence.LastReportedSha : null;
         var active = history.Find(ancestor => ancestor.Sha == lastUsedSha || ancestor.Sha == reportedSha);
-        if (active is null || active.Sha == commit.Sha)
-            return null;
-        return TryRead(repository, active, branch) is { IsValid: true } revision ? revision : null;
+        return active is null ? null : tip with { Sha = active.Sha };
     }
 
     /// <summary>Reads a commit. Returns null if the commit predates the source's folder.</summary>
-    private Revision? TryRead(Repository repository, Commit commit, string branch)
+    private Revision? TryRead(Repository repository, RemoteTip tip)
     {
         try
         {
-            return ReadCommit(repository, commit, branch);
+            return ReadCommit(repository, tip);
         }
         catch (DesiredSourceException)
         {
@@ -156,27 +167,22 @@ internal sealed class CommitReader<TFile>(
         }
     }
 
-    private Revision ReadCommit(Repository repository, Commit commit, string branch)
+    private Revision ReadCommit(Repository repository, RemoteTip tip)
     {
         var started = Stopwatch.GetTimestamp();
+        var commit = tip.Peel(repository);
         var folder = CommitEntry.Folder(repository, commit, options.Path, _folders);
-        var isTrusted = Signers?.Verify(repository, commit) != false;
-        var content = Render(folder, isTrusted, commit.Sha);
+        var unsigned = Signers?.FindProblem(repository, tip);
+        var content = Render(folder, isTrusted: unsigned is null, commit.Sha);
         _isRetryable |= content.IsRetryable;
         List<ManifestError> errors = [.. content.Errors];
-        if (!isTrusted)
-            errors.Add(
-                new ManifestError(
-                    ".",
-                    0,
-                    0,
-                    null,
-                    GitRule.Unsigned,
-                    $"commit {commit.Sha} is not signed by an allowed key: "
-                        + "sign it, or add the key to the allowed signers"
-                )
-            );
-        var commitInfo = Describe(repository, commit, branch);
+        if (unsigned is not null)
+            errors.Add(GitRule.At(".", GitRule.Unsigned, unsigned));
+        if (Guard.Check(repository, tip) is { } rollback)
+            errors.Add(rollback);
+        var tag = tip.Tag is null ? null : $"{tip.Tag} {tip.Sha}";
+        var number = sequence.Next(commit.Sha, _commitCounter.Count(repository, commit), tag);
+        var commitInfo = Describe(commit, tip.Name, number);
         using var span = Spans.StartChild("validate");
         var revision = AddProblems(
             LocateErrors(reading.Assemble(commitInfo, content.Files), content.Renders),
@@ -193,7 +199,7 @@ internal sealed class CommitReader<TFile>(
         logger.CommitRead(
             repositoryUrl,
             commitInfo.Sha,
-            branch,
+            tip.Name,
             commitInfo.Sequence,
             content.Files.Count,
             content.Parsed,
@@ -234,9 +240,6 @@ internal sealed class CommitReader<TFile>(
             span?.Fail(first.RuleId);
         return content;
     }
-
-    private FollowedCommit Describe(Repository repository, Commit commit, string branch) =>
-        Describe(commit, branch, sequence.Next(commit.Sha, _commitCounter.Count(repository, commit)));
 
     private FollowedCommit Describe(Commit commit, string branch, long number) =>
         new(

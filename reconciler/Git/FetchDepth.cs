@@ -9,6 +9,14 @@ internal sealed class FetchDepth(int configured)
 {
     private long? _exceededBytes;
 
+    /// <summary>Returns growing depths for a search of the history, from the given depth to 0 for all of it.</summary>
+    public static IEnumerable<int> StepsFrom(int depth)
+    {
+        for (var step = depth; step is > 0 and < 100_000; step *= 10)
+            yield return step;
+        yield return 0;
+    }
+
     /// <summary>Returns the depth of a fetch with this limit.</summary>
     public int For(long maxBytes) => _exceededBytes is { } exceeded && maxBytes / 2 <= exceeded ? 1 : configured;
 

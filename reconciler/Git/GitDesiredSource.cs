@@ -11,8 +11,8 @@ using Microsoft.Extensions.Options;
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// Tracks one branch and path of one Git repository. Each poll queries the server for the tip of the branch. Only if
-/// the tip has moved is the branch fetched into a bare copy and its tree read, without a checkout. The reasons of its
+/// Tracks a path in one branch, tag or commit of a Git repository. Each poll queries the server for the tip. Only if
+/// the tip has moved is it fetched into a bare copy and its tree read, without a checkout. The reasons of its
 /// <see cref="DesiredSourceException"/> are in <see cref="GitReason"/>. Thread-safe: reads run one at a time.
 /// </summary>
 /// <typeparam name="TFile">The parsed form of one manifest file. See <see cref="ManifestReading{TFile}"/>.</typeparam>
@@ -30,7 +30,10 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
     private readonly CancellationTokenSource _closing = new();
     private readonly RevisionSequence _sequence;
     private readonly FetchDepth _depth;
+    private readonly TipSelector _selector;
+    private readonly RollbackGuard _guard;
     private LocalCopy? _copy;
+    private RemoteTip? _lastTip;
     private volatile Revision? _lastRevision;
 
     /// <exception cref="OptionsValidationException">
@@ -50,9 +53,12 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
             throw new OptionsValidationException(Options.DefaultName, typeof(GitSourceOptions), failures);
         _url = GitUrl.Parse(_options.Url);
         Key = ResourceKey.Of("GitSource", _options.Namespace, _options.Name ?? _url.Name);
+        _selector = new TipSelector(_options, _url);
+        _guard = new RollbackGuard(_options, sequence);
         _reader = new CommitReader<TFile>(Key, _url.Text, _options, reading, sequence, logger)
         {
             ClosingToken = _closing.Token,
+            Guard = _guard,
         };
         _thread = new GitThread("git " + Key.Name, ReleaseCopy);
         _sequence = sequence;
@@ -138,19 +144,14 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         using var server =
             _url.Transport is GitTransport.Local
                 ? null
-                : new UploadPackClient(_url, () => Connect(access), stall, cancellationToken);
+                : new UploadPackClient(_url, () => Connect(access), _selector.NeedsTag, stall, cancellationToken);
         var refs = server?.List().Refs ?? NativeRefs.List(_url);
-        var tip = refs.GetTip(_options.Branch, _url.Text);
+        var tip = _selector.Select(refs);
         if (_reader.IsRetryable)
             _lastRevision = null;
-        if (
-            _lastRevision is not { } last
-            || last.Commit.Sha != tip.Sha
-            || last.Commit.Branch != tip.Branch
-            || access.Signers?.Text != _reader.Signers?.Text
-        )
-            return Update(tip, new BranchFetch(_url, server, cancellationToken), access.Signers, cancellationToken);
-        _logger.CommitUnchanged(_url.Text, tip.Branch, tip.Sha);
+        if (_lastRevision is not { } last || tip != _lastTip || access.Signers?.Text != _reader.Signers?.Text)
+            return Update(tip, new TipFetch(_url, server, cancellationToken), access.Signers, cancellationToken);
+        _logger.CommitUnchanged(_url.Text, tip.Name, last.Commit.Sha);
         return last;
     }
 
@@ -190,12 +191,7 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
             _ => new HttpRemote(access),
         };
 
-    private Revision Update(
-        BranchTip tip,
-        BranchFetch fetch,
-        CommitSigners? signers,
-        CancellationToken cancellationToken
-    )
+    private Revision Update(RemoteTip tip, TipFetch fetch, CommitSigners? signers, CancellationToken cancellationToken)
     {
         // Set the signers only here, on the Git thread: a canceled poll may still have been reading with the previous
         // signers.
@@ -231,12 +227,7 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
         }
     }
 
-    private Revision ReadOrRebuild(
-        LocalCopy copy,
-        BranchTip tip,
-        BranchFetch fetch,
-        CancellationToken cancellationToken
-    )
+    private Revision ReadOrRebuild(LocalCopy copy, RemoteTip tip, TipFetch fetch, CancellationToken cancellationToken)
     {
         try
         {
@@ -259,14 +250,12 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
     }
 
     /// <summary>
-    /// Fetches the branch. If the history exceeds the limit, fetches only the tip into an empty copy.
+    /// Fetches the tip. If the history exceeds the limit, fetches only one commit into an empty copy.
     /// </summary>
-    private string Fetch(LocalCopy copy, BranchTip tip, BranchFetch fetch)
+    private string Fetch(LocalCopy copy, RemoteTip tip, TipFetch fetch)
     {
         using var span = Spans.StartChild("fetch");
-        long MaxBytes() => Math.Min(_options.MaxFetchBytes, copy.MaxFetchBytes);
-
-        var maxBytes = MaxBytes();
+        var maxBytes = MaxBytes(copy);
         var depth = _depth.For(maxBytes);
         // Older packs can be what fills the disk, so a second attempt also helps at depth 1.
         var mayShrink = _url.Transport is not GitTransport.Local && depth > 0 && (depth > 1 || copy.HasPacks);
@@ -281,26 +270,52 @@ public sealed class GitDesiredSource<TFile> : IDesiredSource, IDisposable
 
         _depth.RecordExceeded(maxBytes);
         copy.Discard();
-        return fetch.Run(copy, tip, depth: 1, MaxBytes());
+        return fetch.Run(copy, tip, depth: 1, MaxBytes(copy));
     }
 
-    private Revision FetchAndRead(LocalCopy copy, BranchTip tip, BranchFetch fetch, CancellationToken cancellationToken)
+    private long MaxBytes(LocalCopy copy) => Math.Min(_options.MaxFetchBytes, copy.MaxFetchBytes);
+
+    /// <summary>Fetches history until it shows whether a tag contains the active commit.</summary>
+    private void Deepen(LocalCopy copy, RemoteTip tip, TipFetch fetch)
     {
-        var sha = Fetch(copy, tip, fetch);
+        try
+        {
+            foreach (var depth in FetchDepth.StepsFrom(_depth.For(MaxBytes(copy))))
+            {
+                using var repository = copy.Open();
+                if (!_guard.NeedsHistory(repository, tip))
+                    return;
+                fetch.Deepen(copy, tip, depth, MaxBytes(copy));
+            }
+        }
+        catch (DesiredSourceException failure) when (failure.Reason == GitReason.RepositoryTooLarge)
+        {
+            // The guard rejects the tag, and its message gives the remedy.
+            _logger.HistoryNotDeepened(tip.Name, failure.Message);
+        }
+    }
+
+    private Revision FetchAndRead(LocalCopy copy, RemoteTip tip, TipFetch fetch, CancellationToken cancellationToken)
+    {
+        var fetched = tip with { Sha = Fetch(copy, tip, fetch) };
+        if (fetched.Tag is not null)
+            Deepen(copy, fetched, fetch);
         // Opened after the fetch, because libgit2 reads the shallow boundary only once.
         using var repository = copy.Open();
-        var commit = repository.Lookup<LibGit2Sharp.Commit>(sha)
-            ?? throw new NotFoundException($"commit {sha} is missing");
+        var commit = fetched.Peel(repository);
+        if (_options.Commit is { } pinned && pinned != commit.Sha)
+            throw GitFailure.CommitNotFound(_url, pinned);
         if (repository.Info.IsShallow)
             _sequence.AdvanceTo(_time.GetUtcNow());
         // While the server was queried, the branch may have moved to a commit that was already read.
-        if (_lastRevision is { } last && last.Commit.Sha == commit.Sha && last.Commit.Branch == tip.Branch)
+        if (_lastRevision is { } last && fetched == _lastTip)
             return last;
         ReadSlots?.Wait(cancellationToken);
         try
         {
-            var revision = _reader.Read(repository, commit, tip.Branch);
+            var revision = _reader.Read(repository, fetched);
             repository.Refs.Add(LastReadReference, commit.Id, allowOverwrite: true);
+            _lastTip = fetched;
             return revision;
         }
         finally

@@ -38,6 +38,9 @@ internal static class GitFailure
                 + "out of the branch"
         );
 
+    public static DesiredSourceException CommitNotFound(GitUrl url, string sha) =>
+        new(GitReason.CommitNotFound, $"{url.Text}: there is no commit {sha}: push it, or correct Commit");
+
     public static DesiredSourceException Translate(LibGit2SharpException failure, GitUrl url)
     {
         var (_, reason, remedy) = Find(failure)

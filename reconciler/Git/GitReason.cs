@@ -17,6 +17,8 @@ internal static class GitReason
     public const string RepositoryTooLarge = nameof(RepositoryTooLarge);
     public const string RepositoryUnreadable = nameof(RepositoryUnreadable);
     public const string BranchNotFound = nameof(BranchNotFound);
+    public const string TagNotFound = nameof(TagNotFound);
+    public const string CommitNotFound = nameof(CommitNotFound);
     public const string PathNotFound = nameof(PathNotFound);
     public const string CacheUnusable = nameof(CacheUnusable);
     public const string SecretUnusable = nameof(SecretUnusable);

@@ -16,6 +16,7 @@ internal static class GitRule
     public const string ForbiddenNamespace = "GIT-07";
     public const string Unsigned = "GIT-08";
     public const string DuplicateName = "GIT-09";
+    public const string MovedBack = "GIT-10";
     public const string RenderFailed = "GIT-20";
     public const string ToolMissing = "GIT-21";
     public const string RenderForbidden = "GIT-22";

@@ -1,4 +1,6 @@
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Kinds.Sources.Rules;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Rendering;
 using LibGit2Sharp;
 using Microsoft.Extensions.Options;
@@ -17,6 +19,7 @@ internal sealed class GitSourceConsistencyValidator : IValidateOptions<GitSource
         [
             .. CheckUrl(options),
             .. CheckBranch(options),
+            .. CheckRevision(options),
             .. CheckPath(options),
             .. CheckCredentials(options),
         ];
@@ -55,6 +58,19 @@ internal sealed class GitSourceConsistencyValidator : IValidateOptions<GitSource
             yield return $"Branch: \"{branch}\" is a full reference: use the short name, such as \"main\"";
         else if (!Reference.IsValidName("refs/heads/" + branch))
             yield return $"Branch: \"{branch}\" is not a valid Git branch name";
+    }
+
+    private static IEnumerable<string> CheckRevision(GitSourceOptions options)
+    {
+        if (
+            options.Tag is { } tag
+            && (tag.StartsWith("refs/", StringComparison.Ordinal) || !Reference.IsValidName(GitRefs.TagPrefix + tag))
+        )
+            yield return $"Tag: \"{tag}\" must be the short name of a tag, such as v1.4.0: for a range, set Semver";
+        if (options.Semver is { } range && TagRange.TryParse(range) is null)
+            yield return $"Semver: \"{range}\" {TagRange.Hint}";
+        if (options.Commit is { } commit && !GitRefs.IsSha(commit))
+            yield return $"Commit: \"{commit}\" must be a full SHA of 40 lowercase hexadecimal digits";
     }
 
     private static IEnumerable<string> CheckPath(GitSourceOptions options)

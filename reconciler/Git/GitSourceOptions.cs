@@ -27,6 +27,20 @@ public sealed class GitSourceOptions
     [MaxLength(250)]
     public string? Branch { get; set; }
 
+    /// <summary>The tag to track. It overrides the branch.</summary>
+    /// <value>A short name, such as <c>production</c>.</value>
+    [MaxLength(250)]
+    public string? Tag { get; set; }
+
+    /// <summary>The semantic version range whose highest tag is tracked. It overrides the tag and the branch.</summary>
+    /// <value>A range such as <c>1.x</c>.</value>
+    [MaxLength(250)]
+    public string? Semver { get; set; }
+
+    /// <summary>The commit to apply, for example to roll back. It overrides the range, tag and branch.</summary>
+    /// <value>A full SHA.</value>
+    public string? Commit { get; set; }
+
     /// <summary>The folder that holds the manifests.</summary>
     /// <value>Relative to the root of the repository; the default is the root.</value>
     [MaxLength(1024)]

@@ -60,6 +60,9 @@ internal static partial class Log
         string commit
     );
 
+    [LoggerMessage(1022, LogLevel.Warning, "Cannot fetch enough history to check that {Tag} moved forward: {Problem}")]
+    public static partial void HistoryNotDeepened(this ILogger logger, string tag, string problem);
+
     [LoggerMessage(1031, LogLevel.Debug, "{Repository}: cannot parse the local copy in advance: {Problem}")]
     public static partial void CopyNotPrepared(this ILogger logger, string repository, string problem);
 }

@@ -14,7 +14,7 @@ internal static class NativeRefs
             Reference[] refs = [.. Repository.ListRemoteReferences(url.Text)];
             return RemoteRefs.From(
                 refs.OfType<DirectReference>()
-                    .Select(reference => KeyValuePair.Create(reference.CanonicalName, reference.TargetIdentifier)),
+                    .ToDictionary(reference => reference.CanonicalName, reference => reference.TargetIdentifier),
                 HeadOf(refs)
             );
         }

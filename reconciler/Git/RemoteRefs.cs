@@ -1,28 +1,49 @@
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Reconciler.Git;
 
-/// <summary>The branches that a repository advertises. Immutable.</summary>
+/// <summary>The references that a repository advertises. Immutable.</summary>
 /// <param name="Head">The branch that HEAD points to; null if it points to none.</param>
 /// <param name="Branches">The commit SHA of each branch, by short name.</param>
-internal sealed record RemoteRefs(string? Head, IReadOnlyDictionary<string, string> Branches)
+/// <param name="All">The object of each reference, by its advertised name.</param>
+internal sealed record RemoteRefs(
+    string? Head,
+    IReadOnlyDictionary<string, string> Branches,
+    IReadOnlyDictionary<string, string> All
+)
 {
+    /// <summary>Ends the name of the additional entry that gives the final target of an annotated tag.</summary>
+    public const string PeeledSuffix = "^{}";
+
     private const string BranchPrefix = "refs/heads/";
+
+    /// <summary>The short names of the tags.</summary>
+    public IEnumerable<string> Tags =>
+        All
+            .Keys.Where(name => !name.EndsWith(PeeledSuffix, StringComparison.Ordinal))
+            .Select(GitRefs.TagOf)
+            .OfType<string>();
 
     /// <param name="refs">The name and SHA of each advertised reference.</param>
     /// <param name="headTarget">The full name of the reference that HEAD points to; null if unknown.</param>
-    public static RemoteRefs From(IEnumerable<KeyValuePair<string, string>> refs, string? headTarget) =>
+    public static RemoteRefs From(IReadOnlyDictionary<string, string> refs, string? headTarget) =>
         new(
             ShortName(headTarget),
             refs.Where(entry => ShortName(entry.Key) is not null)
-                .ToDictionary(entry => ShortName(entry.Key)!, entry => entry.Value, StringComparer.Ordinal)
+                .ToDictionary(entry => ShortName(entry.Key)!, entry => entry.Value, StringComparer.Ordinal),
+            refs
         );
+
+    /// <summary>Returns the SHA of the final target of a tag that exists.</summary>
+    public string TargetOf(string tag) =>
+        All.GetValueOrDefault(GitRefs.TagPrefix + tag + PeeledSuffix) ?? All[GitRefs.TagPrefix + tag];
 
     /// <summary>Returns the tip of the branch, or of the repository's default branch if no branch is given.</summary>
     /// <exception cref="DesiredSourceException">
     /// The repository has no commits, no such branch, or no default branch.
     /// </exception>
-    public BranchTip GetTip(string? branch, string repository)
+    public RemoteTip GetTip(string? branch, string repository)
     {
         if (Branches.Count == 0)
             throw new DesiredSourceException(
@@ -35,7 +56,7 @@ internal sealed record RemoteRefs(string? Head, IReadOnlyDictionary<string, stri
                 $"{repository}: HEAD does not point to a branch: set Branch to one of {ListBranchNames()}"
             );
         return Branches.TryGetValue(name, out var sha)
-            ? new BranchTip(name, sha)
+            ? new RemoteTip(name, sha) { IsBranch = true }
             : throw new DesiredSourceException(
                 GitReason.BranchNotFound,
                 $"{repository}: there is no branch \"{name}\": push it, or set Branch to one of {ListBranchNames()}"
@@ -54,6 +75,3 @@ internal sealed record RemoteRefs(string? Head, IReadOnlyDictionary<string, stri
         return string.Join(", ", names) + (Branches.Count > maxListed ? $" and {Branches.Count - maxListed} more" : "");
     }
 }
-
-/// <summary>A branch and the commit that it points to.</summary>
-internal sealed record BranchTip(string Branch, string Sha);

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Kinds.Sources;
+
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
@@ -11,6 +13,8 @@ public sealed class RevisionSequence
     private long _floor;
     private string? _floorSha;
     private string? _lastSha;
+    private string? _lastTag;
+    private ActiveCommit? _reported;
     private long _lastNumber;
     private long _minimum;
 
@@ -29,6 +33,27 @@ public sealed class RevisionSequence
     /// set before the first read.
     /// </summary>
     public string? LastReportedSha { get; set; }
+
+    /// <summary>The last active commit according to the status and the live resources; null if unknown.</summary>
+    internal ActiveCommit? ActiveAtStart
+    {
+        get
+        {
+            // The status can be older than the live resources. Only a status with a number shows which is newer.
+            var sha = _reported is null ? LastReportedSha ?? LastUsedSha : LastUsedSha;
+            return sha is null || sha == _reported?.Sha ? _reported : new ActiveCommit(sha);
+        }
+    }
+
+    /// <summary>Continues from the stored status of the source. Call it before the first read.</summary>
+    public void Restore(GitSourceStatus? status)
+    {
+        LastReportedSha = status?.Commit;
+        if (status is not { Commit: { } sha, Sequence: { } number })
+            return;
+        _reported = new ActiveCommit(sha, status.Tag, status.CommittedAt);
+        RaiseTo(number, sha);
+    }
 
     /// <summary>
     /// Keeps the numbers at or above the last number that was used before this process started, which the live
@@ -62,13 +87,15 @@ public sealed class RevisionSequence
     /// Returns the sequence number of a commit. Consecutive calls for the same commit return the same number.
     /// </summary>
     /// <param name="commitCount">The number of commits along the first parents, including this one.</param>
-    public long Next(string sha, long commitCount)
+    /// <param name="tag">Identifies the tag, if any. Another tag of the same commit is another revision.</param>
+    public long Next(string sha, long commitCount, string? tag = null)
     {
         lock (_gate)
         {
-            if (sha != _lastSha)
+            if (sha != _lastSha || tag != _lastTag)
                 _lastNumber = Math.Max(Math.Max(commitCount, MinimumFor(sha)), _lastNumber + 1);
             _lastSha = sha;
+            _lastTag = tag;
             return _lastNumber;
         }
     }

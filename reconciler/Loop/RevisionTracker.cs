@@ -106,7 +106,7 @@ internal sealed class RevisionTracker(
         await caches.WaitForSyncAsync(cancellationToken);
         if (FindLastUsedCommit() is ({ } sha, var number))
             sequence.RaiseTo(number, sha);
-        sequence.LastReportedSha = ReportedCommit.Find(Key, caches);
+        sequence.Restore(ReportedStatus.Find(Key, caches));
         while (!cancellationToken.IsCancellationRequested)
         {
             var isRequested = Interlocked.Exchange(ref _isPollRequested, 0) == 1;

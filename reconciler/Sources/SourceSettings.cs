@@ -25,6 +25,9 @@ internal static class SourceSettings
             // With credentials, SourceAccess applies the user name of an HTTPS URL. These options have no credentials.
             Url = source.Spec.Credentials is null ? source.Spec.Url : GitUrl.Parse(source.Spec.Url).Text,
             Branch = source.Spec.Branch,
+            Tag = source.Spec.Tag,
+            Semver = source.Spec.Semver,
+            Commit = source.Spec.Commit,
             Path = source.Spec.Path ?? "",
             DefaultNamespace = source.Spec.DefaultNamespace,
             Helm = new HelmOptions

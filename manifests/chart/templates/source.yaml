@@ -6,7 +6,7 @@ so Kubernetes deletes a GitSource that the values no longer describe.
 {{- $source := .Values.source }}
 {{- if $source.url }}
 {{- $spec := deepCopy $source.extraSpec }}
-{{- range $field := list "url" "branch" "path" "defaultNamespace" "interval" }}
+{{- range $field := list "url" "branch" "tag" "semver" "commit" "path" "defaultNamespace" "interval" }}
 {{- with get $source $field }}{{ $_ := set $spec $field . }}{{ end }}
 {{- end }}
 {{- with $source.credentialsSecret }}{{ $_ := set $spec "credentials" (dict "name" .) }}{{ end }}

@@ -37,6 +37,21 @@ public sealed record GitSourceSpec
     [Description("Branch to track, such as main. Defaults to the repository's default branch (HEAD).")]
     public string? Branch { get; init; }
 
+    [MinLength(1), MaxLength(250)]
+    [Description("Tag to track, such as production. It overrides branch. A tag that moves back is rejected.")]
+    public string? Tag { get; init; }
+
+    [MinLength(1), MaxLength(250)]
+    [Description(
+        "Semantic version range, such as 1.x. The tag with the highest version in the range is tracked. It overrides "
+            + "tag and branch. A fallback to an older tag is rejected."
+    )]
+    public string? Semver { get; init; }
+
+    [MinLength(1), MaxLength(64)]
+    [Description("Full SHA of the commit to apply, for example to roll back. It overrides semver, tag and branch.")]
+    public string? Commit { get; init; }
+
     [MaxLength(1024), Description("Directory that contains the manifests. Defaults to the repository root.")]
     public string? Path { get; init; }
 
@@ -102,8 +117,17 @@ public sealed record GitSourceSpec
 
 public sealed record GitSourceStatus : ResourceStatus
 {
-    [Description("The latest commit that was fetched from the branch.")]
+    [Description("The latest commit that was fetched.")]
     public string? Head { get; init; }
+
+    [Description("The tag of the active commit. Absent if the commit was not read from a tag.")]
+    public string? Tag { get; init; }
+
+    [Description("The committer date of the active commit. Absent if the source tracks a branch.")]
+    public DateTimeOffset? CommittedAt { get; init; }
+
+    [Description("A number that increases with each new active commit. Absent if the source tracks a branch.")]
+    public long? Sequence { get; init; }
 
     [Description("The latest commit that was applied completely, with no change pending or blocked.")]
     public string? AppliedCommit { get; init; }

@@ -22,6 +22,7 @@ public sealed class SourceKind : KindDefinition<GitSource>
     [
         new("URL", "string", ".spec.url"),
         new("Branch", "string", ".spec.branch"),
+        new("Tag", "string", ".status.tag"),
         new("Commit", "string", ".status.commit"),
         .. PrinterColumn.Common,
     ];

@@ -40,7 +40,22 @@ public static class SourceStatus
             // The last result is kept, because the next process continues from it.
             Missing = previous?.Missing,
             MissingCount = previous?.MissingCount,
+            Tag = previous?.Tag,
+            CommittedAt = previous?.CommittedAt,
+            Sequence = previous?.Sequence,
         };
+        if (report.Active?.Commit is { } active)
+        {
+            // The next process detects with these fields that a tag has moved back.
+            var isBranch = GitRefs.IsBranch(active.Branch);
+            next = next with
+            {
+                Tag = GitRefs.TagOf(active.Branch),
+                CommittedAt = isBranch ? null : active.Time.ToUniversalTime(),
+                Sequence = isBranch ? null : active.Sequence,
+            };
+        }
+
         if (report.Missing is { } missing)
         {
             // An empty list is omitted, so that an apply removes the field.
@@ -91,6 +106,10 @@ public static class SourceStatus
             // A slow first creation is no reason to fail an installation that waits for the source.
             { Missing: { } missing } when missing.Any(group => group.Reason == MissingResources.Deleted) =>
                 new Health.Retrying(MissingResources.ConditionReason, DescribeMissing(missing)),
+            { Latest.Commit: { } pinned } when pinned.Branch == pinned.Sha => new Health.Ready(
+                "RevisionInForce",
+                $"the pinned commit {pinned.ShortSha} is active"
+            ),
             { Latest: { } revision } => new Health.Ready(
                 "RevisionInForce",
                 $"commit {revision.Commit.ShortSha} of {revision.Commit.Branch} is active"

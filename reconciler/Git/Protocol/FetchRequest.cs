@@ -1,7 +1,7 @@
 namespace GitOpsKafka.Reconciler.Git.Protocol;
 
 /// <summary>
-/// A request for one commit. The whole negotiation fits in one message, because the server ignores the commits that
+/// A request for a commit or a tag. The negotiation fits in one message, because the server ignores the commits that
 /// it does not know. Immutable. See https://git-scm.com/docs/pack-protocol#_packfile_negotiation.
 /// </summary>
 /// <param name="Haves">Commits in the local copy.</param>
@@ -23,6 +23,9 @@ internal sealed record FetchRequest(
         ["ofs-delta"],
     ];
 
+    /// <summary>More objects to request.</summary>
+    public IReadOnlyList<string> OtherWants { get; init; } = [];
+
     public byte[] Encode(IReadOnlySet<string> offered)
     {
         var capabilities = Preferences.Select(group => Array.Find(group, offered.Contains)).OfType<string>().ToList();
@@ -30,6 +33,8 @@ internal sealed record FetchRequest(
             capabilities.Add("shallow");
         using var request = new MemoryStream();
         request.Write(PacketLine.Encode($"want {string.Join(' ', capabilities.Prepend(Want))}\n"));
+        foreach (var sha in OtherWants)
+            request.Write(PacketLine.Encode($"want {sha}\n"));
         foreach (var sha in Shallow)
             request.Write(PacketLine.Encode($"shallow {sha}\n"));
         if (Depth is { } depth)

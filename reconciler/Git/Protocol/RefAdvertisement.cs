@@ -1,10 +1,11 @@
 using System.Buffers;
 using System.Text;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Reconciler.Git.Protocol;
 
 /// <summary>
-/// The branches and capabilities that a Git server advertises in protocol version 0 or 1. Immutable.
+/// The references and capabilities that a Git server advertises in protocol version 0 or 1. Immutable.
 /// See https://git-scm.com/docs/pack-protocol#_reference_discovery.
 /// </summary>
 /// <param name="IsShallow">Whether the repository on the server is itself a shallow clone.</param>
@@ -13,22 +14,23 @@ internal sealed record RefAdvertisement(RemoteRefs Refs, IReadOnlySet<string> Ca
     private const int ShaLength = 40;
     private const string HeadCapability = "symref=HEAD:";
 
-    // Only branches are kept in memory. Tags and pull request references, which can be millions, are skipped.
-    private const int MaxBranchCharacters = 64 << 20;
+    // Unneeded tags and pull request references, which can be millions, are not kept in memory.
+    private const int MaxRefCharacters = 64 << 20;
 
     private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdef");
 
+    /// <param name="needsTag">Selects the tags to keep, by short name; null for none.</param>
     /// <exception cref="FormatException">
     /// The data is not a reference advertisement, or the repository does not use SHA-1.
     /// </exception>
     /// <exception cref="EndOfStreamException">The server closed the connection.</exception>
     /// <exception cref="GitServerException">The server reported an error.</exception>
-    public static RefAdvertisement Read(PacketReader reader)
+    public static RefAdvertisement Read(PacketReader reader, Func<string, bool>? needsTag = null)
     {
-        var branches = new Dictionary<string, string>(StringComparer.Ordinal);
+        var refs = new Dictionary<string, string>(StringComparer.Ordinal);
         var capabilities = new HashSet<string>(StringComparer.Ordinal);
         var isShallow = false;
-        var branchCharacters = 0;
+        var refCharacters = 0;
         foreach (var line in Lines(reader))
         {
             if (line.StartsWith("shallow ", StringComparison.Ordinal))
@@ -44,19 +46,24 @@ internal sealed record RefAdvertisement(RemoteRefs Refs, IReadOnlySet<string> Ca
                 throw new FormatException("the repository uses SHA-256 object names, and only SHA-1 is supported");
             if (parts[0].Split(' ', 2) is not [var sha, var name] || !IsSha(sha))
                 throw new FormatException("the list of references has a line without an object name");
-            if (!name.StartsWith("refs/heads/", StringComparison.Ordinal))
+            if (!IsNeeded(name, needsTag))
                 continue;
-            branches[name] = sha;
-            branchCharacters += parts[0].Length;
-            if (branchCharacters > MaxBranchCharacters)
-                throw new FormatException($"the list of branches is larger than {MaxBranchCharacters} bytes");
+            refs[name] = sha;
+            refCharacters += parts[0].Length;
+            if (refCharacters > MaxRefCharacters)
+                throw new FormatException($"the list of branches and tags is larger than {MaxRefCharacters} bytes");
         }
 
         var head = capabilities.FirstOrDefault(word => word.StartsWith(HeadCapability, StringComparison.Ordinal));
-        return new RefAdvertisement(RemoteRefs.From(branches, head?[HeadCapability.Length..]), capabilities, isShallow);
+        return new RefAdvertisement(RemoteRefs.From(refs, head?[HeadCapability.Length..]), capabilities, isShallow);
     }
 
     public static bool IsSha(string text) => text.Length == ShaLength && !text.AsSpan().ContainsAnyExcept(HexDigits);
+
+    private static bool IsNeeded(string name, Func<string, bool>? needsTag) =>
+        GitRefs.TagOf(name) is { } tag
+            ? needsTag?.Invoke(tag.Replace(RemoteRefs.PeeledSuffix, "", StringComparison.Ordinal)) == true
+            : name == GitRefs.Head || name.StartsWith("refs/heads/", StringComparison.Ordinal);
 
     private static IEnumerable<string> Lines(PacketReader reader)
     {

@@ -11,6 +11,7 @@ namespace GitOpsKafka.Reconciler.Git.Protocol;
 internal sealed class UploadPackClient(
     GitUrl url,
     Func<IGitRemote> connect,
+    Func<string, bool> needsTag,
     StallTimer stall,
     CancellationToken cancellationToken
 ) : IDisposable
@@ -43,7 +44,7 @@ internal sealed class UploadPackClient(
             );
             try
             {
-                return RefAdvertisement.Read(reader);
+                return RefAdvertisement.Read(reader, needsTag);
             }
             catch (EndOfStreamException failure) when (url.IsSsh)
             {

@@ -5,7 +5,7 @@ using LibGit2Sharp;
 
 namespace GitOpsKafka.Reconciler.Git.Signing;
 
-/// <summary>The keys that may sign commits. Immutable and thread-safe.</summary>
+/// <summary>The keys that may sign commits and tags. Immutable and thread-safe.</summary>
 internal sealed partial class CommitSigners
 {
     private const string PgpBlockBegin = "-----BEGIN PGP PUBLIC KEY BLOCK-----";
@@ -65,6 +65,22 @@ internal sealed partial class CommitSigners
         }
     }
 
+    /// <summary>Verifies an annotated tag itself, and the commit of any other tip, as Argo CD does.</summary>
+    /// <returns>The reason why the tip is not trusted; null if it is.</returns>
+    public string? FindProblem(Repository repository, RemoteTip tip)
+    {
+        const string Unsigned = "is not signed by an allowed key: sign it, or add the key to the allowed signers";
+        if (tip.Tag is null || repository.Lookup(new ObjectId(tip.Sha)) is not TagAnnotation annotation)
+            return Verify(repository, tip.Peel(repository)) ? null : $"commit {tip.Sha} {Unsigned}";
+        var (signature, payload) = SignedTag.Split(RawObjects.ReadContent(repository, tip.Sha, ObjectType.Tag));
+        if (!Verify(signature, payload))
+            return $"tag {tip.Tag} {Unsigned}";
+        // The signature does not cover the reference, so a tag for staging could be pushed as the one for production.
+        return annotation.Name == tip.Tag
+            ? null
+            : $"tag {tip.Tag} was signed with the name {GitRule.Quote(annotation.Name)}: create it with git tag -s";
+    }
+
     public bool Verify(Repository repository, Commit commit)
     {
         var (signature, payload) = SignedCommit.Split(
@@ -100,11 +116,11 @@ internal sealed partial class CommitSigners
         return principals.Any(principal => _sshSigners.Exists(line => line.Allows(key, principal, time)));
     }
 
-    /// <summary>Returns the committer date in Unix seconds, at which Git checks the validity of a key.</summary>
+    /// <summary>Returns the committer or tagger date in Unix seconds, at which a key must be valid.</summary>
     private static ulong? CommitTime(byte[] commit)
     {
         var headers = Encoding.UTF8.GetString(commit).Split("\n\n", 2)[0];
-        var seconds = Committer().Match(headers).Groups["seconds"];
+        var seconds = SignerHeader().Match(headers).Groups["seconds"];
         return ulong.TryParse(seconds.ValueSpan, out var time) && time > 0 ? time : null;
     }
 
@@ -122,6 +138,9 @@ internal sealed partial class CommitSigners
         }
     }
 
-    [GeneratedRegex("^committer (.*> +(?<seconds>[0-9]+) )?", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
-    private static partial Regex Committer();
+    [GeneratedRegex(
+        "^(committer|tagger) (.*> +(?<seconds>[0-9]+) )?",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture
+    )]
+    private static partial Regex SignerHeader();
 }

@@ -114,6 +114,9 @@ public sealed class ChartRenderingTests : IDisposable
               url: git@git.example.com:team/platform.git
               name: main
               branch: "1.10"
+              tag: production
+              semver: ">=1.2 <2"
+              commit: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa
               path: 'env/"prod" {{ x }}'
               credentialsSecret: git
               defaultNamespace: streaming
@@ -129,6 +132,7 @@ public sealed class ChartRenderingTests : IDisposable
         AssertIs(
             """
             {url: "git@git.example.com:team/platform.git", branch: "1.10", path: 'env/"prod" {{ x }}', interval: 30s,
+            tag: production, semver: ">=1.2 <2", commit: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa,
             credentials: {name: git}, defaultNamespace: streaming, prune: false, maximumDeletes: 100000}
             """,
             JsonNode.Parse(data["spec"]!.ToString())

@@ -64,6 +64,7 @@ public sealed class FlagSpellingTests : IDisposable
             "--topic",
             "--group",
             "--retention",
+            "--commit",
         ];
         var ofCommands = Descendants(CreateRoot())
             .Where(command => command.Name != "demo")

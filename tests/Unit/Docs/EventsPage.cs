@@ -44,7 +44,7 @@ internal static class EventsPage
         ["after"] = "The value after the change. Null if the field is absent.",
         ["attempt"] = "The number of the attempt.",
         ["before"] = "The value before the change. Null if the field is absent.",
-        ["branch"] = "The tracked branch.",
+        ["branch"] = "The tracked branch, `refs/tags/NAME`, the SHA of a pinned commit, or a detached `HEAD`.",
         ["cause"] = "What caused the change.",
         ["changeId"] = "The id that all events of one change share.",
         ["commit"] = "The commit that was read.",

@@ -509,6 +509,7 @@ internal static class ReasonsPage
             "Add the CA in PEM format to `spec.trustedCertificates` or `Git:CaFile`, or fix the certificate "
                 + "of the server.",
         ],
+        ["CommitNotFound", "The repository does not have the pinned commit.", "Correct the SHA, or push the commit."],
         [
             "HostKeyUnknown",
             "The SSH host key of the server is not among the known hosts.",
@@ -594,6 +595,11 @@ internal static class ReasonsPage
             "The GitSource is suspended. The reconciler still fetches commits, but no changes are applied. "
                 + "A suspended KafkaBackup, which copies nothing, has the same reason.",
             "Run `gitopskafka resume`, or set `spec.suspend: false`.",
+        ],
+        [
+            "TagNotFound",
+            "The tag does not exist or is not a tag of a commit, or no tag is in the version range.",
+            "Push the tag, or correct the tag or the range.",
         ],
         [
             "Timeout",

@@ -26,6 +26,9 @@ spec:
     - name: Branch
       type: string
       jsonPath: .spec.branch
+    - name: Tag
+      type: string
+      jsonPath: .status.tag
     - name: Commit
       type: string
       jsonPath: .status.commit
@@ -63,6 +66,11 @@ spec:
                 type: string
                 minLength: 1
                 maxLength: 250
+              commit:
+                description: Full SHA of the commit to apply, for example to roll back. It overrides semver, tag and branch.
+                type: string
+                minLength: 1
+                maxLength: 64
               commitStatus:
                 description: Reports the result of each commit as a commit status on GitHub, GitLab, Gitea or Forgejo.
                 type: object
@@ -197,8 +205,13 @@ spec:
                 description: If true, changes made outside Git (drift) are reverted. If false, they are only reported.
                 default: true
                 type: boolean
+              semver:
+                description: Semantic version range, such as 1.x. The tag with the highest version in the range is tracked. It overrides tag and branch. A fallback to an older tag is rejected.
+                type: string
+                minLength: 1
+                maxLength: 250
               signers:
-                description: Trusted signing keys, as an ssh-keygen allowed signers file or as ASCII-armored OpenPGP public keys. A commit that is not signed by one of these keys is rejected. If omitted, signatures are not verified. Ed25519, ECDSA, RSA and FIDO keys and certificates are supported, but DSA keys and SHA-1 signatures are not.
+                description: Trusted signing keys, as an ssh-keygen allowed signers file or as ASCII-armored OpenPGP public keys. A commit that is not signed by one of these keys is rejected. For a tracked tag, the tag must be signed instead. If omitted, signatures are not verified. Ed25519, ECDSA, RSA and FIDO keys and certificates are supported, but DSA keys and SHA-1 signatures are not.
                 type: object
                 properties:
                   secretKeyRef:
@@ -225,6 +238,11 @@ spec:
                 description: If true, the repository is still fetched, but no changes are applied.
                 default: false
                 type: boolean
+              tag:
+                description: Tag to track, such as production. It overrides branch. A tag that moves back is rejected.
+                type: string
+                minLength: 1
+                maxLength: 250
               trustedCertificates:
                 description: CA certificates to trust for this repository instead of the default CAs, in PEM format.
                 type: object
@@ -271,6 +289,10 @@ spec:
               commit:
                 description: The commit that was last applied.
                 type: string
+              committedAt:
+                description: The committer date of the active commit. Absent if the source tracks a branch.
+                type: string
+                format: date-time
               conditions:
                 description: Current conditions, including the kstatus conditions Ready, Reconciling and Stalled.
                 type: array
@@ -313,7 +335,7 @@ spec:
                 description: Opaque tokens of the irreversible updates that workers are about to apply and that Git still has.
                 type: string
               head:
-                description: The latest commit that was fetched from the branch.
+                description: The latest commit that was fetched.
                 type: string
               lastHandledRequest:
                 description: The result of the last request to reconcile this source immediately.
@@ -372,6 +394,13 @@ spec:
                 description: The metadata.generation that this status is based on.
                 type: integer
                 format: int64
+              sequence:
+                description: A number that increases with each new active commit. Absent if the source tracks a branch.
+                type: integer
+                format: int64
+              tag:
+                description: The tag of the active commit. Absent if the commit was not read from a tag.
+                type: string
         required:
         - spec
     subresources:

@@ -1,11 +1,12 @@
 using System.Buffers;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Sources.Rules;
 
 /// <summary>
-/// GS-01 to GS-04: finds the errors in a GitSource that can be detected without contacting the Git server.
+/// GS-01 to GS-05: finds the errors in a GitSource that can be detected without contacting the Git server.
 /// </summary>
 internal static class SourceRules
 {
@@ -88,6 +89,13 @@ internal static class SourceRules
                 + "For faster updates, use a push webhook instead of a shorter interval.",
             CheckInterval
         ),
+        Rule.State<GitSource>(
+            "GS-05",
+            Severity.Deny,
+            "The tag, the version range and the commit are valid",
+            "The reconciler would never find a revision for a malformed name, range or SHA.",
+            CheckRevision
+        ),
     ];
 
     private static IEnumerable<Finding> CheckCredentials(GitSource source, RuleInput input)
@@ -132,24 +140,42 @@ internal static class SourceRules
                 Print.Value(branch),
                 "must be the short name, such as main"
             );
-        else if (
-            branch.AsSpan().ContainsAny(InvalidBranchCharacters)
-            || branch.Contains("..", StringComparison.Ordinal)
-            || branch
-                .Split('/')
-                .Any(part =>
-                    part.Length == 0
-                    || part.StartsWith('.')
-                    || part.EndsWith('.')
-                    || part.EndsWith(".lock", StringComparison.Ordinal)
-                )
-        )
+        else if (IsInvalidName(branch))
             yield return Finding.Invalid(
                 FieldPath.Spec.Field("branch"),
                 Print.Value(branch),
                 "is not a valid Git branch name"
             );
     }
+
+    private static IEnumerable<Finding> CheckRevision(GitSource source, RuleInput input)
+    {
+        if (source.Spec.Tag is { } tag && (tag.StartsWith("refs/", StringComparison.Ordinal) || IsInvalidName(tag)))
+            yield return Finding.Invalid(
+                FieldPath.Spec.Field("tag"),
+                Print.Value(tag),
+                "must be the short name of a tag, such as v1.4.0; for a range, use spec.semver"
+            );
+        if (source.Spec.Semver is { } range && TagRange.TryParse(range) is null)
+            yield return Finding.Invalid(FieldPath.Spec.Field("semver"), Print.Value(range), TagRange.Hint);
+        if (source.Spec.Commit is { } commit && !GitRefs.IsSha(commit))
+            yield return Finding.Invalid(
+                FieldPath.Spec.Field("commit"),
+                Print.Value(commit),
+                "must be a full SHA of 40 lowercase hexadecimal digits"
+            );
+    }
+
+    private static bool IsInvalidName(string name) =>
+        name.AsSpan().ContainsAny(InvalidBranchCharacters)
+        || name.Contains("..", StringComparison.Ordinal)
+        || name.Split('/')
+            .Any(part =>
+                part.Length == 0
+                || part.StartsWith('.')
+                || part.EndsWith('.')
+                || part.EndsWith(".lock", StringComparison.Ordinal)
+            );
 
     private static IEnumerable<Finding> CheckInterval(GitSource source, RuleInput input)
     {

@@ -18,6 +18,21 @@ public sealed class BootstrapCommandTests : InstallTestBase
         Cluster.Objects[KeyOf(ResourceType.Secrets, (string)Spec["credentials"]!["name"]!)];
 
     [Fact]
+    public async Task Revision_flag_removes_only_the_fields_that_would_override_it()
+    {
+        var sha = new string('a', 40);
+        await SucceedAsync($"{Bootstrap} --semver 1.x");
+        await SucceedAsync($"{Bootstrap} --commit {sha}");
+        Assert.Equal(("1.x", sha), ((string?)Spec["semver"], (string?)Spec["commit"]));
+
+        await SucceedAsync($"{Bootstrap} --tag production");
+
+        Assert.Equal("production", (string?)Spec["tag"]);
+        Assert.Null(Spec["semver"]);
+        Assert.Null(Spec["commit"]);
+    }
+
+    [Fact]
     public async Task Token_is_stored_in_a_Secret_and_a_second_run_writes_nothing()
     {
         Harness.Write("token", "hunter2\n").Write("ca.pem", "certificate");
@@ -96,6 +111,7 @@ public sealed class BootstrapCommandTests : InstallTestBase
     [InlineData($"{Repository} --token-file empty", "--token-file: the file is empty")]
     [InlineData($"{Repository} --username ada", "--username requires a token")]
     [InlineData($"{Repository} --branch refs/heads/main", "[GS-03]")]
+    [InlineData($"{Repository} --semver latest", "[GS-05]")]
     [InlineData($"{Repository} --path ../kafka", "[GS-02]")]
     [InlineData($"{Repository} --source Platform", "metadata.name")]
     public async Task Invalid_source_is_rejected_before_anything_is_installed(string arguments, string message)

@@ -163,6 +163,26 @@ internal static class SourceCases
         InvalidBranchCase("fix/.env", "fix/dot.env"),
         InvalidBranchCase("main.lock", "main.locked"),
         Denies(
+            "GS-05",
+            Create(WithSpec(Payments.Spec with { Tag = "v1.*" })),
+            "spec.tag: Invalid value: \"v1.*\": "
+                + "must be the short name of a tag, such as v1.4.0; for a range, use spec.semver",
+            Create(WithSpec(Payments.Spec with { Tag = "v1.4.0" }))
+        ),
+        Denies(
+            "GS-05",
+            Create(WithSpec(Payments.Spec with { Semver = "latest" })),
+            "spec.semver: Invalid value: \"latest\": "
+                + "must be a version range such as 1.x, ~1.4.2 or \">=1.0.0 <2.0.0\"",
+            Create(WithSpec(Payments.Spec with { Semver = "1.x" }))
+        ),
+        Denies(
+            "GS-05",
+            Create(WithSpec(Payments.Spec with { Commit = "abc1234" })),
+            "spec.commit: Invalid value: \"abc1234\": must be a full SHA of 40 lowercase hexadecimal digits",
+            Create(WithSpec(Payments.Spec with { Commit = new string('a', 40) }))
+        ),
+        Denies(
             "GS-10",
             Create(WithSpec(Payments.Spec with { Helm = new HelmSpec { ValuesFiles = ["../prod.yaml"] } })),
             "spec.helm.valuesFiles[0]: Invalid value: \"../prod.yaml\": "

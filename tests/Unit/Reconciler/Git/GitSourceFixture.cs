@@ -27,18 +27,20 @@ internal sealed class GitSourceFixture : IDisposable
     {
         var options = new GitSourceOptions { Url = url, CacheDirectory = _cache.Path };
         configure?.Invoke(options);
-        var sequence = new RevisionSequence { LastReportedSha = reportedCommit };
-        sequence.RaiseTo(minSequence, lastUsedCommit);
+        Sequence = new RevisionSequence { LastReportedSha = reportedCommit };
+        Sequence.RaiseTo(minSequence, lastUsedCommit);
         Source = new GitDesiredSource<string>(
             Options.Create(options),
             new ManifestReading<string>(Parse, Assemble),
-            sequence,
+            Sequence,
             TimeProvider.System,
             Log
         );
     }
 
     public GitDesiredSource<string> Source { get; }
+
+    public RevisionSequence Sequence { get; }
 
     public MemoryLog<GitDesiredSource<string>> Log { get; } = new();
 

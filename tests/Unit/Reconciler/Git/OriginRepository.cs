@@ -39,6 +39,9 @@ internal sealed class OriginRepository : IDisposable
     /// <summary>Deletes the branch, so that the next commit to it starts a new history.</summary>
     public void DeleteBranch(string branch) => _repository.Refs.Remove("refs/heads/" + branch);
 
+    public void Tag(string name, string sha) =>
+        _repository.Refs.Add("refs/tags/" + name, new ObjectId(sha), allowOverwrite: true);
+
     public void PointHeadTo(string branch) => _repository.Refs.UpdateTarget("HEAD", "refs/heads/" + branch);
 
     public void Reset(string branch, string sha) => _repository.Refs.UpdateTarget("refs/heads/" + branch, sha);

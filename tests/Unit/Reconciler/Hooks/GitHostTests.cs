@@ -83,6 +83,19 @@ public sealed class GitHostTests
     }
 
     [Theory]
+    [InlineData("""{"ref": "refs/tags/v1.1.0"}""", "refs/tags/v1.0.0")]
+    [InlineData("""{"push": {"changes": [{"old": {"type": "tag", "name": "v1.0.0"}}]}}""", "refs/tags/v1.0.0")]
+    [InlineData("""{"ref": "refs/heads/main"}""", "main")]
+    public void Only_a_pushed_tag_selects_the_sources_that_track_tags(string body, string expected)
+    {
+        Commit[] sources = [TrackedCommit("payments", "main"), TrackedCommit("payments", "refs/tags/v1.0.0")];
+
+        var triggered = PushTargets.Find(sources, commit => commit, PushEvent.Read(Encoding.UTF8.GetBytes(body)));
+
+        Assert.Equal(expected, Assert.Single(triggered).Branch);
+    }
+
+    [Theory]
     [InlineData(0, GitLab, 202)]
     [InlineData(-299, GitLab, 202)]
     [InlineData(-301, GitLab, 401)]
@@ -176,7 +189,7 @@ public sealed class GitHostTests
 
     private static Commit TrackedCommit(string name, string branch) =>
         new(
-            ResourceKey.Of(GitSource.KindName, "streaming", $"{name}-{branch}"),
+            ResourceKey.Of(GitSource.KindName, "streaming", $"{name}-{branch.Replace('/', '-')}"),
             $"git@git.example.com:contoso/{name}.git",
             branch,
             new string('1', 40),

@@ -89,6 +89,33 @@ public sealed class GitSourceLifecycleTests : IAsyncLifetime
         Assert.Equal(("RevisionRejected", valid), (blocked.Reason.Code, blocked.Cause.Commit.Sha));
     }
 
+    /// <summary>A changed spec also discards the local copy.</summary>
+    [Fact]
+    public async Task Tag_that_moves_back_during_a_restart_is_rejected_until_its_commit_is_pinned()
+    {
+        var older = _payments.Commit("main", ("invoices.yaml", Topic));
+        var refunds = Topic.Replace("invoices", "refunds", StringComparison.Ordinal);
+        var newer = _payments.Commit("main", ("refunds.yaml", refunds));
+        _payments.Tag("prod", newer);
+        await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}","tag":"prod","interval":"24h"}""");
+        await _fixture.WaitForReasonAsync("payments", "RevisionInForce");
+        _payments.Tag("prod", older);
+
+        await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}","tag":"prod","interval":"23h"}""");
+
+        var status = await _fixture.WaitForReasonAsync("payments", "RevisionRejected");
+        Assert.Equal((newer, older, "prod"), (status.Commit, status.Head, status.Tag));
+        await _fixture.WaitForEventAsync<PlatformEvent.RevisionRejected>(rejected =>
+            rejected.Commit.Branch == "refs/tags/prod"
+        );
+
+        await _fixture.ApplySourceAsync("payments", $$"""{"url":"{{Url}}","tag":"prod","commit":"{{older}}"}""");
+
+        var pinned = await _fixture.WaitForReasonAsync("payments", "RevisionInForce");
+        Assert.Equal(older, pinned.Commit);
+        Assert.True(pinned.Sequence > status.Sequence);
+    }
+
     /// <summary>No poll interval ends during the test, so only the deletion makes the source b poll.</summary>
     [Fact]
     public async Task Manifest_that_one_commit_moves_to_another_source_is_not_deleted()

@@ -1,49 +1,134 @@
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git.Protocol;
 using LibGit2Sharp;
+using GitRefs = GitOpsKafka.Platform.Planning.GitRefs;
 
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// Fetches one branch into the local copy. The first fetch from a server is shallow, and later ones transfer only
+/// Fetches one tip into the local copy. The first fetch from a server is shallow, and later ones transfer only
 /// new objects. Blocks, and ends soon after the token is canceled.
 /// </summary>
 /// <param name="server">Null for a repository on this machine, which libgit2 copies with its whole history.</param>
-internal sealed class BranchFetch(GitUrl url, UploadPackClient? server, CancellationToken cancellationToken)
+internal sealed class TipFetch(GitUrl url, UploadPackClient? server, CancellationToken cancellationToken)
 {
     private const string Origin = "origin";
+
+    // Holds the commit of a tip that is not a branch, so that the next fetch offers it to the server.
+    private const string DetachedReference = $"refs/remotes/{Origin}/HEAD";
 
     // Ancestors are offered too, so that the server finds a common commit after a force push.
     private const int MaxHaves = 32;
 
     /// <param name="depth">How many commits of history are needed; 0 for all.</param>
-    /// <returns>The commit at the tip, which may be newer than the one that was advertised.</returns>
+    /// <returns>The object at the tip, which may be newer than the one that was advertised.</returns>
     /// <exception cref="DesiredSourceException">The server or the connection failed.</exception>
     /// <exception cref="LibGit2SharpException">The local copy is damaged.</exception>
-    public string Run(LocalCopy copy, BranchTip tip, int depth, long maxBytes)
+    public string Run(LocalCopy copy, RemoteTip tip, int depth, long maxBytes)
+    {
+        if (tip.IsBranch)
+            return FetchBranch(copy, tip, depth, maxBytes);
+        if (!Contains(copy, tip.Sha))
+            FetchDetached(copy, tip, depth, maxBytes);
+        using var repository = copy.Open();
+        repository.Refs.Add(DetachedReference, tip.Peel(repository).Id, allowOverwrite: true);
+        return tip.Sha;
+    }
+
+    /// <summary>Fetches more history of a tip. The copy of a repository on this machine already has all.</summary>
+    public void Deepen(LocalCopy copy, RemoteTip tip, int depth, long maxBytes)
+    {
+        if (server is not null)
+            Download(copy, [tip.Sha], depth, maxBytes);
+    }
+
+    private static bool Contains(LocalCopy copy, params string[] objects)
     {
         using var repository = copy.Open();
-        var reference = $"refs/remotes/{Origin}/{tip.Branch}";
+        return Array.TrueForAll(objects, sha => repository.ObjectDatabase.Contains(new ObjectId(sha)));
+    }
+
+    private string FetchBranch(LocalCopy copy, RemoteTip tip, int depth, long maxBytes)
+    {
+        using var repository = copy.Open();
+        var reference = $"refs/remotes/{Origin}/{tip.Name}";
         if (repository.Refs[reference]?.TargetIdentifier == tip.Sha && repository.Lookup<Commit>(tip.Sha) is not null)
             return tip.Sha;
         if (server is null)
         {
-            CopyLocal(repository, $"+refs/heads/{tip.Branch}:{reference}", maxBytes);
+            CopyLocal(repository, $"+refs/heads/{tip.Name}:{reference}", maxBytes);
             return repository.Refs[reference]?.TargetIdentifier
                 ?? throw new DesiredSourceException(
                     GitReason.BranchNotFound,
-                    $"{url.Text}: branch \"{tip.Branch}\" was deleted: push it, or set Branch"
+                    $"{url.Text}: branch \"{tip.Name}\" was deleted: push it, or set Branch"
                 );
         }
 
-        // The pack is indexed after the download: SSH has no flow control, and a slow indexer would look like a stall.
-        using var pack = copy.CreateDownloadFile();
-        var shallow = server.Fetch(NewRequest(repository, server.List(), tip.Sha, depth), pack, maxBytes);
-        PackIndexer.Add(copy.Directory, pack, cancellationToken);
-        ShallowFile.Write(copy.Directory, shallow);
+        Download(copy, [tip.Sha], depth, maxBytes);
         // The reference moves last, so an interrupted fetch is repeated.
         repository.Refs.Add(reference, new ObjectId(tip.Sha), allowOverwrite: true);
         return tip.Sha;
+    }
+
+    private void FetchDetached(LocalCopy copy, RemoteTip tip, int depth, long maxBytes)
+    {
+        var isPinned = tip.Name == tip.Sha;
+        if (server is null)
+        {
+            using var repository = copy.Open();
+            var refspec = isPinned ? "+refs/*:refs/gitopskafka/all/*" : $"+{tip.Name}:refs/gitopskafka/copied";
+            CopyLocal(repository, refspec, maxBytes);
+        }
+        else if (isPinned)
+        {
+            FetchCommit(copy, tip.Sha, depth, maxBytes);
+        }
+        else
+        {
+            Download(copy, [tip.Sha], depth, maxBytes);
+        }
+
+        if (isPinned && !Contains(copy, tip.Sha))
+            throw GitFailure.CommitNotFound(url, tip.Sha);
+    }
+
+    /// <summary>By default, Git serves only the objects that it advertises, so their history is searched.</summary>
+    private void FetchCommit(LocalCopy copy, string sha, int depth, long maxBytes)
+    {
+        var (refs, capabilities, _) = server!.List();
+        string[] tips = [.. refs.Branches.Values.Union(refs.Tags.Select(tag => refs.All[GitRefs.TagPrefix + tag]))];
+        if (capabilities.Contains("allow-reachable-sha1-in-want") || tips.Contains(sha, StringComparer.Ordinal))
+        {
+            try
+            {
+                Download(copy, [sha], depth, maxBytes);
+                return;
+            }
+            catch (DesiredSourceException failure)
+                when (failure.Message.Contains("not our ref", StringComparison.Ordinal))
+            {
+                throw GitFailure.CommitNotFound(url, sha);
+            }
+        }
+
+        foreach (var step in FetchDepth.StepsFrom(depth))
+        {
+            var isComplete = ShallowFile.Read(copy.Directory).Length == 0 && Contains(copy, tips);
+            if (tips.Length == 0 || isComplete || Contains(copy, sha))
+                return;
+            Download(copy, tips, step, maxBytes);
+        }
+    }
+
+    private void Download(LocalCopy copy, string[] wants, int depth, long maxBytes)
+    {
+        using var repository = copy.Open();
+        var request = NewRequest(repository, server!.List(), wants[0], depth) with { OtherWants = wants[1..] };
+        // The pack is indexed after the download: SSH has no flow control, and a slow indexer would look like a stall.
+        using var pack = copy.CreateDownloadFile();
+        var shallow = server.Fetch(request, pack, maxBytes);
+        PackIndexer.Add(copy.Directory, pack, cancellationToken);
+        ShallowFile.Write(copy.Directory, shallow);
     }
 
     private static FetchRequest NewRequest(Repository copy, RefAdvertisement advertisement, string want, int depth)

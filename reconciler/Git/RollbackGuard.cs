@@ -1,0 +1,91 @@
+using GitOpsKafka.Platform.Kinds.Sources;
+using GitOpsKafka.Platform.Manifests;
+using LibGit2Sharp;
+using GitRefs = GitOpsKafka.Platform.Planning.GitRefs;
+
+namespace GitOpsKafka.Reconciler.Git;
+
+/// <summary>
+/// Rejects a tag that is not known to move a source forward. Blocking only deletions would not be enough, because an
+/// older commit can also shorten a retention or repeat an acknowledgment. Not thread-safe.
+/// </summary>
+internal sealed class RollbackGuard(GitSourceOptions options, RevisionSequence sequence)
+{
+    private const string ActiveReference = "refs/gitopskafka/active";
+
+    private ActiveCommit? _accepted;
+
+    private ActiveCommit? Active => _accepted ?? sequence.ActiveAtStart;
+
+    /// <summary>Records that the tip has become the active commit.</summary>
+    public void Accept(Repository repository, RemoteTip tip)
+    {
+        var commit = tip.Peel(repository);
+        repository.Refs.Add(ActiveReference, new ObjectId(tip.Sha), allowOverwrite: true);
+        _accepted = new ActiveCommit(commit.Sha, tip.Tag, commit.Committer.When);
+    }
+
+    /// <returns>Null if the tip may become active.</returns>
+    public ManifestError? Check(Repository repository, RemoteTip tip)
+    {
+        if (tip.Tag is not { } tag || options.Commit is not null || Active is not { } active)
+            return null;
+        var commit = tip.Peel(repository);
+        if (commit.Sha == active.Sha || IsAllowed(repository, commit, tag, active))
+            return null;
+        var problem = IsLowerVersion(tag, active)
+            ? $"is a lower version than the last active tag {active.Tag}"
+            : $"does not have the last active commit {active.Sha} in its fetched history";
+        return GitRule.At(
+            ".",
+            GitRule.MovedBack,
+            $"tag {tag} {problem}: restore the tag, or push a newer one; "
+                + $"to roll back on purpose, set spec.commit or Git:Commit to {commit.Sha}"
+        );
+    }
+
+    /// <summary>Returns whether the tip may be rejected only because the local copy is shallow.</summary>
+    public bool NeedsHistory(Repository repository, RemoteTip tip)
+    {
+        if (!repository.Info.IsShallow || Active is not { } active || Check(repository, tip) is null)
+            return false;
+        // For a tag that has moved back, the search would download the whole history and find nothing.
+        var isOlder = IsLowerVersion(tip.Tag, active) || tip.Peel(repository).Committer.When < active.Time;
+        return !isOlder;
+    }
+
+    /// <summary>Returns the last active tip, with its tag object if the copy still has it.</summary>
+    /// <returns>Null if the commit is unknown or is not in the local copy.</returns>
+    public RemoteTip? FindActive(Repository repository)
+    {
+        if (FindActiveCommit(repository) is not { Sha: var sha })
+            return null;
+        if (Active?.Tag is not { } tag)
+            return new RemoteTip(sha, sha);
+        var stored = new RemoteTip(GitRefs.TagPrefix + tag, repository.Refs[ActiveReference]?.TargetIdentifier ?? sha);
+        return stored.Peel(repository).Sha == sha ? stored : stored with { Sha = sha };
+    }
+
+    private static bool IsLowerVersion(string? tag, ActiveCommit active) => TagRange.Compare(tag, active.Tag) < 0;
+
+    private static bool Contains(Repository repository, Commit tip, string sha)
+    {
+        var filter = new CommitFilter { IncludeReachableFrom = tip, SortBy = CommitSortStrategies.None };
+        return repository.Commits.QueryBy(filter).Any(ancestor => ancestor.Sha == sha);
+    }
+
+    private bool IsAllowed(Repository repository, Commit commit, string tag, ActiveCommit active)
+    {
+        // Without a range, only an edit of the source can select another tag.
+        if (options.Semver is null && active.Tag is not null && active.Tag != tag)
+            return true;
+        // A release need not contain the patches on the previous release branch. The date excludes a new version
+        // that was tagged in an outdated checkout.
+        if (TagRange.Compare(tag, active.Tag) > 0 && commit.Committer.When > active.Time)
+            return FindActiveCommit(repository) is not { } known || !Contains(repository, known, commit.Sha);
+        return !IsLowerVersion(tag, active) && Contains(repository, commit, active.Sha);
+    }
+
+    private Commit? FindActiveCommit(Repository repository) =>
+        Active is { Sha: var sha } && GitRefs.IsSha(sha) ? repository.Lookup<Commit>(sha) : null;
+}
