@@ -8,7 +8,7 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Output;
 
 /// <summary>The JSON and YAML form of a change in the audit log. The property names are a stable interface.</summary>
-/// <param name="Outcome">One of applied, failed, superseded, unchanged, blocked, retrying and open.</param>
+/// <param name="Outcome">One of applied, failed, superseded, unchanged, blocked, withdrawn, retrying and open.</param>
 /// <param name="Events">Null in the output of <c>audit list</c>.</param>
 internal sealed record ChangeDocument(
     string ChangeId,

@@ -66,13 +66,19 @@ public sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int
     public IEnumerable<ChangeSummary> Changes()
     {
         var events = InCausalOrder(Entries).Select(entry => entry.Envelope).ToList();
-        var requests = events
-            .Where(envelope => envelope.Data is PlatformEvent.ChangeRequested)
+        var decisions = events
+            .Where(envelope =>
+                envelope.Data
+                    is PlatformEvent.ChangeRequested
+                        or PlatformEvent.ChangeBlocked
+                        or PlatformEvent.ChangeUnblocked
+            )
+            .OrderBy(envelope => envelope.Time)
             .ToLookup(envelope => envelope.Subject);
         var deletions = OutsideDeletion.ByChange(events);
         return AuditLogProjection
             .Of(events)
-            .Changes.Values.Select(history => new ChangeSummary(EndBlock(history, requests[history.Resource]))
+            .Changes.Values.Select(history => new ChangeSummary(EndBlock(history, decisions[history.Resource]))
             {
                 Deletion = deletions.GetValueOrDefault(history.ChangeId),
             })
@@ -88,14 +94,25 @@ public sealed record AuditLogContents(ImmutableArray<AuditLogEntry> Entries, int
                 .ThenBy(entry => entry.Record.Offset)
         );
 
-    /// <summary>A later request supersedes a change that was only blocked, as at the end of a handover.</summary>
-    private static ChangeHistory EndBlock(ChangeHistory history, IEnumerable<EventEnvelope> requests) =>
-        history is { Requested: null, Outcome: null, Blocked: { } blocked }
-            ? history with
-            {
-                Outcome = requests.FirstOrDefault(request => request.Time > blocked.Time),
-            }
-            : history;
+    /// <summary>
+    /// Ends a change that was only blocked. No worker reports an outcome for it, so the reconciler's next decision
+    /// about the resource is the outcome: another change, or the end of the block.
+    /// </summary>
+    private static ChangeHistory EndBlock(ChangeHistory history, IEnumerable<EventEnvelope> decisions)
+    {
+        if (history is not { Requested: null, Outcome: null, Blocked.Data: PlatformEvent.ChangeBlocked block })
+            return history;
+        var later = decisions
+            .SkipWhile(decision => !ReferenceEquals(decision, history.Blocked))
+            .Skip(1)
+            .Take(2)
+            .ToList();
+        // A block also ends when its change is allowed, which can give the change another id.
+        var isAllowed =
+            later is [{ Data: PlatformEvent.ChangeUnblocked }, { Data: PlatformEvent.ChangeRequested request }]
+            && request.Operation == block.Operation;
+        return history with { Outcome = later.ElementAtOrDefault(isAllowed ? 1 : 0) };
+    }
 
     /// <summary>
     /// Sorts the events of the event cluster by time, and keeps all others in topic order. Requests for the event

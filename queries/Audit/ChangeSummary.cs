@@ -55,13 +55,15 @@ public sealed record ChangeSummary(ChangeHistory History)
 
     public bool IsOpen => History.IsOpen;
 
-    /// <summary>One of applied, failed, superseded, unchanged, blocked, retrying and open.</summary>
+    /// <summary>One of applied, failed, superseded, unchanged, blocked, withdrawn, retrying and open.</summary>
     public string Outcome =>
         (History.Outcome?.Data, History) switch
         {
             (PlatformEvent.ChangeApplied, _) => "applied",
             (PlatformEvent.ChangeFailed, _) => "failed",
             (PlatformEvent.ChangeSuperseded or PlatformEvent.ChangeRequested, _) => "superseded",
+            (PlatformEvent.ChangeBlocked, _) => "superseded",
+            (PlatformEvent.ChangeUnblocked, _) => "withdrawn",
             (PlatformEvent.ChangeUnchanged, _) => "unchanged",
             (_, { Requested: null, Blocked: not null }) => "blocked",
             (_, { LastFailure: not null }) => "retrying",
@@ -89,6 +91,9 @@ public sealed record ChangeSummary(ChangeHistory History)
         ) switch
         {
             PlatformEvent.ChangeFailed failed => $"{failed.Message} [{failed.Reason}]",
+            PlatformEvent.ChangeBlocked next when History.Outcome is not null =>
+                $"by change {EventText.ShortId(next.ChangeId)}",
+            PlatformEvent.ChangeUnblocked ended => $"reverted or replaced while it was blocked [{ended.Reason}]",
             PlatformEvent.ChangeBlocked blocked => $"{blocked.Reason.Explanation} [{blocked.Reason.Code}]",
             PlatformEvent.ChangeProgressed progressed => progressed.Describe(),
             PlatformEvent.ChangeSuperseded superseded => EventText.Describe(superseded),
