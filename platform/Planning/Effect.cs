@@ -34,8 +34,11 @@ public abstract record Effect
     /// <summary>All risks of the effect. Empty if it is safe.</summary>
     public ImmutableArray<Hazard> Hazards => Risk == RiskClass.Safe ? RatedHazards : RatedHazards.Add(new Hazard(Risk));
 
-    /// <summary>Returns the number of Kafka nodes that the effect restarts. Default 0.</summary>
-    public virtual int CountRestarts() => 0;
+    /// <summary>Returns the names of the pods that the effect restarts, each once. Empty by default.</summary>
+    public virtual IEnumerable<string> ListRestartedPods() => [];
+
+    /// <summary>Returns the number of restarts, which exceeds that of the pods if a pod restarts repeatedly.</summary>
+    public virtual int CountRestarts() => ListRestartedPods().Count();
 
     /// <summary>Applies one object with server-side apply.</summary>
     /// <param name="Deltas">The differing fields; empty if the object is created.</param>

@@ -87,10 +87,14 @@ public static class PlanPrinter
             .ToList();
         var blocked = plan.Changes.Length - allowed.Count;
         var restarts = allowed.SelectMany(change => change.Effects).Sum(effect => effect.CountRestarts());
+        var nodes = allowed.Sum(change =>
+            change.Effects.SelectMany(effect => effect.ListRestartedPods()).Distinct(StringComparer.Ordinal).Count()
+        );
         var delayed = allowed.Count(change => change.IsScheduled);
         return string.Join(", ", parts.Concat(blocked > 0 ? [$"{blocked} blocked"] : []))
             + (delayed > 0 ? $"; {delayed} delayed" : "")
-            + (restarts > 0 ? $"; {Rules.Print.Count(restarts, "node")} to restart" : "");
+            + (nodes > 0 ? $"; {Rules.Print.Count(nodes, "node")} to restart" : "")
+            + (restarts > nodes ? $", with up to {restarts} restarts in total" : "");
     }
 
     private static char Symbol(Change change) =>

@@ -68,6 +68,8 @@ public abstract record ClusterEffect : Effect
 
         public override RiskClass Risk => Pods.IsEmpty ? RiskClass.Safe : RiskClass.Restart;
 
+        public override IEnumerable<string> ListRestartedPods() => Pods;
+
         public override int CountRestarts() => Pods.Length + Brokers.Count(broker => broker.IsInUse);
     }
 
@@ -91,7 +93,7 @@ public abstract record ClusterEffect : Effect
 
         public override RiskClass Risk => Pod is null ? RiskClass.Safe : RiskClass.Restart;
 
-        public override int CountRestarts() => Pod is null ? 0 : 1;
+        public override IEnumerable<string> ListRestartedPods() => Pod is null ? [] : [Pod];
     }
 
     /// <summary>
@@ -103,7 +105,7 @@ public abstract record ClusterEffect : Effect
 
         public override RiskClass Risk => RiskClass.Restart;
 
-        public override int CountRestarts() => 1;
+        public override IEnumerable<string> ListRestartedPods() => [Pod];
 
         internal static string ActionFor(string pod) => $"restart {pod} to mount its volumes again";
     }
@@ -235,12 +237,19 @@ public abstract record ClusterEffect : Effect
 
         public int Controllers { get; init; }
 
+        public ImmutableArray<string> BrokerPods { get; init; } = [];
+
+        /// <summary>Empty in a phase that has no controllers.</summary>
+        public ImmutableArray<string> ControllerPods { get; init; } = [];
+
         /// <inheritdoc cref="UpgradePolicy.MigrationSoak"/>
         public string? Soak { get; init; }
 
         public override string Describe() => MigrationText.Of(this);
 
         public override RiskClass Risk => RiskClass.Restart;
+
+        public override IEnumerable<string> ListRestartedPods() => MigrationText.ListRestartedPods(this);
 
         public override int CountRestarts() => MigrationText.CountRestarts(this);
     }
@@ -264,7 +273,7 @@ public abstract record ClusterEffect : Effect
 
         public override RiskClass Risk => RiskClass.Restart;
 
-        public override int CountRestarts() => Pods.Length;
+        public override IEnumerable<string> ListRestartedPods() => Pods;
     }
 
     /// <summary>Changes the configuration of running brokers without a restart.</summary>

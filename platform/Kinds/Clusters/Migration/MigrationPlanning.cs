@@ -87,8 +87,15 @@ public static class MigrationPlanning
         {
             Brokers = cluster.BrokerCount(),
             Controllers = cluster.Spec.Controllers?.Replicas ?? record.Controllers,
+            BrokerPods = [.. PodsOf(cluster, role => role.IsBroker)],
+            ControllerPods = [.. PodsOf(cluster, role => role.IsVoter)],
             Soak = cluster.Spec.Upgrade.MigrationSoak,
         };
+
+    private static IEnumerable<string> PodsOf(KafkaCluster cluster, Func<NodeRoleView, bool> isSelected) =>
+        new ClusterIdentity(cluster, "")
+            .Roles.Where(isSelected)
+            .SelectMany(role => role.DesiredOrdinals.Select(role.PodName));
 
     private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live) =>
         cluster.Spec.Upgrade.MigrationSoak is not null || live.Annotation(MetadataKeys.Finalize) == Approval

@@ -22,6 +22,13 @@ internal static class MigrationText
     public static int CountRestarts(ClusterEffect.Migrate effect) =>
         StepsOf(effect).Where(step => step.Phase != effect.Record.Phase).Sum(step => step.Restarts);
 
+    /// <summary>Returns the pods whose restarts <see cref="CountRestarts"/> counts.</summary>
+    public static IEnumerable<string> ListRestartedPods(ClusterEffect.Migrate effect) =>
+        StepsOf(effect)
+            .Where(step => step.Phase != effect.Record.Phase && step.Restarts > 0)
+            .SelectMany(step => step.Phase == Finalizing ? effect.ControllerPods : effect.BrokerPods)
+            .Distinct(StringComparer.Ordinal);
+
     private static IEnumerable<Step> StepsOf(ClusterEffect.Migrate effect)
     {
         var (brokers, controllers) = (

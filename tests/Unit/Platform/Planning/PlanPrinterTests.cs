@@ -35,6 +35,18 @@ public sealed class PlanPrinterTests
     }
 
     [Fact]
+    public void Summary_counts_a_broker_once_although_a_migration_restarts_it_twice()
+    {
+        var world = new World().Has(World.InZooKeeper()).HasNodesOf(World.InZooKeeper());
+        var change = world.PlanOf(World.Cluster(version: "3.9.2")) with { Blocked = null };
+
+        Assert.Matches(
+            @"; 3 nodes to restart, with up to \d restarts in total$",
+            PlanPrinter.Summary(new Plan("id", [change]))
+        );
+    }
+
+    [Fact]
     public void Empty_plan_has_only_a_summary()
     {
         var plan = new World().Plan();
