@@ -77,6 +77,7 @@ internal static class PlanCommand
             "With --with-kafka, let Kafka Connect validate connectors together with their secrets. A plugin can send "
                 + "them to the server that the manifest names, so use it only for reviewed manifests."
         );
+        var details = CommonOptions.Flag("--details", "List every generated object and every warning.");
         var failOn = FailureConditions.CreateOption();
         var servers = new ServerAddressOption();
         var portForward = new PortForwardOption();
@@ -98,6 +99,7 @@ internal static class PlanCommand
             withKafka,
             trustStorage,
             trustConnectors,
+            details,
             failOn,
             output,
         };
@@ -126,6 +128,7 @@ internal static class PlanCommand
                     {
                         TrustsRestoreStorage = parsed.GetValue(trustStorage),
                         TrustsConnectorConfig = parsed.GetValue(trustConnectors),
+                        ShowsDetails = parsed.GetValue(details),
                         FailOn = FailureConditions.Parse(parsed.GetValue(failOn), parsed.GetValue(withKafka)),
                         PortForward = portForward.Read(parsed),
                         Helm = helm.Read(parsed),

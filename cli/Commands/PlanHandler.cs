@@ -8,6 +8,7 @@ using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Outlines;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -23,9 +24,13 @@ internal sealed class PlanHandler(CliServices services)
     {
         if (await PreviewAsync(request, cancellationToken) is not var (plan, revision, observed, notices))
             return ExitCode.Error;
+        if (request.ListsAllWarnings)
+            notices = notices with { CountedWarnings = [] };
         await PrintAsync(request, plan, revision, observed, notices, cancellationToken);
-        foreach (var warning in notices.Notes.Concat(notices.Unknown).Concat(notices.Warnings))
+        foreach (var warning in notices.Notes.Concat(notices.Unknown).Concat(notices.ListedWarnings))
             services.Console.Warn(warning);
+        if (notices.WarningCount is { } count)
+            services.Console.Note(count);
         foreach (var denial in notices.Denials)
             services.Console.Warn($"the webhook will deny {denial}");
         foreach (var (server, rejection) in notices.Rejections)
@@ -135,10 +140,12 @@ internal sealed class PlanHandler(CliServices services)
             await previewer.PreviewAsync(plan, revision, observed, cancellationToken)
         );
         IEnumerable<string> Describe(Change change) => notices.Describe(change).Concat(backups.Describe(change));
+        ChangeOutline Outline(Change change) =>
+            request.ShowsDetails ? ChangeOutline.Detailed(change) : ChangeOutline.Brief(change, observed);
         if (request.Format == "text")
-            services.Console.Write(PlanLines.Of(plan, Describe));
+            services.Console.Write(PlanLines.Of(plan, Describe, Outline));
         else if (request.Format == "markdown")
-            services.Console.WriteData(PlanMarkdown.Of(plan, revision.Commit, notices, Describe));
+            services.Console.WriteData(PlanMarkdown.Of(plan, revision.Commit, notices, Describe, Outline));
         else
             services.Console.WriteData(
                 DocumentSerializer.Serialize(request.Format, PlanDocument.Of(plan, revision, backups, notices))
@@ -189,7 +196,12 @@ internal sealed class PlanHandler(CliServices services)
             using var kubernetes = services.Kubernetes(request.Kubernetes);
             var live = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
             var revision = DesiredRevision.Of(input, rejected.Commit, live: live) with { Ignored = rejected.Ignored };
-            foreach (var error in revision.IsValid ? rejected.Errors : [])
+            if (revision.IsValid && !request.ListsAllWarnings)
+                services.Console.Warn(
+                    $"{Print.Count(rejected.Errors.Length, "error")} that the live resources already have "
+                        + "(allowed, and listed with --details)"
+                );
+            foreach (var error in revision.IsValid && request.ListsAllWarnings ? rejected.Errors : [])
                 services.Console.Warn(
                     $"{input.Locate(error)} (allowed because the live resource has the same violation)"
                 );

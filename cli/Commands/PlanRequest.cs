@@ -35,6 +35,12 @@ internal sealed record PlanRequest(
     /// <summary>The names of the <see cref="FailureConditions"/> that fail the command.</summary>
     public IReadOnlyList<string> FailOn { get; init; } = [];
 
+    /// <summary>Whether the text and the Markdown list what they otherwise only count.</summary>
+    public bool ShowsDetails { get; init; }
+
+    /// <summary>Whether existing warnings are listed too. A warning that fails the command must be visible.</summary>
+    public bool ListsAllWarnings => ShowsDetails || Format is not ("text" or "markdown") || FailOn.Contains("warning");
+
     public PortForwardMode PortForward { get; init; }
 
     public HelmOptions Helm { get; init; } = new();

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Outlines;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Cli.Output;
@@ -24,8 +25,16 @@ internal static class PlanMarkdown
     private const string Title = "## GitOpsKafka plan\n\n";
 
     /// <param name="describe">Returns further remarks about a change.</param>
-    public static string Of(Plan plan, Commit commit, PlanNotices notices, Func<Change, IEnumerable<string>> describe)
+    /// <param name="outline">Returns the effects to print. By default, all effects are listed.</param>
+    public static string Of(
+        Plan plan,
+        Commit commit,
+        PlanNotices notices,
+        Func<Change, IEnumerable<string>> describe,
+        Func<Change, ChangeOutline>? outline = null
+    )
     {
+        outline ??= ChangeOutline.Detailed;
         var source = MarkdownText.Span(commit.Source.ToString());
         var text = new StringBuilder($"{Title}Source {source}: **{notices.Summarize(plan)}**\n");
         // The sort is stable, so changes of equal rank stay in apply order.
@@ -41,19 +50,23 @@ internal static class PlanMarkdown
             .. notices.Rejections.Select(rejection =>
                 $"- **{Capitalize(rejection.Server)} will reject** {MarkdownText.Span(rejection.Text)}\n"
             ),
-            .. changes.Where(change => LabelOf(change) is not null).Select(change => AttentionItem(change, describe)),
+            .. changes
+                .Where(change => LabelOf(change) is not null)
+                .Select(change => AttentionItem(change, outline(change), describe)),
             .. from change in changes
             let remark = notices.RemarkOf(change)
             where remark is not null && LabelOf(change) is null
             select $"- **Note:** {MarkdownText.Span($"{change.Key}: {remark}")}\n",
             .. notices.Unchecked.Select(risk => $"- **Not checked:** {MarkdownText.Span(risk)}\n"),
-            .. notices.Warnings.Select(warning => $"- **Warning:** {MarkdownText.Span(warning)}\n"),
+            .. notices.ListedWarnings.Select(warning => $"- **Warning:** {MarkdownText.Span(warning)}\n"),
         ];
         text.Append(Section("Needs attention", attention, attention.Count, "item", MaxAttentionBytes));
+        if (notices.WarningCount is { } count)
+            text.Append('\n').Append(count).Append('\n');
         var work = plan.Outstanding.Select(OutstandingItem);
         var outstanding = Section("Outstanding", work, plan.Outstanding.Length, "earlier change", MaxOutstandingBytes);
         var available = MaxBytes - Encoding.UTF8.GetByteCount(text.ToString() + outstanding);
-        var details = changes.Select(change => Details(change, describe));
+        var details = changes.Select(change => Details(change, outline(change), describe));
         return text.Append(Section("Changes", details, changes.Count, "change", available))
             .Append(outstanding)
             .ToString();
@@ -101,14 +114,22 @@ internal static class PlanMarkdown
 
     private static string Capitalize(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 
-    private static string AttentionItem(Change change, Func<Change, IEnumerable<string>> describe)
+    private static string AttentionItem(
+        Change change,
+        ChangeOutline outline,
+        Func<Change, IEnumerable<string>> describe
+    )
     {
         var operation = PlanPrinter.OperationName(change.Operation);
         var headline = $"- **{LabelOf(change)}:** {operation} {MarkdownText.Span(change.Key.ToString())}\n";
         var remarks = change.Hazards.Reverse().Select(hazard => hazard.Cause).OfType<string>().Concat(describe(change));
         if (change.Blocked is { } block)
             remarks = remarks.Prepend($"[{block.Code}] {block.Explanation}");
-        return headline + string.Concat(Limit(remarks, 5).Select(remark => $"  - {MarkdownText.Span(remark)}\n"));
+        var lines = Limit(remarks, 5);
+        // The headline of a deletion already says what happens.
+        if (change is { Blocked: null, Operation: not ChangeOperation.Delete })
+            lines.InsertRange(0, Limit(outline.Effects, 5));
+        return headline + string.Concat(lines.Select(line => $"  - {MarkdownText.Span(line)}\n"));
     }
 
     private static string OutstandingItem(OutstandingWork work)
@@ -117,7 +138,7 @@ internal static class PlanMarkdown
         return $"- **{work.State}** {MarkdownText.Span(work.Key.ToString())}{reason}\n";
     }
 
-    private static string Details(Change change, Func<Change, IEnumerable<string>> describe)
+    private static string Details(Change change, ChangeOutline outline, Func<Change, IEnumerable<string>> describe)
     {
         var label = LabelOf(change) is { } risk ? $" <b>{risk}</b>" : "";
         var headline = WebUtility.HtmlEncode(PlanPrinter.Headline(change));
@@ -133,7 +154,7 @@ internal static class PlanMarkdown
         // The text form without its headline and fields has the effects, the risk and the location.
         List<string> remarks =
         [
-            .. Limit(PlanPrinter.Print(change with { Deltas = [] }).Skip(1), MaxRemarks),
+            .. Limit(PlanPrinter.PrintBlock(change with { Deltas = [] }, outline).Skip(1), MaxRemarks),
             .. Limit(describe(change), MaxRemarks).Select(remark => "  " + remark),
         ];
         if (remarks.Count > 0)

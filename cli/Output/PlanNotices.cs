@@ -34,6 +34,17 @@ internal sealed record PlanNotices(
     /// <summary>What limits the plan as a whole. A note meets no condition of <c>--fail-on</c>.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>Those of the <see cref="Warnings"/> that the plan does not cause, which are only counted.</summary>
+    public IReadOnlyList<string> CountedWarnings { get; init; } = [];
+
+    public IEnumerable<string> ListedWarnings => Warnings.Except(CountedWarnings, StringComparer.Ordinal);
+
+    /// <summary>The line that stands for the <see cref="CountedWarnings"/>; null if there are none.</summary>
+    public string? WarningCount =>
+        CountedWarnings.Count == 0
+            ? null
+            : $"{Print.Count(CountedWarnings.Count, "warning")} that this plan does not cause (listed with --details)";
+
     public static PlanNotices Of(
         Plan plan,
         Revision revision,
@@ -43,12 +54,16 @@ internal sealed record PlanNotices(
     )
     {
         var admission = new AdmissionPreview(plan, observed, revision.Commit.Time);
-        var violations = plan
-            .Changes.SelectMany(
-                change => admission.Of(change),
-                (change, violation) => (change.Key, Violation: violation)
-            )
+        var results = plan.Changes.Select(change => (Change: change, Violations: admission.Of(change))).ToList();
+        var violations = results
+            .SelectMany(result => result.Violations, (result, violation) => (result.Change.Key, Violation: violation))
             .ToLookup(entry => entry.Violation.Severity, entry => $"{entry.Key}: {entry.Violation}");
+        var unrelated =
+            from result in results
+            where !result.Violations.IsEmpty
+            from violation in result.Violations.Intersect(admission.FindUnrelated(result.Change))
+            where violation.Severity == Severity.Warn
+            select $"{result.Change.Key}: {violation}";
         var unvalidated = plan.Changes.Where(change =>
             !previews.ContainsKey(change.Key) && UncheckedChanges.NeedsValidation(change)
         );
@@ -60,6 +75,7 @@ internal sealed record PlanNotices(
         return new PlanNotices([.. violations[Severity.Deny]], [.. violations[Severity.Warn]], unknown)
         {
             Previews = previews,
+            CountedWarnings = [.. unrelated],
             Unchecked =
             [
                 .. UncheckedChanges.Of(plan, revision, observed),

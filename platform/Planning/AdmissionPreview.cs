@@ -13,7 +13,14 @@ namespace GitOpsKafka.Platform.Planning;
 /// <param name="time">The time of the commit.</param>
 public sealed class AdmissionPreview(Plan plan, ObservedState observed, DateTimeOffset time)
 {
+    /// <summary>The rules whose documented consequence occurs at a restart.</summary>
+    private static readonly HashSet<string> RestartRules = RuleSet
+        .All.Where(rule => rule.Why.Contains("restart", StringComparison.Ordinal))
+        .Select(rule => rule.Id)
+        .ToHashSet(StringComparer.Ordinal);
+
     private readonly Lazy<IRelatedResources> _related = new(() => new PlannedRelatedResources(plan, observed));
+    private readonly Lazy<IRelatedResources> _live = new(() => new LiveRelatedResources(observed));
 
     /// <summary>Returns whether the change replaces a live resource with a manifest from a commit.</summary>
     public static bool IsUpdateFromGit(Change change) =>
@@ -37,6 +44,21 @@ public sealed class AdmissionPreview(Plan plan, ObservedState observed, DateTime
                     violation.Severity != Severity.Deny && !PolicyRule.Ids.Contains(violation.RuleId)
                 )
             : [];
+    }
+
+    /// <summary>
+    /// Returns the violations that the live resource has without the plan. If the change restarts pods, the result
+    /// omits those that make a restart harmful.
+    /// </summary>
+    public IEnumerable<Violation> FindUnrelated(Change change)
+    {
+        // A resource that was applied with kubectl already has the edit.
+        if (change.IsUnmanaged || FindLive(change.Key) is not { } live)
+            return [];
+        var restarts = change.Hazards.Any(hazard => hazard.Risk == RiskClass.Restart);
+        return RuleSet
+            .Validate(new RuleInput(live, live, _live.Value) { Time = time, IsPlanned = true })
+            .Violations.Where(violation => !restarts || !RestartRules.Contains(violation.RuleId));
     }
 
     private ImmutableArray<Violation> Validate(Resource? old, Resource? desired) =>

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
@@ -26,3 +28,10 @@ public interface IUrgentRepairEffect;
 
 /// <summary>An effect that states that a deletion leaves the object in its server, so that no data is lost.</summary>
 public interface IRetainEffect;
+
+/// <summary>An effect that restarts pods because their template or their configuration is outdated.</summary>
+public interface IRestartEffect
+{
+    /// <summary>The causes as the pods and their templates reveal them, which are rarely fields of the spec.</summary>
+    ImmutableArray<string> Reasons { get; }
+}

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using GitOpsKafka.Platform.Planning.Outlines;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -23,19 +24,27 @@ public static class PlanPrinter
     /// Returns the blocks, separated by empty lines and without a summary. An empty plan has no lines.
     /// </summary>
     /// <param name="describe">Returns further remarks about a change, without indentation.</param>
-    public static IEnumerable<string> Print(Plan plan, Func<Change, IEnumerable<string>>? describe = null) =>
+    /// <param name="outline">Returns the effects to print. By default, all effects are listed.</param>
+    public static IEnumerable<string> Print(
+        Plan plan,
+        Func<Change, IEnumerable<string>>? describe = null,
+        Func<Change, ChangeOutline>? outline = null
+    ) =>
         plan
             .Changes.Select(change =>
-                Print(change).Concat((describe?.Invoke(change) ?? []).Select(remark => "  " + remark))
+                PrintBlock(change, (outline ?? ChangeOutline.Detailed)(change))
+                    .Concat((describe?.Invoke(change) ?? []).Select(remark => "  " + remark))
             )
             .Concat(plan.Outstanding.Select(Print))
             .SelectMany((block, index) => index == 0 ? block : block.Prepend(""));
 
-    public static IEnumerable<string> Print(Change change) =>
+    public static IEnumerable<string> Print(Change change) => PrintBlock(change, ChangeOutline.Detailed(change));
+
+    public static IEnumerable<string> PrintBlock(Change change, ChangeOutline outline) =>
         [
             Headline(change),
             .. change.Deltas.Select(delta => "    " + Print(delta)),
-            .. PrintEffects(change),
+            .. PrintEffects(change, outline),
             .. PrintRemarks(change).Select(remark => "  " + remark),
         ];
 
@@ -106,12 +115,15 @@ public static class PlanPrinter
             _ => '~',
         };
 
-    private static IEnumerable<string> PrintEffects(Change change) =>
-        change.Effects.IsEmpty
-            ? []
-            : change
-                .Effects.Select((effect, index) => $"    {index + 1}. {effect.Describe()}")
-                .Prepend(change.Blocked is null || change.IsScheduled ? "  effects" : "  effects if it were allowed");
+    private static IEnumerable<string> PrintEffects(Change change, ChangeOutline outline)
+    {
+        if (!outline.Effects.IsEmpty)
+            yield return change.Blocked is null || change.IsScheduled ? "  effects" : "  effects if it were allowed";
+        foreach (var (index, effect) in outline.Effects.Index())
+            yield return $"    {index + 1}. {effect}";
+        if (outline.GeneratedObjects is { } counts)
+            yield return $"  generated objects: {counts} (listed with --details)";
+    }
 
     private static IEnumerable<string> PrintRemarks(Change change)
     {

@@ -258,7 +258,8 @@ public abstract record ClusterEffect : Effect
     /// <param name="Reasons">The fields that require the restart of at least one node.</param>
     public sealed record RestartNodes(ImmutableArray<string> Pods, ImmutableArray<string> Reasons)
         : ClusterEffect,
-            IProgressEffect
+            IProgressEffect,
+            IRestartEffect
     {
         /// <summary>
         /// The reasons that each pod itself reveals, by pod name. They are empty if only the template is newer.

@@ -152,7 +152,7 @@ public sealed class RiskReportTests(AuditedServers servers, ITestOutputHelper ou
     }
 
     private Task<ToolRun> PlanAsync(string manifest, string format) =>
-        RunCliAsync(manifest, "plan", "-", "--output", format, "--kubeconfig", Platform.Kubeconfig);
+        RunCliAsync(manifest, "plan", "-", "--details", "--output", format, "--kubeconfig", Platform.Kubeconfig);
 
     private static Task<ToolRun> RunCliAsync(string? input, params string[] arguments) =>
         ToolRun.RunAsync("dotnet", [Checkout.GetProgramPath("cli"), .. arguments], default, input: input);

@@ -26,12 +26,12 @@ public sealed class PlanCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Plan_prints_fields_effects_restarted_pods_and_cause()
+    public async Task Detailed_plan_prints_fields_effects_restarted_pods_and_cause()
     {
         WriteManifests(World.Cluster(brokers: 4, config: """{"log.retention.hours":720}"""), World.Topic());
         _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
 
-        var result = await PlanAsync();
+        var result = await PlanAsync("--details");
 
         Assert.Equal(1, result.Code);
         Assert.Equal(
@@ -243,7 +243,8 @@ public sealed class PlanCommandTests : IDisposable
         Assert.Equal(2, (await PlanAsync()).Code);
 
         _harness.Kubernetes.Add(live.Has(topic));
-        var result = await PlanAsync();
+        Assert.Contains("1 error that the live resources already have", (await PlanAsync()).Error);
+        var result = await PlanAsync("--details");
 
         Assert.Equal(0, result.Code);
         Assert.Contains("[KT-21] (allowed because the live resource", result.Error, StringComparison.Ordinal);

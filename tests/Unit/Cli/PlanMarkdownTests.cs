@@ -43,7 +43,7 @@ public sealed class PlanMarkdownTests : IDisposable
             ```
 
             ```text
-              effects
+              risk: skipped records from partitions 6 → 12
             """,
             result.Output,
             StringComparison.Ordinal
