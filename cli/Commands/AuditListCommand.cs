@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Rules;
@@ -22,6 +23,9 @@ internal static class AuditListCommand
 
         # List the changes that are in progress or stuck
         gitopskafka audit list --open
+
+        # Also list rejected commits and denied requests
+        gitopskafka audit list --include-rejected
         """,
         """
         0  Success
@@ -33,16 +37,25 @@ internal static class AuditListCommand
     {
         var filter = new AuditFilterOptions();
         var open = CommonOptions.Flag("--open", "Show only changes that have no outcome yet.");
+        var rejected = CommonOptions.Flag(
+            "--include-rejected",
+            "Also show rejected commits, and requests that the webhook denied."
+        );
         var output = CommonOptions.Output("table", "json", "yaml", "name");
         var command = new DocumentedCommand("list", "List changes with their time, resource, author and outcome.", Help)
         {
             open,
+            rejected,
             output,
         };
         filter.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
+                if (parsed.GetValue(rejected) && (parsed.GetValue(open) || parsed.GetValue(output) == "name"))
+                    throw new CommandException(
+                        "--include-rejected cannot be used with --open or -o name, because a rejection is not a change"
+                    );
                 var entryFilter = filter.Read(parsed, services.Time);
                 using var auditLog = await logOptions.OpenAsync(parsed, services, cancellationToken);
                 return await RunAsync(
@@ -50,6 +63,7 @@ internal static class AuditListCommand
                     auditLog.Source,
                     entryFilter,
                     parsed.GetValue(open),
+                    parsed.GetValue(rejected),
                     parsed.GetRequiredValue(output),
                     cancellationToken
                 );
@@ -63,6 +77,7 @@ internal static class AuditListCommand
         IAuditLogSource auditLog,
         AuditLogFilter filter,
         bool isOpenOnly,
+        bool includesRejected,
         string format,
         CancellationToken cancellationToken
     )
@@ -79,20 +94,27 @@ internal static class AuditListCommand
             .Changes()
             .Where(change => filter.Matches(change) && (!isOpenOnly || change.IsOpen))
             .ToList();
+        var rejections = includesRejected ? RejectionSummary.In(contents.Entries).Where(filter.Matches).ToList() : [];
         if (format == "table")
-            console.Write(ChangeTable.Lines(changes));
+            console.Write(ChangeTable.Lines(changes, rejections));
         else if (format == "name")
             console.Write(changes.Select(change => StyledLine.Plain(change.History.ChangeId)));
         else
-            console.WriteData(
-                DocumentSerializer.Serialize(format, changes.Select(change => ChangeDocument.Of(change)))
-            );
+            console.WriteData(DocumentSerializer.Serialize(format, ToDocuments(changes, rejections)));
         if (contents.UnrecognizedRecords > 0)
             console.Warn(
                 $"skipped {Print.Count(contents.UnrecognizedRecords, "unrecognized record")}; "
                     + "run 'gitopskafka audit verify' to check for tampering"
             );
-        console.Note($"{Print.Count(changes.Count, "change")}, {changes.Count(change => change.IsOpen)} open");
+        var summary = $"{Print.Count(changes.Count, "change")}, {changes.Count(change => change.IsOpen)} open";
+        console.Note(includesRejected ? $"{summary}; {rejections.Count} rejected or denied" : summary);
         return ExitCode.Success;
     }
+
+    private static IEnumerable<object> ToDocuments(List<ChangeSummary> changes, List<RejectionSummary> rejections) =>
+        changes
+            .Select(change => (change.Time, Document: (object)ChangeDocument.Of(change)))
+            .Concat(rejections.Select(rejection => (rejection.Time, Document: (object)rejection)))
+            .OrderBy(entry => entry.Time)
+            .Select(entry => entry.Document);
 }

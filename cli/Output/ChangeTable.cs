@@ -12,7 +12,22 @@ internal static class ChangeTable
     /// <summary>The request of a change can be missing, because retention has deleted it.</summary>
     private const string Unknown = "unknown";
 
-    public static IEnumerable<StyledLine> Lines(IEnumerable<ChangeSummary> changes) =>
+    public static IEnumerable<StyledLine> Lines(IEnumerable<ChangeSummary> changes) => Format(changes.Select(Row));
+
+    /// <summary>Formats the changes and the rejections as one table, oldest first.</summary>
+    public static IEnumerable<StyledLine> Lines(
+        IEnumerable<ChangeSummary> changes,
+        IEnumerable<RejectionSummary> rejections
+    ) =>
+        Format(
+            changes
+                .Select(change => (change.Time, Cells: Row(change)))
+                .Concat(rejections.Select(rejection => (rejection.Time, Cells: RejectionRow(rejection))))
+                .OrderBy(row => row.Time)
+                .Select(row => row.Cells)
+        );
+
+    private static IEnumerable<StyledLine> Format(IEnumerable<ImmutableArray<StyledText>> rows) =>
         new TextTable(
             "Time",
             "Change",
@@ -23,7 +38,20 @@ internal static class ChangeTable
             "Outcome",
             "Duration",
             "Message"
-        ).Lines([.. changes.Select(Row)]);
+        ).Lines([.. rows]);
+
+    private static ImmutableArray<StyledText> RejectionRow(RejectionSummary rejection) =>
+        [
+            Durations.FormatTime(rejection.Time),
+            "-",
+            rejection.Resource.ToString(),
+            rejection.Operation ?? "-",
+            EventText.ShortId(rejection.Commit ?? "-"),
+            rejection.Commit is null ? rejection.Author : EventText.NameOf(rejection.Author),
+            new StyledText(rejection.Outcome, Tone.Error),
+            "-",
+            rejection.Remark,
+        ];
 
     private static ImmutableArray<StyledText> Row(ChangeSummary change) =>
         [

@@ -35,6 +35,13 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
         )
         && MatchesCommit(EventText.CommitOf(entry.Envelope.Data)?.Sha);
 
+    /// <summary>A rejection has changed no field, so it never matches <see cref="Field"/>.</summary>
+    public bool Matches(RejectionSummary rejection) =>
+        MatchesResource(rejection.Resource)
+        && (Author is null || rejection.Author.Contains(Author, StringComparison.OrdinalIgnoreCase))
+        && Field is null
+        && MatchesCommit(rejection.Commit);
+
     private bool MatchesResource(ResourceKey key) =>
         (Resource is null || Resource == key) && (Namespace is null || Namespace == key.Namespace);
 

@@ -150,8 +150,10 @@ public static class EventText
         };
 
     /// <summary>Returns the name of the commit's author, without the email address.</summary>
-    public static string Author(Commit commit) =>
-        commit.Author.Length == 0 ? "unknown" : commit.Author.Split('<', 2)[0].Trim();
+    public static string Author(Commit commit) => NameOf(commit.Author);
+
+    /// <inheritdoc cref="Author"/>
+    public static string NameOf(string author) => author.Length == 0 ? "unknown" : author.Split('<', 2)[0].Trim();
 
     public static string FirstLine(string message) => message.Split('\n', 2)[0].TrimEnd('\r');
 
