@@ -15,6 +15,9 @@ internal static class PlanCommand
         # Compare the current directory with the cluster of the current context
         gitopskafka plan
 
+        # Preview the current branch without a cluster
+        gitopskafka plan --base origin/main
+
         # Plan a directory as the source "platform", and print the plan as JSON
         gitopskafka plan platform/ --source platform -o json
 
@@ -55,6 +58,12 @@ internal static class PlanCommand
         var paths = new PathOptions();
         var namespaceOption = CommonOptions.Namespace(SharedSwitches.DefaultNamespace.Help);
         var revision = CommonOptions.Revision();
+        var baseRevision = CommonOptions.Text(
+            "--base",
+            "Treat the resources in the directories at this Git revision as live. The plan starts from the merge "
+                + "base, and needs no cluster or credentials.",
+            "REV"
+        );
         var source = CommonOptions.Text(
             SharedSwitches.Source.WithNote(
                 "Use the --source of the reconciler that tracks this repository, or NAMESPACE/NAME for a source that "
@@ -94,6 +103,7 @@ internal static class PlanCommand
         )
         {
             revision,
+            baseRevision,
             namespaceOption,
             source,
             withKafka,
@@ -126,6 +136,7 @@ internal static class PlanCommand
                         parsed.GetRequiredValue(output)
                     )
                     {
+                        Base = parsed.GetValue(baseRevision),
                         TrustsRestoreStorage = parsed.GetValue(trustStorage),
                         TrustsConnectorConfig = parsed.GetValue(trustConnectors),
                         ShowsDetails = parsed.GetValue(details),

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Cli.Offline;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Observation;
@@ -35,8 +36,9 @@ internal sealed class PlanHandler(CliServices services)
             services.Console.Warn($"the webhook will deny {denial}");
         foreach (var (server, rejection) in notices.Rejections)
             services.Console.Warn($"{server} will reject {rejection}");
+        var remedy = request.WithKafka || request.Base is not null ? "" : "; add --with-kafka";
         foreach (var risk in notices.Unchecked)
-            services.Console.Note($"not checked: {risk}{(request.WithKafka ? "" : "; add --with-kafka")}");
+            services.Console.Note($"not checked: {risk}{remedy}");
         if (revision.Skipped > 0)
             services.Console.Note($"{Print.Count(revision.Skipped, "document")} skipped");
         if (IsPartial(request) && request.Prune is null)
@@ -57,8 +59,19 @@ internal sealed class PlanHandler(CliServices services)
     /// <returns>Null if the manifests have errors, which this method prints.</returns>
     public async Task<Preview?> PreviewAsync(PlanRequest request, CancellationToken cancellationToken)
     {
-        if (await ReadAsync(request, cancellationToken) is not { } revision)
+        if (request.Base is not null)
+            BaseReader.CheckRequest(services, request);
+        var (input, revision) = await ReadAsync(request, cancellationToken);
+        if (request.Base is not null)
+            return PreviewAgainstBase(request, input, revision, cancellationToken);
+        if (ViolatesOnlyRules(revision))
+            revision = await RevalidateAsync(request, input, revision, cancellationToken);
+        if (!revision.IsValid)
+        {
+            PrintErrors(request, input, revision);
             return null;
+        }
+
         var unknown = new List<string>();
         using var kubernetes = services.Kubernetes(request.Kubernetes);
         var live = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
@@ -78,6 +91,37 @@ internal sealed class PlanHandler(CliServices services)
         plan = IgnoredManifest.AddReportedBlocks(ExternalPreview.Refine(plan, revision, observed), revision, observed);
         var writes = new WritePreview(kubernetes.Api, notes.Add);
         previews = await writes.AddToAsync(previews, plan, observed, cancellationToken);
+        return AddNotices(new Planned(plan, observed, previews), revision, unknown, notes);
+    }
+
+    private Preview? PreviewAgainstBase(
+        PlanRequest request,
+        ManifestInput input,
+        Revision revision,
+        CancellationToken cancellationToken
+    )
+    {
+        if (revision.IsValid || ViolatesOnlyRules(revision))
+        {
+            var applied = new BaseReader(services, request).Read(input, cancellationToken);
+            revision = revision.IsValid ? revision : Revalidate(request, input, revision, applied.State, "the base");
+            if (revision.IsValid)
+            {
+                var plan = Planner.Preview(revision, applied.State, CreatePolicy(request, systemResources: null));
+                plan = ExternalPreview.Refine(plan, revision, applied.State);
+                var planned = new Planned(plan, applied.State, new Dictionary<ResourceKey, ChangePreview>());
+                var preview = AddNotices(planned, revision, [], []);
+                return preview with { Notices = applied.AddTo(preview.Notices, preview.Plan, revision) };
+            }
+        }
+
+        PrintErrors(request, input, revision);
+        return null;
+    }
+
+    private static Preview AddNotices(Planned planned, Revision revision, List<string> unknown, List<string> notes)
+    {
+        var (plan, observed, previews) = planned;
         var notices = PlanNotices.Of(plan, revision, observed, unknown, previews) with { Notes = notes };
         var retention = new MirrorRetention(plan, revision, observed);
         notices = notices with
@@ -135,10 +179,9 @@ internal sealed class PlanHandler(CliServices services)
         }
 
         var previewer = new RestorePreviewer(services, request.Kubernetes, request.TrustsRestoreStorage);
-        var backups = new PlanBackups(
-            observed,
-            await previewer.PreviewAsync(plan, revision, observed, cancellationToken)
-        );
+        var backups = request.Base is null
+            ? new PlanBackups(observed, await previewer.PreviewAsync(plan, revision, observed, cancellationToken))
+            : new PlanBackups(observed: null, new Dictionary<ResourceKey, RestorePreview>());
         IEnumerable<string> Describe(Change change) => notices.Describe(change).Concat(backups.Describe(change));
         ChangeOutline Outline(Change change) =>
             request.ShowsDetails ? ChangeOutline.Detailed(change) : ChangeOutline.Brief(change, observed);
@@ -152,8 +195,10 @@ internal sealed class PlanHandler(CliServices services)
             );
     }
 
-    /// <returns>Null if the manifests have errors, which this method prints.</returns>
-    private async Task<Revision?> ReadAsync(PlanRequest request, CancellationToken cancellationToken)
+    private async Task<(ManifestInput Input, Revision Revision)> ReadAsync(
+        PlanRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var settings = new ReadSettings(request.Namespace, request.Helm) { ScansIgnored = true };
         var (input, revision) = await DesiredInput.ReadAsync(
@@ -168,17 +213,20 @@ internal sealed class PlanHandler(CliServices services)
             throw new CommandException($"{input.Unreadable[0]}; cannot plan because the input is incomplete");
         foreach (var line in request.IsVerbose ? ProblemLines.Skipped(input.Files) : [])
             services.Console.Note(line);
-        if (!revision.IsValid && revision.Errors.All(error => RuleSet.All.Any(rule => rule.Id == error.RuleId)))
-            revision = await RevalidateAsync(request, input, revision, cancellationToken);
-        if (revision.IsValid)
-            return revision;
+        return (input, revision);
+    }
+
+    private static bool ViolatesOnlyRules(Revision revision) =>
+        !revision.IsValid && revision.Errors.All(error => RuleSet.All.Any(rule => rule.Id == error.RuleId));
+
+    private void PrintErrors(PlanRequest request, ManifestInput input, Revision revision)
+    {
         var report = ManifestReport.Of(input, revision, isStrict: false);
         foreach (var line in ProblemLines.Of(report))
             services.Console.Note(line);
         if (request.Format == "markdown")
             services.Console.WriteData(PlanMarkdown.OfErrors([.. ProblemLines.Of(report).Select(line => $"{line}")]));
         services.Console.Note($"{report.Summary}: cannot plan a revision that has errors");
-        return null;
     }
 
     /// <summary>
@@ -195,17 +243,7 @@ internal sealed class PlanHandler(CliServices services)
         {
             using var kubernetes = services.Kubernetes(request.Kubernetes);
             var live = await LiveStateReader.ObserveAsync(kubernetes.Api, cancellationToken);
-            var revision = DesiredRevision.Of(input, rejected.Commit, live: live) with { Ignored = rejected.Ignored };
-            if (revision.IsValid && !request.ListsAllWarnings)
-                services.Console.Warn(
-                    $"{Print.Count(rejected.Errors.Length, "error")} that the live resources already have "
-                        + "(allowed, and listed with --details)"
-                );
-            foreach (var error in revision.IsValid && request.ListsAllWarnings ? rejected.Errors : [])
-                services.Console.Warn(
-                    $"{input.Locate(error)} (allowed because the live resource has the same violation)"
-                );
-            return revision;
+            return Revalidate(request, input, rejected, live, "the live resource");
         }
         catch (Exception failure) when (failure is KubernetesApiException or CommandException)
         {
@@ -214,6 +252,31 @@ internal sealed class PlanHandler(CliServices services)
             );
             return rejected;
         }
+    }
+
+    private Revision Revalidate(
+        PlanRequest request,
+        ManifestInput input,
+        Revision rejected,
+        ObservedState live,
+        string origin
+    )
+    {
+        var revision = DesiredRevision.Of(input, rejected.Commit, live: live) with { Ignored = rejected.Ignored };
+        if (!revision.IsValid)
+            return revision;
+        if (request.ListsAllWarnings)
+        {
+            foreach (var error in rejected.Errors)
+                services.Console.Warn($"{input.Locate(error)} (allowed because {origin} has the same violation)");
+        }
+        else
+        {
+            var errors = Print.Count(rejected.Errors.Length, "error");
+            services.Console.Warn($"{errors} that {origin} already has (allowed, and listed with --details)");
+        }
+
+        return revision;
     }
 
     /// <summary>For partial input, the plan leaves out every resource that the input does not mention.</summary>

@@ -26,6 +26,9 @@ internal sealed record PlanRequest(
     /// <summary>Whether the skipped documents are listed.</summary>
     public bool IsVerbose { get; init; }
 
+    /// <summary>The Git revision that stands in for the cluster; null for a live plan.</summary>
+    public string? Base { get; init; }
+
     /// <summary>Whether the preview of a restore may send Secrets to a store that only a manifest names.</summary>
     public bool TrustsRestoreStorage { get; init; }
 

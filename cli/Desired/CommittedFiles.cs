@@ -13,10 +13,18 @@ namespace GitOpsKafka.Cli.Desired;
 /// </summary>
 internal sealed class CommittedFiles : IDisposable
 {
+    public const string ShallowRemedy =
+        "the clone is shallow, so fetch the full history of all branches (fetch-depth: 0 in GitHub Actions, or "
+        + "git fetch --unshallow origin '+refs/heads/*:refs/remotes/origin/*')";
+
     private readonly Repository _repository;
-    private readonly Commit _commit;
+    private Commit _commit;
 
     private CommittedFiles(Repository repository, Commit commit) => (_repository, _commit) = (repository, commit);
+
+    public string Sha => _commit.Sha;
+
+    public bool IsShallow => _repository.Info.IsShallow;
 
     /// <param name="folder">
     /// The full path of the repository or of a folder in it. The folder does not have to exist in the working tree.
@@ -28,6 +36,8 @@ internal sealed class CommittedFiles : IDisposable
     /// <exception cref="CommandException">The repository or the commit does not exist.</exception>
     public static CommittedFiles Open(string folder, string revision, string option = "--revision")
     {
+        if (string.IsNullOrWhiteSpace(revision))
+            throw new CommandException($"{option} is empty; pass a branch, tag or SHA");
         try
         {
             var repository = new Repository(
@@ -36,7 +46,7 @@ internal sealed class CommittedFiles : IDisposable
             );
             return repository.Lookup(revision)?.Peel<Commit>() is { } commit
                 ? new CommittedFiles(repository, commit)
-                : throw new CommandException($"{option} {revision}: no such commit");
+                : throw new CommandException($"{option} {revision}: no such commit{SuggestFor(repository, revision)}");
         }
         catch (LibGit2SharpException failure)
         {
@@ -46,6 +56,20 @@ internal sealed class CommittedFiles : IDisposable
 
     /// <summary>Returns the commit in the form that the planner uses.</summary>
     public PlannedCommit Commit(string? source) => WorkingTree.CommitOf(_repository, _commit, source);
+
+    /// <summary>Selects the best common ancestor with another revision, and returns false if there is none.</summary>
+    /// <param name="revision">Null for <c>HEAD</c>.</param>
+    public bool TryMoveToMergeBase(string? revision)
+    {
+        var other = revision is null ? _repository.Head.Tip : _repository.Lookup(revision)?.Peel<Commit>();
+        return other is not null && TryMoveTo(_repository.ObjectDatabase.FindMergeBase(_commit, other));
+    }
+
+    /// <summary>Selects the first parent, and returns false if the repository has none.</summary>
+    public bool TryMoveToParent() => TryMoveTo(_commit.Parents.FirstOrDefault());
+
+    /// <summary>Selects a commit that was selected before.</summary>
+    public void MoveTo(string sha) => _commit = _repository.Lookup<Commit>(sha);
 
     public bool Contains(string fullPath) =>
         PathInCommit(fullPath).TrimEnd('/') is not { Length: > 0 } path || _commit[path] is not null;
@@ -86,6 +110,20 @@ internal sealed class CommittedFiles : IDisposable
     }
 
     public void Dispose() => _repository.Dispose();
+
+    private bool TryMoveTo(Commit? commit)
+    {
+        _commit = commit ?? _commit;
+        return commit is not null;
+    }
+
+    /// <summary>A CI checkout often has only one commit, or no local branches.</summary>
+    private static string SuggestFor(Repository repository, string revision)
+    {
+        if (repository.Refs.Any(reference => reference.CanonicalName == $"refs/remotes/origin/{revision}"))
+            return $"; did you mean origin/{revision}?";
+        return repository.Info.IsShallow ? $"; {ShallowRemedy}" : "";
+    }
 
     private static string NearestExistingFolder(string folder) =>
         Directory.Exists(folder) || Path.GetDirectoryName(folder) is not { } parent

@@ -45,6 +45,9 @@ internal sealed record PlanNotices(
             ? null
             : $"{Print.Count(CountedWarnings.Count, "warning")} that this plan does not cause (listed with --details)";
 
+    /// <summary>The commit that stands in for the live state; null for a live plan.</summary>
+    public string? Base { get; init; }
+
     public static PlanNotices Of(
         Plan plan,
         Revision revision,
@@ -115,6 +118,8 @@ internal sealed record PlanNotices(
     /// <summary>Returns the summary of a plan, which does not claim a match with a state that is unknown.</summary>
     public string Summarize(Plan plan)
     {
+        if (Base is not null && plan.IsEmpty)
+            return "no changes: the manifests match the base";
         if (Unknown.Count == 0)
             return PlanPrinter.Summary(plan);
         var known = plan.IsEmpty && plan.Outstanding.IsEmpty ? "no known changes" : PlanPrinter.Summary(plan);

@@ -218,6 +218,21 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
         ManifestErrorList errors
     ) => manifest;
 
+    /// <summary>
+    /// Returns the status fields that the planner and the rules read, as a healthy resource reports them. A plan
+    /// without a cluster uses them. Default null, for a kind of which only the conditions are read.
+    /// </summary>
+    internal virtual object? AssumeStatus(AssumedResource assumed) => null;
+
+    /// <summary>Returns the pods to which a worker would have added annotations that a plan reads.</summary>
+    internal virtual IEnumerable<KubeObject> AssumeAnnotatedPods(Resource resource, ObservedState assumed) => [];
+
+    /// <summary>
+    /// Returns the facts that the result of a change depends on and that no manifest has, each as a phrase that
+    /// follows "only a live plan knows". May be empty.
+    /// </summary>
+    internal virtual IEnumerable<string> FindLiveFacts(Change change, Resource? previous) => [];
+
     /// <summary>Makes a change more precise for a reviewer. By default, it is unchanged.</summary>
     internal virtual Change RefinePreview(Change change, ObservedState observed) => change;
 

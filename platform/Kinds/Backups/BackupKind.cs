@@ -58,6 +58,14 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         BackupRisks.Between(((KafkaBackup)previous).Spec, ((KafkaBackup)desired).Spec);
 
+    internal override object AssumeStatus(AssumedResource assumed) =>
+        new KafkaBackupStatus { LastRecoverablePoint = new RecoveryPoint(), WorkerImage = BackupPlanning.PreviewImage };
+
+    internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
+        previous is not null && UncheckedChanges.SetsSpec(change, "encryption")
+            ? ["whether the backup has stored anything, as this plan assumes"]
+            : [];
+
     protected override bool IsDeletionProtected(KafkaBackup resource) => resource.Spec.DeletionProtection;
 
     /// <summary>Takes a final checkpoint, unless the backup is suspended or has never worked.</summary>

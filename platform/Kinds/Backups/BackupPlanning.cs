@@ -15,7 +15,7 @@ internal static class BackupPlanning
     /// Stands in for the image in the plan of a resource that does not exist yet. It is never applied, because a worker
     /// plans again after it has created the resource.
     /// </summary>
-    private static readonly WorkerImage PreviewImage = new() { Name = "gitopskafka" };
+    public static readonly WorkerImage PreviewImage = new() { Name = "gitopskafka" };
 
     public static Change? Plan(ResourceDifference difference, ObservedState observed)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
@@ -68,6 +69,12 @@ public sealed class RestoreKind : BackupPodsKind<KafkaRestore>, IHoldingKind
         effect is Effect.DeleteObject delete && delete.Key.Type == Type
             ? BackupRisks.OfDeletion((KafkaRestore)resource)
             : [];
+
+    internal override object AssumeStatus(AssumedResource assumed) =>
+        new KafkaRestoreStatus { Phase = RestorePhase.Completed, Point = new RecoveryPoint() };
+
+    internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
+        [previous is null ? "what the backup contains" : "whether the restore is complete, as this plan assumes"];
 
     protected override bool IsDeletionProtected(KafkaRestore resource) => false;
 }

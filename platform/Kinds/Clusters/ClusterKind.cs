@@ -266,6 +266,17 @@ public sealed class ClusterKind
             ? ClusterRisks.Of(reconfigure, (KafkaCluster)resource, context)
             : [];
 
+    internal override object AssumeStatus(AssumedResource assumed) =>
+        AssumedCluster.StatusOf((KafkaCluster)assumed.Value, assumed.Uid);
+
+    internal override IEnumerable<KubeObject> AssumeAnnotatedPods(Resource resource, ObservedState assumed) =>
+        AssumedCluster.AdvertiseAddresses((KafkaCluster)resource, assumed);
+
+    internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
+        previous is KafkaCluster before && change.Desired?.Value is KafkaCluster after
+            ? AssumedCluster.FindLiveFacts(change, before, after)
+            : [];
+
     protected override bool IsDeletionProtected(KafkaCluster resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(

@@ -127,6 +127,20 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
             ? ConnectorRisks.Of(configure, (KafkaConnector)resource, context.Observed)
             : [];
 
+    internal override object AssumeStatus(AssumedResource assumed) =>
+        new KafkaConnectorStatus
+        {
+            State = "RUNNING",
+            OffsetRequests = ((KafkaConnector)assumed.Value).Spec.Offsets is { } request
+                ? [new HandledOffsetRequest { Id = request.Id }]
+                : null,
+        };
+
+    internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
+        UncheckedChanges.SetsSpec(change, "class", "offsets")
+            ? ["the installed plugins and the earlier offset requests"]
+            : [];
+
     protected override bool IsDeletionProtected(KafkaConnector resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(

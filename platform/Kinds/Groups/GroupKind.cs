@@ -82,6 +82,21 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
     internal override bool NeedsValidation(Change change) =>
         change.Desired is not null && change.Effects.OfType<GroupEffect>().Any();
 
+    internal override object AssumeStatus(AssumedResource assumed)
+    {
+        var spec = ((KafkaGroup)assumed.Value).Spec;
+        return new KafkaGroupStatus
+        {
+            ConfigKeys = [.. spec.Config.Keys],
+            OffsetReset = spec.OffsetReset is { } reset ? new OffsetResetStatus { Id = reset.Id } : null,
+        };
+    }
+
+    internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
+        previous is not null && change.Effects.OfType<GroupEffect.ResetGroupOffsets>().Any()
+            ? ["whether an earlier reset had the same ID"]
+            : [];
+
     protected override bool IsDeletionProtected(KafkaGroup resource) => false;
 
     private protected override Change? Plan(

@@ -119,6 +119,8 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         CompatibilityRisks.Between(((Schema)previous).Spec.Compatibility, ((Schema)desired).Spec.Compatibility);
 
+    internal override object AssumeStatus(AssumedResource assumed) => new SchemaStatus { Id = 1, Version = 1 };
+
     protected override bool IsDeletionProtected(Schema resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(ResourceDifference difference, Schema resource, ObservedState observed) =>

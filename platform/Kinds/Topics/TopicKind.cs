@@ -189,6 +189,28 @@ public sealed class TopicKind
         return change with { Effects = change.Effects.SetItem(0, effect) };
     }
 
+    /// <summary>A topic without a size would count as not adopted, so an unknown count is the lowest one.</summary>
+    internal override object AssumeStatus(AssumedResource assumed)
+    {
+        var topic = (KafkaTopic)assumed.Value;
+        var effective = assumed.Parent is { } cluster ? new EffectiveTopic(topic, cluster) : null;
+        return new KafkaTopicStatus
+        {
+            Partitions = topic.Spec.Partitions ?? (int?)effective?.Partitions ?? 1,
+            ReplicationFactor = topic.Spec.ReplicationFactor ?? (int?)effective?.ReplicationFactor,
+        };
+    }
+
+    internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous)
+    {
+        if (previous is not KafkaTopic before || change.Desired is null)
+            yield break;
+        if (before.Spec.Partitions is null && UncheckedChanges.SetsSpec(change, "partitions"))
+            yield return "the current number of partitions";
+        if (before.Spec.ReplicationFactor is null && UncheckedChanges.SetsSpec(change, "replicationFactor", "config"))
+            yield return "the current replication factor";
+    }
+
     protected override bool IsDeletionProtected(KafkaTopic resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(

@@ -124,6 +124,25 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     internal override Resource? AsInServer(Resource resource, ObservedState observed) =>
         UserPlanning.AsInKafka((KafkaUser)resource, observed);
 
+    internal override object AssumeStatus(AssumedResource assumed)
+    {
+        var user = (KafkaUser)assumed.Value;
+        return new KafkaUserStatus
+        {
+            UserName = user.UserName,
+            Secret = user.Spec.Authentication is null ? null : user.Metadata.Name,
+            Rotation = user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate),
+            Credentials = user.Spec.Authentication?.Rotation is null
+                ? null
+                : new CredentialsStatus { ActiveUserName = user.UserName },
+        };
+    }
+
+    internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
+        (change.Desired?.Value ?? previous) is KafkaUser user && ServerPolicy.ForKindOf(user.ClusterKey).HasOtherOwners
+            ? ["whether the change locks GitOpsKafka out of the external cluster"]
+            : [];
+
     protected override bool IsDeletionProtected(KafkaUser resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(

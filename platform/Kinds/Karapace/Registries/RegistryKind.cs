@@ -66,6 +66,9 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
     internal Hold? FindHoldOnTopic(SchemaRegistry registry, Holds holds) =>
         ParentOf(registry) is { } cluster ? holds.OnSchemaTopic(cluster, registry.Spec.Topic) : null;
 
+    internal override object AssumeStatus(AssumedResource assumed) =>
+        new SchemaRegistryStatus { Url = KarapaceIdentity.Of(assumed.Value, assumed.Uid)!.Url };
+
     private protected override Change? Plan(
         ResourceDifference difference,
         SchemaRegistry resource,

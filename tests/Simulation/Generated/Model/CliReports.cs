@@ -95,7 +95,7 @@ internal static class CliReports
         };
 
     /// <summary>Writes synchronously, because asynchronous file access would leave the simulation's thread.</summary>
-    private static string CreateCheckout(ImmutableSortedDictionary<string, string> files)
+    public static string CreateCheckout(ImmutableSortedDictionary<string, string> files)
     {
         var folder = Directory.CreateTempSubdirectory("gitopskafka-plan-").FullName;
         foreach (var (name, content) in files)

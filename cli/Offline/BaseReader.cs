@@ -1,0 +1,181 @@
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Commands;
+using GitOpsKafka.Cli.Desired;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rules;
+using LibGit2Sharp;
+
+namespace GitOpsKafka.Cli.Offline;
+
+/// <summary>
+/// Finds and reads the commit that <c>plan --base</c> treats as applied. It starts at the merge base, because against
+/// the tip, a branch would appear to revert every commit that it lacks. An instance reads one base.
+/// </summary>
+internal sealed class BaseReader(CliServices services, PlanRequest request)
+{
+    /// <summary>How many commits are tried in the search for a valid one.</summary>
+    private const int MaxCommits = 20;
+
+    private readonly List<string> _unchecked = [];
+
+    /// <summary>Rejects the input and the flags that <c>--base</c> cannot honor.</summary>
+    public static void CheckRequest(CliServices services, PlanRequest request)
+    {
+        if (
+            request.WithKafka
+            || request.TrustsRestoreStorage
+            || request.TrustsConnectorConfig
+            || request.KafkaBootstrap.Count > 0
+            || request.Kubernetes is not { Kubeconfig: null, Context: null }
+        )
+        {
+            throw new CommandException(
+                "--base contacts no server, so it cannot be used with --with-kafka, --kafka-bootstrap, --kubeconfig, "
+                    + "--context or a --trust flag; omit --base for a live plan"
+            );
+        }
+
+        if (request.Paths.Any(path => path == ManifestFiles.StandardInput || File.Exists(services.FullPath(path))))
+        {
+            throw new CommandException(
+                "--base cannot be used with a file or standard input (-); pass the directory that the source tracks"
+            );
+        }
+    }
+
+    /// <param name="planned">The manifests that will be compared with the base.</param>
+    /// <exception cref="CommandException">The base does not exist, is unrelated, or has no valid commit.</exception>
+    public PlanBase Read(ManifestInput planned, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var files = CommittedFiles.Open(services.FullPath(request.Paths[0]), request.Base!, "--base");
+            var common = ReadMergeBase(files, cancellationToken);
+            var (revision, hasViolations) = FindValid(files, common, cancellationToken);
+            foreach (var path in request.Paths.Where(path => !files.Contains(services.FullPath(path))))
+            {
+                _unchecked.Add(
+                    $"commit {revision.Commit.ShortSha} has no directory {path}, so its resources count as new; "
+                        + "if the directory was moved, pass one that contains both locations"
+                );
+            }
+
+            var state = Assume(revision, planned, hasViolations, cancellationToken);
+            return new PlanBase($"commit {revision.Commit.ShortSha} of {request.Base}", state, _unchecked);
+        }
+        catch (LibGit2SharpException failure)
+        {
+            throw new CommandException(
+                $"--base {request.Base}: {failure.Message}; use a clone that is neither shallow nor partial",
+                failure
+            );
+        }
+    }
+
+    private ManifestInput ReadMergeBase(CommittedFiles files, CancellationToken cancellationToken)
+    {
+        var tipSha = files.Sha;
+        var tip = ReadInput(files, cancellationToken);
+        if (!files.TryMoveToMergeBase(request.Revision))
+        {
+            throw new CommandException(
+                $"--base {request.Base}: it has no common ancestor with {request.Revision ?? "HEAD"}; "
+                    + (files.IsShallow ? CommittedFiles.ShallowRemedy : "pass the target branch of the change")
+            );
+        }
+
+        if (files.Sha == tipSha)
+            return tip;
+        var common = ReadInput(files, cancellationToken);
+        if (!HashesOf(tip).SetEquals(HashesOf(common)))
+        {
+            _unchecked.Add(
+                $"{request.Base} has newer changes of the manifests, which can alter the result; "
+                    + "merge it into this branch, and plan again"
+            );
+        }
+
+        return common;
+    }
+
+    /// <summary>The reconciler rejects a commit that has errors, and keeps the last valid one active.</summary>
+    private (Revision Revision, bool HasViolations) FindValid(
+        CommittedFiles files,
+        ManifestInput input,
+        CancellationToken cancellationToken
+    )
+    {
+        string? rejection = null;
+        for (var count = 0; count < MaxCommits; count++)
+        {
+            var commit = files.Commit(request.Source);
+            var strict = DesiredRevision.Of(input, commit);
+            if (strict.IsValid)
+                return (strict, false);
+
+            // A violation that an earlier commit has too may be live, in which case the reconciler only warns.
+            var hasParent = files.TryMoveToParent();
+            var earlier = hasParent ? ReadInput(files, cancellationToken) : input;
+            var lenient = DesiredRevision.Of(input, commit, live: DesiredRevision.AsApplied(earlier.Files));
+            if (lenient.IsValid)
+            {
+                _unchecked.Add(
+                    $"commit {commit.ShortSha} has {Print.Count(strict.Errors.Length, "rule violation")} that the "
+                        + $"reconciler accepts only in live resources, such as {input.Locate(strict.Errors[0])}"
+                );
+                files.MoveTo(commit.Sha);
+                return (lenient, true);
+            }
+
+            if (rejection is null)
+            {
+                rejection = $"commit {commit.ShortSha} has errors ({input.Locate(lenient.Errors[0])})";
+                _unchecked.Add($"{rejection}, so the plan assumes that the last valid commit before it is active");
+            }
+
+            if (!hasParent)
+                break;
+            input = earlier;
+        }
+
+        throw new CommandException(
+            $"--base {request.Base}: {rejection}, and no valid commit was found before it; "
+                + (files.IsShallow ? CommittedFiles.ShallowRemedy : "pass the commit that the reconciler last applied")
+        );
+    }
+
+    private ObservedState Assume(
+        Revision revision,
+        ManifestInput planned,
+        bool hasViolations,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return AssumedState.Of(revision, HashesOf(planned), services.Time, cancellationToken);
+        }
+        catch (Exception failure)
+            when (failure is KubernetesApiException || (hasViolations && failure is not OperationCanceledException))
+        {
+            // The renderers rely on the rules, so they can fail in any way for a resource that violates one.
+            throw new CommandException(
+                $"--base {request.Base}: commit {revision.Commit.ShortSha} cannot have been applied "
+                    + $"({failure.Message}); pass the commit that the reconciler last applied",
+                failure
+            );
+        }
+    }
+
+    private ManifestInput ReadInput(CommittedFiles files, CancellationToken cancellationToken)
+    {
+        var existing = request.Paths.Where(path => files.Contains(services.FullPath(path))).ToList();
+        return existing.Count == 0
+            ? new ManifestInput([], [], [], [], IsWhole: true)
+            : files.Read(services, existing, new ReadSettings(request.Namespace, request.Helm), cancellationToken);
+    }
+
+    private static HashSet<string> HashesOf(ManifestInput input) =>
+        [.. input.Files.SelectMany(file => file.Resources).Select(desired => desired.Hash)];
+}

@@ -1,0 +1,204 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Cli;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.TestCluster;
+using LibGit2Sharp;
+
+namespace GitOpsKafka.Tests.Unit.Cli;
+
+/// <summary>The base has a guarded cluster and a topic. Any access to a server fails the command.</summary>
+public sealed class PlanBaseTests : IDisposable
+{
+    private const string ClusterFile = "kafka/cluster.yaml";
+    private const string TopicFile = "kafka/topics/orders.yaml";
+
+    private const string Cluster = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaCluster
+        metadata: {name: main, namespace: streaming}
+        spec:
+          version: 4.2.1
+          controllers: {replicas: 3}
+          brokers: {replicas: 3, template: {priorityClassName: kafka}}
+          policies: [{name: guard, acknowledgeDataLoss: true}]
+        """;
+
+    private const string Topic = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaTopic
+        metadata: {name: orders, namespace: streaming}
+        spec:
+          clusterRef: {name: main}
+          partitions: 6
+          replicationFactor: 3
+          config: {retention.ms: 2592000000}
+        """;
+
+    private readonly CliHarness _harness = new();
+
+    public PlanBaseTests() => _harness.Write(ClusterFile, Cluster).Write(TopicFile, Topic).Commit("Add the platform");
+
+    public void Dispose() => _harness.Dispose();
+
+    [Fact]
+    public async Task Unchanged_manifests_make_no_claim_about_the_live_state()
+    {
+        var plan = await PlanAsync(0);
+
+        Assert.Equal("no changes: the manifests match the base", (string?)plan["summary"]);
+        Assert.Contains("only a live plan knows drift", TextOf(plan, "notes"), StringComparison.Ordinal);
+        Assert.Empty(TextOf(plan, "unchecked"));
+    }
+
+    [Fact]
+    public async Task Examples_of_all_kinds_are_created_without_a_server_and_then_have_no_changes()
+    {
+        foreach (var file in Directory.GetFiles(Path.Join(Checkout.Root, "docs", "examples")))
+            _harness.Write($"examples/{Path.GetFileName(file)}", await File.ReadAllTextAsync(file));
+
+        var created = await PlanAsync(1, "examples --base HEAD");
+        _harness.Commit("Add the examples");
+
+        Assert.Contains("has no directory examples", TextOf(created, "unchecked"), StringComparison.Ordinal);
+        await PlanAsync(0, "examples --base HEAD");
+    }
+
+    [Theory]
+    [InlineData(TopicFile, "partitions: 6", "partitions: 3", "denied", "PartitionsCannotDecrease")]
+    [InlineData(TopicFile, "2592000000", "3600000", "blocked", "DataLossNotAcknowledged")]
+    [InlineData(TopicFile, "retention.ms: 2592000000", "", "data-loss", "spec.config[retention.ms]")]
+    [InlineData(ClusterFile, "4.2.1", "4.3.1", "restart", "main-brokers-2")]
+    [InlineData(ClusterFile, ", template: {priorityClassName: kafka}", "", "restart", "main-brokers-2")]
+    [InlineData(ClusterFile, "4.2.1", "3.9.2", "denied", "whether the last upgrade is finalized")]
+    public async Task Edit_meets_its_condition(string file, string from, string to, string condition, string expected)
+    {
+        Edit(file, from, to);
+
+        var plan = await PlanAsync(3, $"kafka --base HEAD --fail-on {condition}");
+
+        Assert.Contains(expected, plan.ToJsonString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Deletion_is_guarded_and_has_no_claim_about_backups()
+    {
+        File.Delete(Path.Join(_harness.Folder, TopicFile));
+
+        var change = Assert.Single((await PlanAsync(1))["changes"]!.AsArray())!;
+
+        Assert.Equal("DataLossNotAcknowledged", (string?)change["blocked"]!["code"]);
+        Assert.Null(change["backups"]);
+    }
+
+    [Fact]
+    public async Task Change_without_its_cluster_is_unchecked()
+    {
+        Edit(TopicFile, "2592000000", "3600000");
+
+        var plan = await PlanAsync(3, "kafka/topics --base HEAD --fail-on unchecked");
+
+        Assert.Contains("policies of KafkaCluster/streaming/main", TextOf(plan, "unchecked"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("kafka/topics/refunds.yaml", 3)]
+    [InlineData("elsewhere/refunds.yaml", 0)]
+    public async Task Branch_does_not_revert_newer_commits_of_the_base(string added, int code)
+    {
+        _harness.Write(added, Topic.Replace("orders", "refunds", StringComparison.Ordinal)).Commit("Add refunds");
+
+        var plan = await PlanAsync(code, "kafka --base HEAD --revision HEAD~1 --fail-on unchecked");
+
+        Assert.Empty(plan["changes"]!.AsArray());
+    }
+
+    [Theory]
+    [InlineData("partitions: [")]
+    [InlineData("partitions: 6\n  topicName: __consumer_offsets")]
+    public async Task Repair_of_a_rejected_base_shows_the_risks_that_it_releases(string mistake)
+    {
+        Edit(TopicFile, "2592000000", "3600000");
+        Edit(TopicFile, "partitions: 6", mistake);
+        _harness.Commit("Lower the retention");
+        Edit(TopicFile, mistake, "partitions: 6");
+
+        var plan = await PlanAsync(3, "kafka --base HEAD --fail-on data-loss");
+
+        Assert.Contains("the last valid commit", TextOf(plan, "unchecked"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Violation_is_an_error_unless_the_base_has_inherited_it()
+    {
+        Edit(TopicFile, "replicationFactor: 3", "replicationFactor: 5");
+        var added = await RunAsync("kafka --base HEAD");
+        _harness.Commit("Add replicas");
+        _harness.Write("README.md", "Kafka").Commit("Add a README");
+
+        Assert.Contains("cannot plan a revision that has errors", added.Error, StringComparison.Ordinal);
+        Assert.Contains("rule violation", TextOf(await PlanAsync(0), "unchecked"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("kafka --base release", "--base release: no such commit")]
+    [InlineData("kafka --base production", "did you mean origin/production?")]
+    [InlineData("kafka --base origin/production", "no common ancestor with HEAD")]
+    [InlineData("kafka --base HEAD --with-kafka", "--base contacts no server")]
+    [InlineData("kafka --base HEAD --context production", "--base contacts no server")]
+    [InlineData("kafka/cluster.yaml --base HEAD", "pass the directory")]
+    [InlineData("- --base HEAD", "pass the directory")]
+    public async Task Unusable_base_is_an_error(string arguments, string expected)
+    {
+        using var repository = new Repository(_harness.Folder);
+        var tip = repository.Head.Tip;
+        var unrelated = repository.ObjectDatabase.CreateCommit(tip.Author, tip.Author, "Start", tip.Tree, [], false);
+        repository.Refs.Add("refs/remotes/origin/production", unrelated.Id);
+
+        var result = await RunAsync(arguments);
+
+        Assert.Equal((2, ""), (result.Code, result.Output));
+        Assert.Contains(expected, result.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("origin/main")]
+    [InlineData("HEAD~1")]
+    [InlineData("HEAD")]
+    public async Task Shallow_clone_without_a_usable_base_names_the_remedy(string revision)
+    {
+        _harness.Write(TopicFile, Topic + "\n  [").Commit("Break the topic");
+        using (var repository = new Repository(_harness.Folder))
+            _harness.Write(".git/shallow", $"{repository.Head.Tip.Sha}\n").Write(TopicFile, Topic);
+
+        var result = await RunAsync($"kafka --base {revision}");
+
+        Assert.Equal(2, result.Code);
+        Assert.Contains("fetch-depth: 0", result.Error, StringComparison.Ordinal);
+    }
+
+    private static string TextOf(JsonNode plan, string list) =>
+        string.Join('\n', plan[list]!.AsArray().Select(item => (string?)item));
+
+    private void Edit(string file, string from, string to) =>
+        _harness.Write(file, _harness.Read(file).Replace(from, to, StringComparison.Ordinal));
+
+    private async Task<JsonNode> PlanAsync(int code, string arguments = "kafka --base HEAD")
+    {
+        var result = await RunAsync($"{arguments} -o json");
+        Assert.True(result.Code == code, $"{result}");
+        return JsonNode.Parse(result.Output)!;
+    }
+
+    private async Task<CliResult> RunAsync(string arguments)
+    {
+        using var output = new StringWriter();
+        using var error = new StringWriter();
+        var services = _harness.CreateServices(new CliConsole(output, error)) with
+        {
+            Kubernetes = _ => throw Unexpected.Call(),
+            Kafka = (_, _) => throw Unexpected.Call(),
+        };
+        var code = await CommandRunner.InvokeAsync(["plan", .. arguments.Split(' ')], services, CancellationToken.None);
+        return new CliResult(code, output.ToString(), error.ToString());
+    }
+}
