@@ -1,6 +1,6 @@
 # Validates every change, and shows the plan of each pull request.
 # Repository variables: GITOPSKAFKA_URL is the URL of the linux-x64 archive, and GITOPSKAFKA_SHA256 is its checksum.
-# Secret: KUBECONFIG_CONTENT is a read-only kubeconfig. Without it, the plan is skipped.
+# The plan needs no cluster. For a live plan, put a read-only kubeconfig in the secret KUBECONFIG_CONTENT.
 name: GitOpsKafka
 
 on:
@@ -19,6 +19,7 @@ jobs:
       - uses: actions/checkout@df4cb1c069e1874edd31b4311f1884172cec0e10 # v6.0.3
         with:
           persist-credentials: false
+          fetch-depth: 0 # The plan reads the base branch.
 
       - name: Install gitopskafka
         env:
@@ -42,11 +43,10 @@ jobs:
         env:
           KUBECONFIG_CONTENT: ${{ secrets.KUBECONFIG_CONTENT }}
         run: |
-          if [ -z "$KUBECONFIG_CONTENT" ]; then
-            echo "::notice::Skipped the plan, because the secret KUBECONFIG_CONTENT is not available."
-            exit 0
+          target="--base=origin/$GITHUB_BASE_REF"
+          if [ -n "$KUBECONFIG_CONTENT" ]; then
+            (umask 077 && printf '%s\n' "$KUBECONFIG_CONTENT" > "$RUNNER_TEMP/kubeconfig")
+            target="--kubeconfig=$RUNNER_TEMP/kubeconfig"
           fi
-          export KUBECONFIG="$RUNNER_TEMP/kubeconfig"
-          (umask 077 && printf '%s\n' "$KUBECONFIG_CONTENT" > "$KUBECONFIG")
           # Exit code 1 means that the plan has changes. Exit code 3 means that it meets a condition of --fail-on.
-          gitopskafka plan . --source __SOURCE__ --fail-on denied,blocked,data-loss || [ $? -eq 1 ]
+          gitopskafka plan . --source __SOURCE__ "$target" --fail-on denied,blocked,data-loss || [ $? -eq 1 ]

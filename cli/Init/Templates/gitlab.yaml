@@ -1,13 +1,13 @@
 # Validates every change, and shows the plan of each merge request.
 # CI/CD variables: GITOPSKAFKA_URL is the URL of the linux-x64 archive, and GITOPSKAFKA_SHA256 is its checksum.
-# KUBECONFIG is a variable of type File with a read-only kubeconfig. Without it, the plan is skipped.
+# The plan needs no cluster. For a live plan, put a read-only kubeconfig in the variable KUBECONFIG, of type File.
 workflow:
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
 
 default:
-  image: buildpack-deps:bookworm-curl
+  image: buildpack-deps:bookworm-scm
   before_script:
     - |
       : "${GITOPSKAFKA_URL:?set this CI/CD variable to the URL of the linux-x64 archive}"
@@ -25,7 +25,16 @@ validate:
 plan:
   needs: [validate]
   rules:
-    - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $KUBECONFIG
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  variables:
+    GIT_DEPTH: "0" # The plan reads the target branch.
   script:
+    # GitLab checks out the source branch, but the reconciler will read the result of the merge.
+    - |
+      branch=$CI_MERGE_REQUEST_TARGET_BRANCH_NAME
+      git fetch origin "+refs/heads/$branch:refs/remotes/origin/$branch"
+      git -c user.name=CI -c user.email=ci@example.com merge --no-edit "origin/$branch"
+      target="--base=origin/$branch"
+      if [ -n "${KUBECONFIG:-}" ]; then target="--kubeconfig=$KUBECONFIG"; fi
     # Exit code 1 means that the plan has changes. Exit code 3 means that it meets a condition of --fail-on.
-    - gitopskafka plan . --source __SOURCE__ --fail-on denied,blocked,data-loss || [ $? -eq 1 ]
+    - gitopskafka plan . --source __SOURCE__ "$target" --fail-on denied,blocked,data-loss || [ $? -eq 1 ]

@@ -39,6 +39,7 @@ public sealed class InitCommandTests : IDisposable
         Assert.NotEmpty(new Deserializer().Deserialize<Dictionary<string, object>>(pipeline));
         Assert.Contains("gitopskafka validate .", pipeline, StringComparison.Ordinal);
         Assert.Contains("gitopskafka plan . --source payments/team", pipeline, StringComparison.Ordinal);
+        Assert.Contains("--base=origin/", pipeline, StringComparison.Ordinal);
         Assert.Contains(path, _cli.Read("README.md"), StringComparison.Ordinal);
     }
 
