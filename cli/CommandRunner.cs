@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
+using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
 
@@ -19,6 +20,13 @@ internal static class CommandRunner
     /// finishes its current step.
     /// </summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromMinutes(5);
+
+    private static readonly string[] WithoutCluster =
+    [
+        "These commands need no cluster:",
+        "  gitopskafka plan --base HEAD              previews your edits since a Git revision",
+        "  gitopskafka demo --serve --repository .   runs your repository on a simulated cluster",
+    ];
 
     public static async Task<int> InvokeAsync(string[] args, CliServices services, CancellationToken cancellationToken)
     {
@@ -46,6 +54,8 @@ internal static class CommandRunner
                         : FailureMessages.Describe(exception)
                 )
             );
+            foreach (var line in KubeconfigLoader.IsMissing(exception) ? WithoutCluster : [])
+                services.Console.Note(line);
             return ExitCode.Error;
         }
     }

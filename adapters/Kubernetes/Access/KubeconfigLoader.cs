@@ -9,6 +9,11 @@ namespace GitOpsKafka.Adapters.Kubernetes.Access;
 /// </summary>
 internal static class KubeconfigLoader
 {
+    private const string MissingKey = "kubeconfig-missing";
+
+    /// <summary>Returns whether <see cref="Load"/> failed because no cluster is configured at all.</summary>
+    public static bool IsMissing(Exception failure) => failure.Data.Contains(MissingKey);
+
     /// <param name="path">An explicit file, which must exist; null for KUBECONFIG, or else ~/.kube/config.</param>
     /// <param name="context">Null for the current context.</param>
     /// <exception cref="KubeConfigException">No API server is configured, or the configuration is invalid.</exception>
@@ -26,10 +31,10 @@ internal static class KubeconfigLoader
         if (name is null && !isExplicit && LoadInCluster(environment) is { } pod)
             return pod;
         if (found.Length == 0)
-            throw new KubeConfigException($"no kubeconfig was found at {string.Join(", ", searched)}");
+            throw Missing($"no kubeconfig was found at {string.Join(", ", searched)}");
         var locations = string.Join(", ", found);
         if (name is null)
-            throw new KubeConfigException($"no current-context is set in {locations}");
+            throw Missing($"no current-context is set in {locations}");
 
         Entry Require(string kind, string? entryName, Func<KubeconfigFile, List<Entry?>?> list) =>
             Find(files.SelectMany(file => list(file) ?? []), entryName)
@@ -41,6 +46,8 @@ internal static class KubeconfigLoader
         var user = Find(files.SelectMany(file => file.Users ?? []), selected.User)?.User ?? new UserSection();
         return new ApiServerTarget(selected.Cluster!, cluster, user, selected.Namespace, environment);
     }
+
+    private static KubeConfigException Missing(string message) => new(message) { Data = { [MissingKey] = true } };
 
     private static string[] DefaultPaths(ClientEnvironment environment)
     {

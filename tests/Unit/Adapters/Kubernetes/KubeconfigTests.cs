@@ -2,8 +2,10 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Cli;
+using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Unit.Cli;
 using k8s.Exceptions;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
@@ -34,6 +36,20 @@ public sealed class KubeconfigTests : IAsyncLifetime
             ? "absent, missing"
             : Path.Combine(_fixture.Folder.Path, ".kube", "config");
         Assert.Contains($"no kubeconfig was found at {searched}; check KUBECONFIG", FailureMessages.Describe(failure));
+    }
+
+    [Fact]
+    public async Task Missing_kubeconfig_points_to_the_commands_that_need_no_cluster()
+    {
+        var failure = Assert.Throws<KubeConfigException>(() => _fixture.Load());
+        using var harness = new CliHarness();
+        using var error = new StringWriter();
+        var services = harness.CreateServices(new CliConsole(TextWriter.Null, error));
+
+        await CommandRunner.InvokeAsync(["plan"], services with { Kubernetes = _ => throw failure }, default);
+
+        Assert.Matches("(?s)no kubeconfig.*plan --base.*demo --serve --repository", error.ToString());
+        Assert.False(KubeconfigLoader.IsMissing(new KubeConfigException("invalid YAML")));
     }
 
     [Theory]
