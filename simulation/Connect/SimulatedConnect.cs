@@ -15,6 +15,12 @@ namespace GitOpsKafka.Simulation.Connect;
 /// </summary>
 public sealed class SimulatedConnect : IConnectApi
 {
+    private static readonly ConnectorPlugin FileSource = new()
+    {
+        Class = "org.apache.kafka.connect.file.FileStreamSourceConnector",
+        Type = "source",
+    };
+
     private readonly Lock _lock = new();
     private readonly ResourceKey _key;
     private readonly Func<bool> _isUp;
@@ -43,6 +49,9 @@ public sealed class SimulatedConnect : IConnectApi
     /// <summary>The log levels that were set at run time, by logger.</summary>
     internal Dictionary<string, LoggerLevel> Loggers { get; } = new(StringComparer.Ordinal);
 
+    /// <inheritdoc cref="SimulatedConnects.ListsPlugins"/>
+    internal bool ListsPlugins { get; init; } = true;
+
     internal bool IsUp => !IsUnreachable && _isUp();
 
     public Task ProbeAsync(CancellationToken cancellationToken) => DescribeConnectorsAsync(cancellationToken);
@@ -60,15 +69,7 @@ public sealed class SimulatedConnect : IConnectApi
         );
 
     public Task<ImmutableArray<ConnectorPlugin>> DescribePluginsAsync(CancellationToken cancellationToken) =>
-        RespondAsync(() =>
-            ImmutableArray.Create(
-                new ConnectorPlugin
-                {
-                    Class = "org.apache.kafka.connect.file.FileStreamSourceConnector",
-                    Type = "source",
-                }
-            )
-        );
+        RespondAsync<ImmutableArray<ConnectorPlugin>>(() => ListsPlugins ? [FileSource] : []);
 
     public Task<ImmutableArray<ConnectorOffset>> DescribeOffsetsAsync(
         string name,

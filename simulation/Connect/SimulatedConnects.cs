@@ -17,6 +17,9 @@ public sealed class SimulatedConnects(SimulatedKubernetes api) : IConnectApiProv
     private readonly Lock _lock = new();
     private readonly Dictionary<ResourceKey, SimulatedConnect> _groups = [];
 
+    /// <summary>Whether the workers report a plugin. If not, the rules accept every connector class.</summary>
+    internal bool ListsPlugins { get; set; } = true;
+
     public IConnectApi For(ResourceKey connect) => Group(connect);
 
     /// <summary>
@@ -27,7 +30,10 @@ public sealed class SimulatedConnects(SimulatedKubernetes api) : IConnectApiProv
         lock (_lock)
         {
             if (!_groups.TryGetValue(connect, out var group))
-                _groups[connect] = group = new SimulatedConnect(connect, () => IsUp(connect));
+                _groups[connect] = group = new SimulatedConnect(connect, () => IsUp(connect))
+                {
+                    ListsPlugins = ListsPlugins,
+                };
             return group;
         }
     }

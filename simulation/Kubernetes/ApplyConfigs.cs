@@ -85,6 +85,13 @@ internal static class ApplyConfigs
             Restore(before, after, name);
     }
 
+    /// <summary>Reverts the metadata that only the API server sets.</summary>
+    public static void RestoreSystemFields(JsonObject before, JsonObject after)
+    {
+        foreach (var name in SystemFields)
+            Restore(before.GetOrAddObject("metadata"), after.GetOrAddObject("metadata"), name);
+    }
+
     private static void Restore(JsonObject before, JsonObject after, string name)
     {
         after.Remove(name);

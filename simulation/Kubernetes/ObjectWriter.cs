@@ -15,6 +15,8 @@ internal sealed class ObjectWriter(ObjectStore store, ServerValues values, TimeP
 {
     public WebhookAdmission? Webhook { get; set; }
 
+    public WebhookAdmission? DefaultingWebhook { get; set; }
+
     /// <summary>Whether an object can be created only in a Namespace that exists and is not terminating.</summary>
     public bool RequiresNamespaces { get; set; }
 
@@ -51,6 +53,8 @@ internal sealed class ObjectWriter(ObjectStore store, ServerValues values, TimeP
                 throw ApiErrors.UidPreconditionFailed(key, uid, live.Object.Uid);
             if (NeedsAdmission(key, request))
                 Webhook!.Validate(key, request, live.Object.ToNode(), after: null);
+            if (request.IsDryRun)
+                return true;
             if (live.Object.IsTerminating || store.TryCommit(key, live, MarkTerminating(live, orphanDependents), out _))
                 return true;
         }
@@ -178,6 +182,8 @@ internal sealed class ObjectWriter(ObjectStore store, ServerValues values, TimeP
 
     private void Admit(ObjectKey key, WriteRequest request, StoredObject? live, ObjectDraft next, KindTraits traits)
     {
+        if (live is null)
+            DefaultingWebhook?.Mutate(key, request, next.Json);
         var before = live?.Object.ToNode();
         var after = next.ToObject(key.Type, live?.Object.ResourceVersion ?? "").ToNode();
         if (request.Subresource == "scale")

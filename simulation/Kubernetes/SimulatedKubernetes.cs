@@ -49,6 +49,10 @@ public sealed class SimulatedKubernetes : IKubernetesApi
     public void UseAdmission(Func<ReadOnlyMemory<byte>, byte[]>? webhook) =>
         Writer.Webhook = webhook is null ? null : new WebhookAdmission(webhook, _values);
 
+    /// <summary>Registers a mutating webhook, which precedes the validating webhook for a new resource.</summary>
+    public void UseDefaulting(Func<ReadOnlyMemory<byte>, byte[]> webhook) =>
+        Writer.DefaultingWebhook = new WebhookAdmission(webhook, _values);
+
     /// <summary>
     /// Discards the history, as an etcd compaction does. Watches from earlier versions then fail with HTTP 410.
     /// </summary>

@@ -18,4 +18,7 @@ public sealed record SimulatedUser(string Name, ImmutableArray<string> Groups)
     /// <summary>The built-in Kubernetes controllers.</summary>
     internal static SimulatedUser Controllers { get; } =
         new("system:kube-controller-manager", ["system:authenticated"]);
+
+    /// <summary>Receives the warnings of the admission webhooks. Null discards them.</summary>
+    internal Action<string>? OnWarning { get; init; }
 }

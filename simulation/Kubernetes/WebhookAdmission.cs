@@ -22,7 +22,17 @@ internal sealed class WebhookAdmission(Func<ReadOnlyMemory<byte>, byte[]> webhoo
     /// <exception cref="KubernetesApiException">
     /// The webhook denied the request, or it failed and its <c>failurePolicy</c> is <c>Fail</c>.
     /// </exception>
-    public void Validate(ObjectKey key, WriteRequest request, JsonObject? before, JsonObject? after)
+    public void Validate(ObjectKey key, WriteRequest request, JsonObject? before, JsonObject? after) =>
+        Review(key, request, before, after);
+
+    /// <summary>Calls a mutating webhook for a new object, and applies its patch in place.</summary>
+    public void Mutate(ObjectKey key, WriteRequest request, JsonObject created)
+    {
+        if (Review(key, request, before: null, created).Text("patch") is { } patch)
+            JsonPatch.Apply(created, JsonNode.Parse(Convert.FromBase64String(patch))!.AsArray());
+    }
+
+    private JsonObject Review(ObjectKey key, WriteRequest request, JsonObject? before, JsonObject? after)
     {
         var uid = values.NextUid();
         var review = CallWebhook(
@@ -35,8 +45,11 @@ internal sealed class WebhookAdmission(Func<ReadOnlyMemory<byte>, byte[]> webhoo
         );
         if (review["response"] is not JsonObject response || response.Text("uid") != uid)
             throw Failed("expected response.uid=\"" + uid + "\"", null);
+        foreach (var warning in response["warnings"] as JsonArray ?? [])
+            request.User.OnWarning?.Invoke($"{warning}");
         if (response["allowed"]?.GetValue<bool>() != true)
             throw Denied(response["status"] as JsonObject ?? []);
+        return response;
     }
 
     private JsonObject CallWebhook(JsonObject review)
@@ -97,6 +110,8 @@ internal sealed class WebhookAdmission(Func<ReadOnlyMemory<byte>, byte[]> webhoo
                 ["fieldManager"] = request.Manager,
             },
         };
+        if (request.PropagationPolicy is { } policy)
+            json["options"]!["propagationPolicy"] = policy;
         if (isScale)
             (json["subResource"], json["requestSubResource"]) = ("scale", "scale");
         return json;

@@ -17,14 +17,14 @@ internal sealed class WriteVerbs(
     TimeProvider clock
 )
 {
-    public KubeObject Create(KubeObject desired, SimulatedUser user, string manager)
+    public KubeObject Create(KubeObject desired, SimulatedUser user, string manager, bool isDryRun = false)
     {
         var json = desired.ToNode();
         var metadata = json.GetOrAddObject("metadata");
         var name =
             desired.Key.Name.Length > 0 ? desired.Key.Name : metadata.Text("generateName") + values.NextNameSuffix();
         var key = desired.Key with { Name = name };
-        var created = writer.Write(key, new WriteRequest(manager, "", user), live =>
+        var created = writer.Write(key, new WriteRequest(manager, "", user, isDryRun), live =>
         {
             if (live is not null)
                 throw ApiErrors.AlreadyExists(key);
@@ -37,7 +37,8 @@ internal sealed class WriteVerbs(
             );
             return new ObjectDraft(json.DeepClone().AsObject(), managers);
         });
-        garbageCollector.CollectIfOrphan(created);
+        if (!isDryRun)
+            garbageCollector.CollectIfOrphan(created);
         return created;
     }
 
@@ -60,10 +61,37 @@ internal sealed class WriteVerbs(
         return updated;
     }
 
+    /// <summary>Performs the PUT or PATCH of a client, which can set preconditions and the managed fields.</summary>
+    /// <param name="edit">Takes a copy of the whole live object, and returns the requested object.</param>
+    public KubeObject Replace(ObjectKey key, WriteRequest request, Func<JsonObject, JsonObject> edit)
+    {
+        var traits = KindTraits.Of(key.Type);
+        var replaced = writer.Write(key, request, stored =>
+        {
+            var live = stored ?? throw ApiErrors.NotFound(key);
+            var json = edit(live.Object.ToNode());
+            var requested = KubeObject.Of(key.Type, json);
+            ApplyConfigs.CheckPreconditions(requested, live.Object);
+            var managers = live.Managers;
+            if (json.GetOrAddObject("metadata")["managedFields"] is JsonArray { Count: > 0 } entries)
+                managers = [.. entries.OfType<JsonObject>().Select(entry => ManagedFieldsEntry.Read(entry))];
+            var before = ObjectDraft.Copy(live.Object);
+            var after = ObjectDraft.Copy(requested);
+            ApplyConfigs.RestoreIgnoredFields(before, after, request.Subresource, traits);
+            ApplyConfigs.RestoreSystemFields(before, after);
+            if (JsonNode.DeepEquals(before, after))
+                return new ObjectDraft(after, managers);
+            var author = NewEntry(request.Manager, FieldManager.Update, request.Subresource, key.Type);
+            return new ObjectDraft(after, FieldOwnership.Update(before, after, managers, author, traits.Fields));
+        });
+        garbageCollector.ScheduleCollection();
+        return replaced;
+    }
+
     public KubeObject Apply(KubeObject desired, ApplyOptions options, SimulatedUser user)
     {
         var key = desired.Key;
-        if (key.Namespace.Length == 0 && key.Type != ResourceType.PersistentVolumes && key.Type != ResourceType.Nodes)
+        if (key.Namespace.Length == 0 && !KindTraits.IsClusterScoped(key.Type))
             throw ApiErrors.BadRequest("an empty namespace may not be set during creation");
         var traits = KindTraits.Of(key.Type);
         var config = ApplyConfigs.ForMainResource(desired, traits);
@@ -92,9 +120,13 @@ internal sealed class WriteVerbs(
     }
 
     /// <inheritdoc cref="ObjectWriter.Delete"/>
-    public bool Delete(ObjectKey key, string? uid, SimulatedUser user, bool orphanDependents = false)
+    public bool Delete(ObjectKey key, string? uid, SimulatedUser user, bool orphanDependents = false) =>
+        Delete(key, uid, new WriteRequest("", "", user), orphanDependents);
+
+    /// <inheritdoc cref="ObjectWriter.Delete"/>
+    public bool Delete(ObjectKey key, string? uid, WriteRequest request, bool orphanDependents)
     {
-        var isDeleted = writer.Delete(key, uid, new WriteRequest("", "", user), orphanDependents);
+        var isDeleted = writer.Delete(key, uid, request, orphanDependents);
         garbageCollector.ScheduleCollection();
         return isDeleted;
     }

@@ -27,6 +27,9 @@ internal sealed record KindTraits(ResourceType Type, FieldRules Fields)
     /// <summary>The field path of the replica count, or null if the type has no scale subresource.</summary>
     public string? ScalePath { get; init; }
 
+    public static bool IsClusterScoped(ResourceType type) =>
+        type.Kind is "Namespace" or "Node" or "PersistentVolume" or "StorageClass";
+
     public static KindTraits Of(ResourceType type)
     {
         var traits = new KindTraits(type, new FieldRules(type));

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Tests.Simulation.Histories;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,26 +1,27 @@
+using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 
-namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
+namespace GitOpsKafka.Simulation.Kafka;
 
 /// <summary>
 /// Simulates the TLS listeners of the Kafka nodes. A node presents the certificates that its Secret had when the node
-/// started or last reloaded them. The controller listener cannot reload.
+/// started or last reloaded them. The controller listener cannot reload. Thread-safe.
 /// </summary>
 internal sealed class ServedCertificates : ITlsProbe
 {
+    private const int ControllerPort = 9090;
+
     private readonly SimulatedKubernetes _api;
-    private readonly Dictionary<ObjectKey, KubeObject> _secrets = [];
-    private readonly Dictionary<ObjectKey, Node> _nodes = [];
+    private readonly ConcurrentDictionary<ObjectKey, KubeObject> _secrets = [];
+    private readonly ConcurrentDictionary<ObjectKey, Node> _nodes = [];
 
     public ServedCertificates(SimulatedKubernetes api)
     {
@@ -52,7 +53,7 @@ internal sealed class ServedCertificates : ITlsProbe
         var file = listener is { HasOwnCertificate: true }
             ? CertificateSecrets.ListenerFile(listener.Name)
             : CertificateSecrets.ChainFile(host[0]);
-        var secret = port == NodeRoleView.ControllerPort ? node.AtStart : node.Loaded;
+        var secret = port == ControllerPort ? node.AtStart : node.Loaded;
         if (secret?.At("data", file) is not { } content)
             return null;
         var pem = Encoding.UTF8.GetString(content.GetBytesFromBase64());
@@ -69,7 +70,7 @@ internal sealed class ServedCertificates : ITlsProbe
             return;
         if (change.Type == WatchEventType.Deleted || !Pods.IsReady(live))
         {
-            _nodes.Remove(key);
+            _nodes.TryRemove(key, out _);
         }
         else if (!_nodes.ContainsKey(key))
         {
