@@ -9,6 +9,7 @@ using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
+using GitOpsKafka.Standalone.Demo.Remote;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
@@ -48,7 +49,8 @@ internal static class LiveServices
     }
 
     public static IConnectApiProvider Connects(IKubernetesApi kubernetes, ServerRoutes routes) =>
-        new ConnectApis(OptionsOf(routes.Addresses), routes.Forwarder, ExternalServices(kubernetes, routes));
+        (IConnectApiProvider?)DemoClient.Find(kubernetes)
+        ?? new ConnectApis(OptionsOf(routes.Addresses), routes.Forwarder, ExternalServices(kubernetes, routes));
 
     private static ExternalServiceClients ExternalServices(IKubernetesApi kubernetes, ServerRoutes routes) =>
         new(kubernetes, OptionsOf(routes.Addresses), TimeProvider.System, forwarder: routes.Forwarder);
@@ -56,6 +58,8 @@ internal static class LiveServices
     private static RetryingKafkaAdmins Kafka(IKubernetesApi kubernetes, ServerRoutes routes)
     {
         var time = TimeProvider.System;
+        if (DemoClient.Find(kubernetes) is { } demo)
+            return new(demo, time);
         return new(
             new KafkaAdmins(
                 kubernetes,

@@ -43,6 +43,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     internal KubernetesHttpApi(ApiServerTarget target, TimeSpan timeout, TimeProvider time, Random random)
     {
         DefaultNamespace = target.Namespace;
+        TlsServerName = target.Cluster.TlsServerName;
         _client = new ApiClient(target, timeout, time);
         _versions = new ServedVersions(_client);
         _watchTimeouts = new WatchTimeouts(time, random);
@@ -57,6 +58,9 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
 
     /// <summary>The number of requests sent so far, including watches and failed requests.</summary>
     public long RequestCount => _client.RequestCount;
+
+    /// <summary>The <c>tls-server-name</c> of the kubeconfig, or null.</summary>
+    internal string? TlsServerName { get; }
 
     public async Task<ObjectList> ListAsync(
         ResourceType type,
@@ -181,6 +185,15 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
         };
         return _client.OpenWebSocketAsync(request, cancellationToken);
     }
+
+    /// <summary>Posts JSON to a path that is not a resource, and returns the body of the response.</summary>
+    /// <param name="type">Names the request in errors and metrics.</param>
+    internal Task<byte[]> PostAsync(ResourceType type, string path, byte[] body, CancellationToken cancellationToken) =>
+        _client.SendAsync(
+            new ApiRequest("post", HttpMethod.Post, type, path) { Body = body },
+            response => response.OrThrow().Body,
+            cancellationToken
+        );
 
     /// <summary>Sends one server-side apply.</summary>
     internal Task<KubeObject> ApplyOnceAsync(

@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Standalone.Demo.Remote;
 
 namespace GitOpsKafka.Cli.Backups;
 
@@ -88,6 +89,7 @@ internal sealed class RestorePreviewer(CliServices services, KubernetesTarget ta
     )
     {
         using var kubernetes = services.Kubernetes(target);
+        DemoClient.RequireRealCluster(kubernetes.Api, "reads no backups");
         using var secrets = new StorageSecrets(kubernetes.Api, restore.Metadata.Namespace);
         var key = encryption is null ? null : await secrets.ReadKeyAsync(encryption, cancellationToken);
         using var store = services.ObjectStore(await secrets.LocateAsync(s3, cancellationToken), services.Time);

@@ -12,6 +12,7 @@ internal static class DemoCommand
 
         What to try next:
           gitopskafka demo --serve                  # explore a running platform in the web console
+          gitopskafka demo --serve --repository .   # simulate your own repository
           gitopskafka validate manifests/samples    # validate the sample manifests in a clone of GitOpsKafka
           gitopskafka --help                        # list all commands
         To run Kafka on your own cluster, follow docs/quick-start.md.
@@ -24,6 +25,9 @@ internal static class DemoCommand
 
         # Explore a simulated platform in the web console, and with the other commands
         gitopskafka demo --serve
+
+        # Simulate your own repository, and apply each of your commits
+        gitopskafka demo --serve --repository .
 
         # Run real brokers on the cluster of the current context (8 pods, about 4 GiB, several minutes)
         gitopskafka demo --cluster
@@ -57,10 +61,12 @@ internal static class DemoCommand
     )
     {
         var port = options.ReadPort(parsed);
+        var isServed = parsed.GetValue(options.Serve) && !parsed.GetValue(options.Cluster);
+        var repository = options.Trial.Read(parsed, services, isServed);
+        if (isServed)
+            return await new ServeHandler(services).RunAsync(repository, port, cancellationToken);
         if (!parsed.GetValue(options.Cluster))
         {
-            if (parsed.GetValue(options.Serve))
-                return await new ServeHandler(services).RunAsync(port, cancellationToken);
             await using var embedded = new EmbeddedPlatform(services.Time);
             return await RunScenarioAsync(
                 embedded,

@@ -21,7 +21,7 @@ internal sealed class DemoOptions
         {
             Description =
                 "With --serve, the port of the console on 127.0.0.1. 0 selects a free port. "
-                + $"Defaults to {ShowcaseHost.DefaultPort} if it is free.",
+                + $"Defaults to {DemoConsole.DefaultPort} if it is free.",
             HelpName = "PORT",
         };
 
@@ -49,10 +49,13 @@ internal sealed class DemoOptions
     public Option<string?> Context { get; } =
         CommonOptions.Text("--context", "With --cluster, the name of the kubeconfig context to use.", "NAME");
 
+    public TrialOptions Trial { get; } = new();
+
     public void AddTo(Command command)
     {
         foreach (var option in new Option[] { Serve, Port, Cluster, Namespace, Kubeconfig, Context })
             command.Add(option);
+        Trial.AddTo(command);
     }
 
     /// <returns>Null if the user did not choose a port.</returns>

@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Standalone.Demo.Remote;
 
 namespace GitOpsKafka.Cli.Install;
 
@@ -48,8 +49,12 @@ internal sealed partial class TargetOptions(bool hasTimeout)
         return GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
     }
 
-    public KubernetesAccess Connect(ParseResult parsed, CliServices services) =>
-        services.Kubernetes(_kubernetes.Read(parsed, services));
+    public KubernetesAccess Connect(ParseResult parsed, CliServices services)
+    {
+        var access = services.Kubernetes(_kubernetes.Read(parsed, services));
+        DemoClient.RequireRealCluster(access.Api, "runs without an installation");
+        return access;
+    }
 
     [GeneratedRegex(@"^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\z", RegexOptions.ExplicitCapture)]
     private static partial Regex NamespacePattern();

@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Standalone.Demo.Remote;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Webhook.Serving;
 using GitOpsKafka.Worker;
@@ -104,6 +105,9 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
         foreach (var ignored in FindIgnoredSettings(_host))
             services.Console.Warn(ignored.ToString());
         _host.Services.GetRequiredService<IStartupValidator>().Validate();
+        // This process would connect to the real servers that the demo's resources name.
+        var kubernetes = _host.Services.GetRequiredService<KubernetesHttpApi>();
+        DemoClient.RequireRealCluster(kubernetes, "has its own reconciler and worker");
 
         // The webhook starts first and stops last, so that it validates every write of the worker.
         await (_webhook?.StartAsync(cancellationToken) ?? Task.CompletedTask);

@@ -7,6 +7,8 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Run;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.History;
+using GitOpsKafka.Standalone.Demo.Remote;
+using GitOpsKafka.Standalone.Demo.Serving;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -116,6 +118,8 @@ internal sealed class UiCommand(CliServices services)
             provider.GetRequiredService<ILoggerFactory>()
         ));
         sources.AddKubernetesWatches();
+        if (DemoClient.Find(api) is not null)
+            sources.AddSingleton(DemoConsole.Notice);
         foreach (var problem in watches.Problems)
             sources.AddSingleton(problem);
     }

@@ -72,7 +72,7 @@ public sealed class NamespaceCheck(IKubernetesApi api)
         catch (KubernetesApiException failure)
             when (failure.Status is HttpStatusCode.Forbidden or HttpStatusCode.NotFound)
         {
-            // A team may often read its resources but not its namespace, and the demo does not serve namespaces.
+            // A team may often read its resources but not its namespace.
             return null;
         }
     }

@@ -41,7 +41,7 @@ internal sealed class GitSourceRunner(
     public async Task RunAsync(KubeObject live, CancellationToken stoppingToken, CancellationToken cancellationToken)
     {
         var source = ResourceJson.Read<GitSource>(live.Json);
-        if (Validate(source) is { } reason)
+        if ((Validate(source) ?? services.GetService<SourceRestriction>()?.Reason) is { } reason)
         {
             var reporter = Create<SourceStatusReporter>(live);
             // Report repeatedly, because the API server may have been unavailable. An unchanged status is not written

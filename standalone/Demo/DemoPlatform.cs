@@ -60,7 +60,7 @@ internal abstract class DemoPlatform : IAsyncDisposable
     public AuditLogReader AuditLog => Services.GetRequiredService<AuditLogReader>();
 
     /// <summary>A temporary folder that is deleted when the demo ends.</summary>
-    protected string Folder { get; }
+    public string Folder { get; }
 
     protected bool IsStarted => _host is not null;
 
@@ -87,6 +87,7 @@ internal abstract class DemoPlatform : IAsyncDisposable
         builder.Services.AddSingleton(Time);
         Configure(builder);
         builder.Services.AddAllInOne(builder.Configuration);
+        PostConfigure(builder.Services);
         _host = builder.Build();
         return _host.StartAsync(cancellationToken);
     }
@@ -124,4 +125,7 @@ internal abstract class DemoPlatform : IAsyncDisposable
 
     /// <summary>Registers the Kubernetes and Kafka clients.</summary>
     protected abstract void Configure(HostApplicationBuilder builder);
+
+    /// <summary>Runs after the reconciler and the worker are registered, to decorate their services.</summary>
+    protected virtual void PostConfigure(IServiceCollection services) { }
 }

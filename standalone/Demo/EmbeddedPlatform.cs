@@ -74,39 +74,6 @@ internal class EmbeddedPlatform : DemoPlatform
         CancellationToken cancellationToken
     ) => Simulated.ApplyAsync(desired, options, SimulatedUser.Person, cancellationToken);
 
-    /// <summary>
-    /// Writes a kubeconfig for kubectl and the other commands, and returns its path. The file is deleted when the demo
-    /// ends.
-    /// </summary>
-    public async Task<string> WriteKubeconfigAsync(string server, CancellationToken cancellationToken)
-    {
-        var file = Path.Combine(Folder, "kubeconfig");
-        await File.WriteAllTextAsync(
-            file,
-            $"""
-            apiVersion: v1
-            kind: Config
-            clusters:
-            - name: demo
-              cluster:
-                server: {server}
-            users:
-            - name: demo
-              user:
-                token: demo
-            contexts:
-            - name: demo
-              context:
-                cluster: demo
-                user: demo
-                namespace: {Manifests.Namespace}
-            current-context: demo
-            """,
-            cancellationToken
-        );
-        return file;
-    }
-
     public override async ValueTask DisposeAsync()
     {
         await base.DisposeAsync();

@@ -23,7 +23,7 @@ internal sealed class LoopbackGate(string? token, ViewResponder responder)
     private static readonly ViewError TokenRequired = new(
         StatusCodes.Status401Unauthorized,
         "Token required",
-        "Open the URL that 'gitopskafka ui' printed. Its token changes each time that you start the command."
+        "Open the URL that 'gitopskafka ui' or the demo printed. Its token changes with each start."
     );
 
     public Task InvokeAsync(HttpContext context, RequestDelegate next)

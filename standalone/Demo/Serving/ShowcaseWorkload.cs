@@ -6,8 +6,6 @@ namespace GitOpsKafka.Standalone.Demo.Serving;
 /// <summary>Simulates the producers, the consumer groups and the backup pod of <c>demo --serve</c>.</summary>
 internal sealed class ShowcaseWorkload(ShowcasePlatform platform, TimeProvider time)
 {
-    private static readonly TimeSpan CheckpointInterval = TimeSpan.FromMinutes(1);
-
     public void StartClients()
     {
         var now = time.GetUtcNow();
@@ -62,16 +60,6 @@ internal sealed class ShowcaseWorkload(ShowcasePlatform platform, TimeProvider t
             FinishedAt = checkpoint.Time + TimeSpan.FromSeconds(4),
         };
         platform.Backups.Of(Showcase.Restore).Update(report => report with { Restore = restore });
-    }
-
-    /// <summary>Takes a backup checkpoint at each interval, until it is canceled.</summary>
-    public async Task RunBackupAsync(CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            await Task.Delay(CheckpointInterval, time, cancellationToken);
-            platform.Backups.Of(Showcase.Backup).TakeCheckpoint();
-        }
     }
 
     private static SimulatedGroup Group(string id, int members, TimeSpan maxDelay, params string[] topics) =>

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Trial;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -28,6 +29,14 @@ public sealed class ServedDemoTests(ServedDemo demo) : IClassFixture<ServedDemo>
         var lines = demo.Output.Split('\n');
         Assert.All(lines, line => Assert.True(line.Length <= 120, line));
         Assert.Contains(lines, line => line.EndsWith("In another terminal, try:", StringComparison.Ordinal));
+    }
+
+    [SkippableFact]
+    public async Task Demo_serves_kubectl()
+    {
+        using var folder = new TempFolder("kubectl");
+
+        await new DemoKubectl(demo.Printed("KUBECONFIG="), folder.Path).AssertTopicLifecycleAsync("orders");
     }
 
     [SkippableFact]

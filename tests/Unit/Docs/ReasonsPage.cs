@@ -521,6 +521,11 @@ internal static class ReasonsPage
             "Correct the field that the message names.",
         ],
         ["NameTaken", "The reconciler's own source has the same name.", "Rename the GitSource."],
+        [
+            "NotSimulated",
+            "The demo does not fetch a GitSource, and does not run a KafkaRestore.",
+            "Pass the URL of the source to `--repository`, or use a real cluster.",
+        ],
         ["PathNotFound", "The commit has no folder at the configured path.", "Correct the path."],
         ["Reading", "The reconciler is reading the repository for the first time.", "Wait."],
         [

@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Objects;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Standalone.Demo.Api;
 
 /// <summary>A parsed Kubernetes API path: a resource type with an optional namespace and name. Immutable.</summary>
 internal sealed record DemoApiPath(ResourceType Type, string? Namespace, string? Name)
@@ -23,6 +23,7 @@ internal sealed record DemoApiPath(ResourceType Type, string? Namespace, string?
         rest switch
         {
             [var plural] => Of(group, version, plural, null, null),
+            [var plural, var name] => Of(group, version, plural, null, name),
             ["namespaces", var namespaceName, var plural] => Of(group, version, plural, namespaceName, null),
             ["namespaces", var namespaceName, var plural, var name] => Of(group, version, plural, namespaceName, name),
             _ => null,

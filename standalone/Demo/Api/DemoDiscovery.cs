@@ -3,8 +3,9 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
-namespace GitOpsKafka.Standalone.Demo;
+namespace GitOpsKafka.Standalone.Demo.Api;
 
 /// <summary>
 /// Builds the discovery documents of the demo's API server. Source:
@@ -13,7 +14,15 @@ namespace GitOpsKafka.Standalone.Demo;
 internal static class DemoDiscovery
 {
     public static ImmutableArray<ResourceType> Types { get; } =
-    [.. ResourceKinds.All.Select(kind => kind.Type), .. ClusterRenderer.ObservedTypes, ResourceType.Events];
+    [
+        .. ResourceKinds
+            .All.Select(kind => kind.Type)
+            .Union(ClusterRenderer.ObservedTypes)
+            .Union(ResourceKinds.WatchedTypes)
+            .Union(OptionalTypes.All)
+            .Union([ResourceType.Events, ResourceType.Secrets, ResourceType.Namespaces])
+            .Union([ResourceType.Nodes, ResourceType.StorageClasses]),
+    ];
 
     /// <returns>Null if the path is not a discovery path.</returns>
     public static JsonNode? Find(string path) =>
@@ -67,10 +76,19 @@ internal static class DemoDiscovery
         {
             ["name"] = type.Plural,
             ["singularName"] = type.Kind.ToLowerInvariant(),
-            ["namespaced"] = true,
+            ["namespaced"] = !KindTraits.IsClusterScoped(type),
             ["kind"] = type.Kind,
             ["shortNames"] = new JsonArray([.. ShortNames(type).Select(name => (JsonNode)name)]),
-            ["verbs"] = new JsonArray("get", "list", "watch", "patch", "delete"),
+            ["verbs"] = new JsonArray("get", "list", "watch", "create", "update", "patch", "delete"),
+            ["categories"] = new JsonArray([.. Categories(type).Select(name => (JsonNode)name)]),
+        };
+
+    private static ImmutableArray<string> Categories(ResourceType type) =>
+        type switch
+        {
+            { Group: ResourceKinds.Group } => ["gitopskafka"],
+            { Plural: "pods" or "services" or "statefulsets" } => ["all"],
+            _ => [],
         };
 
     private static ImmutableArray<string> ShortNames(ResourceType type) =>
@@ -81,6 +99,7 @@ internal static class DemoDiscovery
             "configmaps" => ["cm"],
             "pods" => ["po"],
             "persistentvolumeclaims" => ["pvc"],
+            "namespaces" => ["ns"],
             "events" => ["ev"],
             _ => ResourceKinds.Find(type.Kind)?.ShortNames ?? [],
         };

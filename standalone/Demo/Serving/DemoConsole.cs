@@ -1,0 +1,47 @@
+using System.Net.Sockets;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Ui.Hosting;
+
+namespace GitOpsKafka.Standalone.Demo.Serving;
+
+/// <summary>Starts the web console of <c>demo --serve</c>.</summary>
+internal static class DemoConsole
+{
+    /// <summary>The console's port. It differs from that of <c>gitopskafka ui</c>, so that both can run.</summary>
+    public const int DefaultPort = 8493;
+
+    /// <summary>The notice at the top of every page.</summary>
+    public static DataSourceProblem Notice { get; } =
+        new("This is a simulation", "Kubernetes, Kafka and all other servers exist only in the memory of the demo.")
+        {
+            Level = StatusLevel.Neutral,
+        };
+
+    /// <exception cref="CommandException">The port is in use.</exception>
+    public static async Task<LoopbackConsole> StartAsync(
+        ServedPlatform platform,
+        int? port,
+        bool requiresToken,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await LoopbackConsole.StartAsync(
+                port ?? DefaultPort,
+                requiresToken,
+                platform.AddConsoleSources,
+                cancellationToken
+            );
+        }
+        catch (Exception failure) when (failure is IOException or SocketException)
+        {
+            // Another demo may be using the default port.
+            if (port is null)
+                return await StartAsync(platform, port: 0, requiresToken, cancellationToken);
+            var reason = failure.GetBaseException().Message;
+            throw new CommandException($"cannot listen on port {port}: {reason}; choose another with --port", failure);
+        }
+    }
+}

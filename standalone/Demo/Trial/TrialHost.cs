@@ -1,0 +1,50 @@
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Standalone.Demo.Api;
+using GitOpsKafka.Standalone.Demo.Serving;
+
+namespace GitOpsKafka.Standalone.Demo.Trial;
+
+/// <summary>Runs the console and the API server of <c>demo --serve --repository</c>.</summary>
+internal sealed class TrialHost(TrialPlatform platform, IDemoTimeline timeline)
+{
+    /// <summary>Starts the platform and serves it until canceled.</summary>
+    /// <param name="onReady">Receives the URL of the console and the path of the kubeconfig.</param>
+    /// <exception cref="CommandException">The repository cannot be read.</exception>
+    public async Task RunAsync(int? port, Action<Uri, string> onReady, CancellationToken cancellationToken)
+    {
+        timeline.Write(platform.Introduction);
+        platform.Snapshots?.CommitNow();
+        await platform.StartAsync(timeline, cancellationToken);
+        platform.UseCompleteWebhook();
+        // The pages show the user's manifests, so they need a token.
+        await using var console = await DemoConsole.StartAsync(platform, port, requiresToken: true, cancellationToken);
+        await platform.Source.FirstRead.WaitAsync(cancellationToken);
+        if (platform.Source.Failure is { } failure)
+            throw new CommandException($"{failure}; see 'gitopskafka demo --help' for the flags");
+        await using var apiServer = new DemoApiServer(platform);
+        onReady(console.LoginUrl, await apiServer.StartAsync(MostUsedNamespace(), cancellationToken));
+
+        var reporter = new TrialReporter(platform, timeline);
+        List<Func<CancellationToken, Task>> loops =
+        [
+            reporter.PrintEventsAsync,
+            reporter.PrintReadinessAsync,
+            new DemoInfrastructure(platform).RunAsync,
+            async token =>
+            {
+                await console.WaitForShutdownAsync(token);
+                if (!token.IsCancellationRequested)
+                    throw new DemoFailedException("the console has stopped unexpectedly");
+            },
+        ];
+        if (platform.Snapshots is { } snapshots)
+            loops.Add(token => snapshots.RunAsync(text => timeline.Write(text, StatusLevel.Warning), token));
+        await Loops.RunAsync(cancellationToken, loops);
+    }
+
+    private string MostUsedNamespace() =>
+        platform.Source.Active is { Resources.IsEmpty: false } revision
+            ? revision.Resources.Keys.CountBy(key => key.Namespace).MaxBy(count => count.Value).Key
+            : "default";
+}
