@@ -195,7 +195,7 @@ internal static class RuleCatalog
             ),
             Error(
                 "GIT-08",
-                "The commit or annotated tag is signed by an allowed signer",
+                "The commit or tracked tag is signed by an allowed signer",
                 "The source is configured to verify signatures."
             ),
             Error("GIT-09", "File names are distinct", "Rename the files whose names are not UTF-8."),

@@ -172,7 +172,7 @@ internal sealed class CommitReader<TFile>(
         var started = Stopwatch.GetTimestamp();
         var commit = tip.Peel(repository);
         var folder = CommitEntry.Folder(repository, commit, options.Path, _folders);
-        var unsigned = Signers?.FindProblem(repository, tip);
+        var unsigned = Signers?.FindProblem(repository, tip, options.Commit);
         var content = Render(folder, isTrusted: unsigned is null, commit.Sha);
         _isRetryable |= content.IsRetryable;
         List<ManifestError> errors = [.. content.Errors];

@@ -85,7 +85,8 @@ public sealed record GitSourceSpec
 
     [Description(
         "Trusted signing keys, as an ssh-keygen allowed signers file or as ASCII-armored OpenPGP public keys. A "
-            + "commit that is not signed by one of these keys is rejected. If omitted, signatures are not verified. "
+            + "commit that is not signed by one of these keys is rejected. For a tracked tag, the tag must be signed "
+            + "instead. If omitted, signatures are not verified. "
             + "Ed25519, ECDSA, RSA and FIDO keys and certificates are supported, but DSA keys and SHA-1 signatures "
             + "are not."
     )]

@@ -65,13 +65,22 @@ internal sealed partial class CommitSigners
         }
     }
 
-    /// <summary>Verifies an annotated tag itself, and the commit of any other tip, as Argo CD does.</summary>
+    /// <summary>
+    /// Verifies a tag itself, as Flux does in the mode Tag, and the commit of any other tip. A signed commit does not
+    /// authorize its promotion, because it may be on an unreviewed branch.
+    /// </summary>
+    /// <param name="pinnedSha">The commit that the source names, for which either signature is enough.</param>
     /// <returns>The reason why the tip is not trusted; null if it is.</returns>
-    public string? FindProblem(Repository repository, RemoteTip tip)
+    public string? FindProblem(Repository repository, RemoteTip tip, string? pinnedSha)
     {
         const string Unsigned = "is not signed by an allowed key: sign it, or add the key to the allowed signers";
-        if (tip.Tag is null || repository.Lookup(new ObjectId(tip.Sha)) is not TagAnnotation annotation)
-            return Verify(repository, tip.Peel(repository)) ? null : $"commit {tip.Sha} {Unsigned}";
+        var commit = tip.Peel(repository);
+        if (tip.Tag is null)
+            return Verify(repository, commit) ? null : $"commit {commit.Sha} {Unsigned}";
+        if (commit.Sha == pinnedSha && Verify(repository, commit))
+            return null;
+        if (repository.Lookup(new ObjectId(tip.Sha)) is not TagAnnotation annotation)
+            return $"tag {tip.Tag} is a lightweight tag, which has no signature: create it with git tag -s";
         var (signature, payload) = SignedTag.Split(RawObjects.ReadContent(repository, tip.Sha, ObjectType.Tag));
         if (!Verify(signature, payload))
             return $"tag {tip.Tag} {Unsigned}";

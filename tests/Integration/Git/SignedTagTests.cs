@@ -20,7 +20,7 @@ public sealed class SignedTagTests(GitServers servers) : IClassFixture<GitServer
     [InlineData($"git tag -sm Release prod main && {EditMessage}", false, false)]
     [InlineData("git tag -sm Release staging main && git tag prod staging", true, false)]
     [InlineData("git tag prod main", false, false)]
-    [InlineData("git tag prod $(git commit-tree -S -m Signed main:)", true, true)]
+    [InlineData("git tag prod $(git commit-tree -S -m Signed main:)", false, false)]
     [InlineData("git tag -m Release prod $(git commit-tree -S -m Signed main:)", false, false)]
     public async Task Tag_needs_a_signature_for_its_own_name(string command, bool isValidInGit, bool isAccepted)
     {
@@ -30,7 +30,7 @@ public sealed class SignedTagTests(GitServers servers) : IClassFixture<GitServer
 
         var revision = await source.ReadAsync();
 
-        Assert.Equal(isValidInGit, await git.RunAsync("git verify-$(git cat-file -t prod) prod; echo $?") == "0");
+        Assert.Equal(isValidInGit, await git.RunAsync("git verify-tag prod; echo $?") == "0");
         string[] expected = isAccepted ? [] : ["GIT-08"];
         Assert.Equal(expected, revision.Errors.Select(error => error.RuleId));
     }
@@ -68,6 +68,18 @@ public sealed class SignedTagTests(GitServers servers) : IClassFixture<GitServer
 
         Assert.Empty((await tagged.ReadAsync()).Errors);
         Assert.Equal("GIT-08", Assert.Single((await untagged.ReadAsync()).Errors).RuleId);
+    }
+
+    [SkippableTheory]
+    [InlineData("git tag prod")]
+    [InlineData("git tag -m Release prod")]
+    public async Task Unsigned_tag_does_not_block_a_signed_commit_that_is_pinned(string tag)
+    {
+        var git = await TaggedRepository.CreateAsync(servers);
+        await git.RunAsync($"{SshKeys} && {tag} $(git commit-tree -S -m Signed main:)");
+        using var source = Track(git, await git.RunAsync("git rev-parse prod^0"));
+
+        Assert.Empty((await source.ReadAsync()).Errors);
     }
 
     private GitSourceFixture Track(TaggedRepository git, string? commit = null) =>
