@@ -16,7 +16,9 @@ public sealed class TagRollbackTests(GitServers servers) : IClassFixture<GitServ
     [InlineData("git tag v1.2.0 main~2", false)]
     [InlineData("git tag -d v1.1.0 && git tag v1.0.1 main", false)]
     [InlineData($"git tag -f v1.1.0 {NewerFork}", false)]
+    [InlineData($"git tag v1.1.1 {NewerFork}", false)]
     [InlineData($"git tag v1.2.0 {NewerFork}", true)]
+    [InlineData("git tag v1.1.1 main", true)]
     [InlineData("git tag -f v1.1.0 main", true)]
     [InlineData("git tag -f v1.1.0 $(git commit-tree -m Merge -p main~3 -p main main:)", true)]
     public async Task Range_moves_only_forward_with_or_without_a_restart(string move, bool isAccepted)
