@@ -78,7 +78,7 @@ internal sealed class CommitReader<TFile>(
         var isRetry = _isRetryable;
         _isRetryable = false;
         var revision = ReadHead(repository, tip);
-        if (revision.IsValid && !tip.IsBranch)
+        if (revision.IsValid)
             Guard.Accept(repository, tip);
         _lastUsable = revision.IsValid ? revision : _lastUsable ?? ReadLastActive(repository, tip);
         _lastUsedSha = _lastUsable?.Commit.Sha ?? _lastUsedSha;

@@ -21,7 +21,8 @@ internal sealed class RollbackGuard(GitSourceOptions options, RevisionSequence s
     public void Accept(Repository repository, RemoteTip tip)
     {
         var commit = tip.Peel(repository);
-        repository.Refs.Add(ActiveReference, new ObjectId(tip.Sha), allowOverwrite: true);
+        if (tip.Tag is not null)
+            repository.Refs.Add(ActiveReference, new ObjectId(tip.Sha), allowOverwrite: true);
         _accepted = new ActiveCommit(commit.Sha, tip.Tag, commit.Committer.When);
     }
 

@@ -82,6 +82,26 @@ public sealed class SignedTagTests(GitServers servers) : IClassFixture<GitServer
         Assert.Empty((await source.ReadAsync()).Errors);
     }
 
+    [SkippableFact]
+    public async Task Rejected_detached_head_falls_back_to_the_last_commit_of_its_branch()
+    {
+        const string Advance = "git update-ref refs/heads/main $(git commit-tree -S -m Signed -p main main:)";
+        var git = await TaggedRepository.CreateAsync(servers);
+        await git.RunAsync($"{SshKeys} && {Advance} && {Advance}");
+        using var source = servers.Track(git.Remote, "git", options =>
+        {
+            options.Branch = "HEAD";
+            options.SignersFile = Path.Combine(git.Remote.Path, "signers");
+        });
+        source.Sequence.LastReportedSha = await git.RunAsync("git rev-parse main~1");
+        var active = await source.ReadAsync();
+
+        await git.RunAsync("git update-ref --no-deref HEAD $(git commit-tree -m Unsigned -p main main:)");
+        await git.RunAsync("echo grace $(cat other.pub) >>signers");
+
+        Assert.Equal(active.Commit.Sha, (await source.ReadAsync()).LastValid?.Commit.Sha);
+    }
+
     private GitSourceFixture Track(TaggedRepository git, string? commit = null) =>
         servers.Track(git.Remote, "git", options =>
         {
