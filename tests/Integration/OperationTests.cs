@@ -32,6 +32,7 @@ public sealed class OperationTests(OldServerPlatform platform, ITestOutputHelper
                 Assert.DoesNotContain("Progressing in", status, StringComparison.Ordinal);
                 await SuspendTopicAsync();
                 await SuspendSourceAsync();
+                await PromoteByTagAsync();
                 await ReconcileOwnRepositoryAsync();
             }
             finally
@@ -100,6 +101,34 @@ public sealed class OperationTests(OldServerPlatform platform, ITestOutputHelper
         await RunAsync(0, "reconcile", Source, "--wait", "--timeout", "90s");
         Assert.Equal(5, await PartitionsAsync());
     }
+
+    private async Task PromoteByTagAsync()
+    {
+        string[] wait = ["reconcile", Source, "--wait", "--timeout", "90s"];
+        await Platform.Kubectl.GetAsync(
+            default,
+            ["-n", "streaming", "patch", "gitsource", "refunds", "--type=merge", "-p", """{"spec":{"tag":"prod"}}"""]
+        );
+        Assert.Contains("[TagNotFound]", await RunAsync(1, wait), StringComparison.Ordinal);
+
+        await MoveTagAsync("HEAD");
+        await CommitAsync(partitions: 6);
+        await RunAsync(0, wait);
+        Assert.Equal(5, await PartitionsAsync());
+
+        await MoveTagAsync("HEAD");
+        Assert.Contains("of refs/tags/prod is active", await RunAsync(0, wait), StringComparison.Ordinal);
+        Assert.Equal(6, await PartitionsAsync());
+
+        await MoveTagAsync("HEAD~1");
+        Assert.Contains("GIT-10", await RunAsync(1, wait), StringComparison.Ordinal);
+
+        await MoveTagAsync("HEAD");
+        await RunAsync(0, wait);
+    }
+
+    private Task<string> MoveTagAsync(string revision) =>
+        _workingCopy.GitAsync(default, "push", "--quiet", "origin", $"+{revision}:refs/tags/prod");
 
     private async Task ReconcileOwnRepositoryAsync()
     {
