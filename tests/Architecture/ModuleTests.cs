@@ -43,7 +43,7 @@ public sealed partial class ModuleTests
         // The importer, which writes manifests of each kind.
         ("import/", [AnyModule]),
         // The risk that the retention of a mirror adds to a plan.
-        ("cli/Commands/PlanHandler.cs", ["Mirrors"]),
+        ("cli/Plans/", ["Mirrors"]),
         // The page of a topic shows its backups.
         ("queries/Topics/", ["Backups"]),
         // The overview of the console shows clusters with their topics, and sources.

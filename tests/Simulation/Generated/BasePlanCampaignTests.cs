@@ -1,4 +1,4 @@
-using GitOpsKafka.Cli.Commands;
+using GitOpsKafka.Cli.Plans;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
@@ -124,7 +124,7 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
     }
 
     /// <summary>Returns the findings of a plan, each of which starts with the key of its resource.</summary>
-    private static List<string> FindingsOf(PlanHandler.Preview? preview)
+    private static List<string> FindingsOf(PreviewedPlan? preview)
     {
         if (preview is null)
             return ["the commit: rejected"];
@@ -144,11 +144,11 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
     }
 
     /// <summary>Only a notice that names the resource counts, and not one that a live plan has too.</summary>
-    private static bool IsUnchecked(string finding, PlanHandler.Preview? offline) =>
+    private static bool IsUnchecked(string finding, PreviewedPlan? offline) =>
         offline is not null
         && offline.Notices.Unchecked.Any(notice =>
             notice.StartsWith($"{finding.Split(':')[0]}: only a live plan knows", StringComparison.Ordinal)
         );
 
-    private sealed record Edit(HistoryStep Base, HistoryStep Step, PlanHandler.Preview? Live);
+    private sealed record Edit(HistoryStep Base, HistoryStep Step, PreviewedPlan? Live);
 }

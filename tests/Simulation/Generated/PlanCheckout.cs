@@ -4,6 +4,7 @@ using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Cli.Plans;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using LibGit2Sharp;
@@ -13,12 +14,12 @@ namespace GitOpsKafka.Tests.Simulation.Generated;
 /// <summary>Runs <c>plan</c> without <c>--with-kafka</c> on a temporary checkout.</summary>
 internal static class PlanCheckout
 {
-    public static Task<PlanHandler.Preview?> PlanLiveAsync(
+    public static Task<PreviewedPlan?> PlanLiveAsync(
         ImmutableSortedDictionary<string, string> files,
         IKubernetesApi kubernetes
     ) => PlanAsync(CliReports.CreateCheckout(files), kubernetes);
 
-    public static Task<PlanHandler.Preview?> PlanAgainstBaseAsync(
+    public static Task<PreviewedPlan?> PlanAgainstBaseAsync(
         ImmutableSortedDictionary<string, string> committed,
         ImmutableSortedDictionary<string, string> files
     )
@@ -42,7 +43,7 @@ internal static class PlanCheckout
         return PlanAsync(checkout, kubernetes: null);
     }
 
-    private static async Task<PlanHandler.Preview?> PlanAsync(string checkout, IKubernetesApi? kubernetes)
+    private static async Task<PreviewedPlan?> PlanAsync(string checkout, IKubernetesApi? kubernetes)
     {
         var services = new CliServices
         {
@@ -72,7 +73,7 @@ internal static class PlanCheckout
         };
         try
         {
-            return await new PlanHandler(services).PreviewAsync(request, CancellationToken.None);
+            return await new PlanPreviewer(services).PreviewAsync(request, CancellationToken.None);
         }
         finally
         {

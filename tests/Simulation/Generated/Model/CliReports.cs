@@ -3,6 +3,7 @@ using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Cli.Plans;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Status;
@@ -54,7 +55,7 @@ internal static class CliReports
         );
         try
         {
-            return await new PlanHandler(services).PreviewAsync(request, CancellationToken.None) is { } preview
+            return await new PlanPreviewer(services).PreviewAsync(request, CancellationToken.None) is { } preview
                 ? Summarize(preview.Plan, preview.Notices)
                 : new PlanPreview(
                     new Plan("", []),
