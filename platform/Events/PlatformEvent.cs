@@ -171,7 +171,7 @@ public abstract record PlatformEvent
     /// The resource no longer has a blocked change, because the change was reverted or is now allowed.
     /// </summary>
     /// <param name="Reason">The reason why the change was blocked, as one word.</param>
-    /// <param name="Since">The time at which the status first reported the block.</param>
+    /// <param name="Since">When the status first reported the block, or when a creation was blocked.</param>
     public sealed record ChangeUnblocked(ResourceKey Resource, string Reason, DateTimeOffset Since) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.unblocked.v1";

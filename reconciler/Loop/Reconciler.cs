@@ -43,6 +43,7 @@ internal sealed class Reconciler(
 
     private readonly PlanCache _plans = new(policy);
     private readonly OpenChanges _open = new(time, policy);
+    private readonly BlockedCreations _creations = new(time);
     private readonly List<Change> _requested = [];
     private readonly HashSet<RiskClass> _newRisks = [];
     private readonly Dictionary<ResourceKey, ImmutableArray<Violation>> _newViolations = [];
@@ -104,7 +105,11 @@ internal sealed class Reconciler(
         if (WithholdsDeletions)
             HasWithheldDeletions =
                 due.RemoveAll(change => change is { Operation: ChangeOperation.Delete, Blocked: null }) > 0;
-        var endedBlocks = plan.ResolvedBlocks.Where(requests.IsDue).ToList();
+        // A worker applies only the last event of a resource, so the blocks that a status reports come last.
+        var endedBlocks = _creations
+            .FindReverted(plan, revision)
+            .Concat(plan.ResolvedBlocks.Where(requests.IsDue))
+            .ToList();
         if (due.Count + endedBlocks.Count > 0 || revision.Commit.Sequence > _lastPublished.Sequence)
             TracePlan(plan, due.Count);
         var admission = new AdmissionPreview(plan, observed, revision.Commit.Time);
@@ -149,6 +154,7 @@ internal sealed class Reconciler(
         requests.RecordPublished(plan, changes, endedBlocks);
         _plans.RecordRequested(changes);
         _open.RecordPublished(attempts);
+        _creations.RecordPublished(changes, endedBlocks);
         _requested.AddRange(changes);
         foreach (var attempt in attempts)
         {
