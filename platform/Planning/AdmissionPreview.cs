@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Planning.Outlines;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -13,9 +14,12 @@ namespace GitOpsKafka.Platform.Planning;
 /// <param name="time">The time of the commit.</param>
 public sealed class AdmissionPreview(Plan plan, ObservedState observed, DateTimeOffset time)
 {
-    /// <summary>The rules whose documented consequence occurs at a restart.</summary>
+    /// <summary>
+    /// The rules that can make a restart harmful. They include every rule that can deny, because an error that is
+    /// tolerated in a live resource can keep a pod from starting.
+    /// </summary>
     private static readonly HashSet<string> RestartRules = RuleSet
-        .All.Where(rule => rule.Why.Contains("restart", StringComparison.Ordinal))
+        .All.Where(rule => rule.ConcernsRestarts || rule.Severity == Severity.Deny)
         .Select(rule => rule.Id)
         .ToHashSet(StringComparer.Ordinal);
 
@@ -55,7 +59,10 @@ public sealed class AdmissionPreview(Plan plan, ObservedState observed, DateTime
         // A resource that was applied with kubectl already has the edit.
         if (change.IsUnmanaged || FindLive(change.Key) is not { } live)
             return [];
-        var restarts = change.Hazards.Any(hazard => hazard.Risk == RiskClass.Restart);
+        // Stateless pods restart for a new template without that risk.
+        var restarts =
+            change.Hazards.Any(hazard => hazard.Risk == RiskClass.Restart)
+            || ObjectWrite.In(change.Effects).Any(write => write.TemplateDeltas.Any());
         return RuleSet
             .Validate(new RuleInput(live, live, _live.Value) { Time = time, IsPlanned = true })
             .Violations.Where(violation => !restarts || !RestartRules.Contains(violation.RuleId));

@@ -91,6 +91,14 @@ internal sealed class Rule
     public Rule InPolicy(params ImmutableArray<CelConstraint> constraints) =>
         new(Info with { Tier = RuleTier.Policy }, _check) { PolicyConstraints = constraints };
 
+    /// <summary>Returns a copy of the rule whose existing warnings a plan lists if it restarts pods.</summary>
+    public Rule ConcerningRestarts() =>
+        new(Info with { ConcernsRestarts = true }, _check)
+        {
+            SchemaConstraints = SchemaConstraints,
+            PolicyConstraints = PolicyConstraints,
+        };
+
     /// <summary>Returns the violations of the rules, in rule order.</summary>
     public static List<Violation> Evaluate(IEnumerable<Rule> rules, RuleInput input)
     {

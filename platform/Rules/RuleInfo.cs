@@ -20,6 +20,9 @@ public sealed record RuleInfo(
 )
 {
     public RuleTier Tier { get; init; }
+
+    /// <summary>Whether a rule that only warns describes harm that occurs when a pod restarts.</summary>
+    internal bool ConcernsRestarts { get; init; }
 }
 
 /// <summary>What enforces a rule while the webhook is unavailable, to the extent that CEL can express it.</summary>

@@ -19,9 +19,9 @@ public sealed class PlanOutlineTests : IDisposable
     public void Dispose() => _harness.Dispose();
 
     [Theory]
-    [InlineData($"{OldVolume},{NewVolume}", "6 nodes to restart")]
-    [InlineData(NewVolume, "6 nodes to restart, with up to 12 restarts in total")]
-    public async Task New_version_and_volume_take_at_most_15_lines_without_internals(string volumes, string summary)
+    [InlineData($"{OldVolume},{NewVolume}")]
+    [InlineData(NewVolume)]
+    public async Task New_version_and_volume_take_at_most_15_lines_without_internals(string volumes)
     {
         var result = await PlanAsync(Cluster("4.3.2", volumes));
 
@@ -36,7 +36,7 @@ public sealed class PlanOutlineTests : IDisposable
         );
         Assert.Equal(volumes == NewVolume, text.Contains("3. retire volume 0", StringComparison.Ordinal));
         Assert.Contains("  generated objects: 2 to update, 1 to replace", text);
-        Assert.EndsWith($"1 to update; {summary}\n", text);
+        Assert.EndsWith("1 to update; 6 nodes to restart\n", text);
     }
 
     [Fact]
@@ -147,6 +147,18 @@ public sealed class PlanOutlineTests : IDisposable
         _live.Has(Cluster(config: Config)).HasNodesOf(Cluster(config: Config));
 
         Assert.Contains("[KC-014]", (await PlanAsync(Cluster("4.3.2", config: Config))).Error);
+    }
+
+    [Fact]
+    public async Task Tolerated_error_that_keeps_a_node_from_starting_is_listed_with_a_restart()
+    {
+        const string Config = """{"num.io.threads":0}""";
+        _live.Has(Cluster(config: Config)).HasNodesOf(Cluster(config: Config));
+
+        var result = await PlanAsync(Cluster("4.3.2", config: Config));
+
+        Assert.Equal(1, result.Code);
+        Assert.Contains("spec.config[num.io.threads]", result.Error);
     }
 
     private static DesiredResource Cluster(

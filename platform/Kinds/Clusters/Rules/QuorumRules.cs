@@ -40,12 +40,13 @@ internal static class QuorumRules
                 )
             ),
         Rule.State<KafkaCluster>(
-            "KC-002",
-            Severity.Warn,
-            "A role with persistent storage has more than one node",
-            "With a single node, the loss of its volume loses all records or the cluster metadata.",
-            CheckSingleNode
-        ),
+                "KC-002",
+                Severity.Warn,
+                "A role with persistent storage has more than one node",
+                "With a single node, the loss of its volume loses all records or the cluster metadata.",
+                CheckSingleNode
+            )
+            .ConcerningRestarts(),
         Rule.State<KafkaCluster>(
                 "KC-003",
                 Severity.Deny,
@@ -74,12 +75,13 @@ internal static class QuorumRules
                     )),
             ]),
         Rule.State<KafkaCluster>(
-            "KC-005",
-            Severity.Warn,
-            "Combined roles are limited to three nodes and not used in production",
-            "Broker load slows down the quorum, and every broker restart also restarts a voter.",
-            CheckCombinedRoles
-        ),
+                "KC-005",
+                Severity.Warn,
+                "Combined roles are limited to three nodes and not used in production",
+                "Broker load slows down the quorum, and every broker restart also restarts a voter.",
+                CheckCombinedRoles
+            )
+            .ConcerningRestarts(),
         Rule.Transition<KafkaCluster>(
                 "KC-007",
                 Severity.Deny,

@@ -45,12 +45,13 @@ internal static class ReplicationRules
             CheckMinIsrWithinFactor
         ),
         Rule.State<KafkaCluster>(
-            "KC-014",
-            Severity.Warn,
-            "min.insync.replicas is below the replication factor",
-            "If the two are equal, a single broker restart blocks producers that use acks=all.",
-            CheckMinIsrBelowFactor
-        ),
+                "KC-014",
+                Severity.Warn,
+                "min.insync.replicas is below the replication factor",
+                "If the two are equal, a single broker restart blocks producers that use acks=all.",
+                CheckMinIsrBelowFactor
+            )
+            .ConcerningRestarts(),
         Rule.State<KafkaCluster>(
             "KC-015",
             Severity.Deny,

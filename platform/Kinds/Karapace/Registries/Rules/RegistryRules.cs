@@ -50,12 +50,13 @@ internal static class RegistryRules
             CheckTopicConfig
         ),
         Rule.State<SchemaRegistry>(
-            "SR-05",
-            Severity.Warn,
-            "A registry for three or more brokers has at least two replicas",
-            "While the only pod restarts, clients that need to look up or register a schema fail.",
-            CheckRedundancy
-        ),
+                "SR-05",
+                Severity.Warn,
+                "A registry for three or more brokers has at least two replicas",
+                "While the only pod restarts, clients that need to look up or register a schema fail.",
+                CheckRedundancy
+            )
+            .ConcerningRestarts(),
         Rule.State<SchemaRegistry>(
                 "SR-11",
                 Severity.Deny,
