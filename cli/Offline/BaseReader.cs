@@ -45,14 +45,15 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
     }
 
     /// <param name="planned">The manifests that will be compared with the base.</param>
+    /// <param name="isPlannedValid">Whether those manifests are valid without a tolerated violation.</param>
     /// <exception cref="CommandException">The base does not exist, is unrelated, or has no valid commit.</exception>
-    public PlanBase Read(ManifestInput planned, CancellationToken cancellationToken)
+    public PlanBase Read(ManifestInput planned, bool isPlannedValid, CancellationToken cancellationToken)
     {
         try
         {
             using var files = CommittedFiles.Open(services.FullPath(request.Paths[0]), request.Base!, "--base");
             var common = ReadMergeBase(files, cancellationToken);
-            var (revision, hasViolations) = FindValid(files, common, cancellationToken);
+            var (revision, hasViolations) = FindValid(files, common, isPlannedValid, cancellationToken);
             foreach (var path in request.Paths.Where(path => !files.Contains(services.FullPath(path))))
             {
                 _unchecked.Add(
@@ -99,51 +100,73 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
         return common;
     }
 
-    /// <summary>The reconciler rejects a commit that has errors, and keeps the last valid one active.</summary>
+    /// <summary>
+    /// The reconciler rejects a commit that has errors, and keeps the last valid one active. A violation that the
+    /// parent commit has too is either live and tolerated, or has caused the rejection of both. For manifests that fix
+    /// the violation, the plan assumes the rejection, because the fix would then release every change in between.
+    /// </summary>
     private (Revision Revision, bool HasViolations) FindValid(
         CommittedFiles files,
         ManifestInput input,
+        bool isPlannedValid,
         CancellationToken cancellationToken
     )
     {
         string? rejection = null;
+        Revision? tolerated = null;
+        List<string> toleratedNotices = [];
         for (var count = 0; count < MaxCommits; count++)
         {
             var commit = files.Commit(request.Source);
             var strict = DesiredRevision.Of(input, commit);
             if (strict.IsValid)
+            {
+                _unchecked.AddRange(DescribeSkipped(rejection));
                 return (strict, false);
+            }
 
-            // A violation that an earlier commit has too may be live, in which case the reconciler only warns.
             var hasParent = files.TryMoveToParent();
             var earlier = hasParent ? ReadInput(files, cancellationToken) : input;
-            var lenient = DesiredRevision.Of(input, commit, live: DesiredRevision.AsApplied(earlier.Files));
-            if (lenient.IsValid)
+            if (tolerated is null)
             {
-                _unchecked.Add(
-                    $"commit {commit.ShortSha} has {Print.Count(strict.Errors.Length, "rule violation")} that the "
-                        + $"reconciler accepts only in live resources, such as {input.Locate(strict.Errors[0])}"
-                );
-                files.MoveTo(commit.Sha);
-                return (lenient, true);
+                var lenient = DesiredRevision.Of(input, commit, live: DesiredRevision.AsApplied(earlier.Files));
+                var error = input.Locate((lenient.IsValid ? strict : lenient).Errors[0]);
+                if (lenient.IsValid)
+                {
+                    tolerated = lenient;
+                    toleratedNotices.AddRange(DescribeSkipped(rejection));
+                    toleratedNotices.Add(
+                        $"commit {commit.ShortSha} has {Print.Count(strict.Errors.Length, "rule violation")} that the "
+                            + $"reconciler accepts only in live resources, such as {error}"
+                    );
+                }
+
+                rejection ??= $"commit {commit.ShortSha} has errors ({error})";
             }
 
-            if (rejection is null)
-            {
-                rejection = $"commit {commit.ShortSha} has errors ({input.Locate(lenient.Errors[0])})";
-                _unchecked.Add($"{rejection}, so the plan assumes that the last valid commit before it is active");
-            }
-
-            if (!hasParent)
+            // Against a commit from before the first manifest, every resource would be new and have no risk.
+            if (!hasParent || (tolerated is not null && (!isPlannedValid || HashesOf(earlier).Count == 0)))
                 break;
             input = earlier;
         }
 
-        throw new CommandException(
-            $"--base {request.Base}: {rejection}, and no valid commit was found before it; "
-                + (files.IsShallow ? CommittedFiles.ShallowRemedy : "pass the commit that the reconciler last applied")
-        );
+        if (tolerated is null)
+        {
+            var remedy = files.IsShallow
+                ? CommittedFiles.ShallowRemedy
+                : "pass the commit that the reconciler last applied";
+            throw new CommandException(
+                $"--base {request.Base}: {rejection}, and no valid commit was found before it; {remedy}"
+            );
+        }
+
+        _unchecked.AddRange(toleratedNotices);
+        files.MoveTo(tolerated.Commit.Sha);
+        return (tolerated, true);
     }
+
+    private static string[] DescribeSkipped(string? rejection) =>
+        rejection is null ? [] : [$"{rejection}, so the plan assumes that the last valid commit before it is active"];
 
     private ObservedState Assume(
         Revision revision,

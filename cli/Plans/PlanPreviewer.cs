@@ -45,7 +45,7 @@ internal sealed class PlanPreviewer(CliServices services)
     {
         if (revision.IsValid || ViolatesOnlyRules(revision))
         {
-            var applied = new BaseReader(services, request).Read(input, cancellationToken);
+            var applied = new BaseReader(services, request).Read(input, revision.IsValid, cancellationToken);
             revision = revision.IsValid ? revision : Revalidate(request, input, revision, applied.State, "the base");
             if (revision.IsValid)
             {

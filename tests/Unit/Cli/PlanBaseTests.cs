@@ -120,6 +120,7 @@ public sealed class PlanBaseTests : IDisposable
         Edit(TopicFile, "2592000000", "3600000");
         Edit(TopicFile, "partitions: 6", mistake);
         _harness.Commit("Lower the retention");
+        _harness.Write("README.md", "Kafka").Commit("Add a README");
         Edit(TopicFile, mistake, "partitions: 6");
 
         var plan = await PlanAsync(3, "kafka --base HEAD --fail-on data-loss");
