@@ -71,6 +71,8 @@ internal sealed class CommittedFiles : IDisposable
     /// <summary>Selects a commit that was selected before.</summary>
     public void MoveTo(string sha) => _commit = _repository.Lookup<Commit>(sha);
 
+    public bool IsOutside(string fullPath) => PathInCommit(fullPath).StartsWith("../", StringComparison.Ordinal);
+
     public bool Contains(string fullPath) =>
         PathInCommit(fullPath).TrimEnd('/') is not { Length: > 0 } path || _commit[path] is not null;
 

@@ -52,6 +52,14 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
         try
         {
             using var files = CommittedFiles.Open(services.FullPath(request.Paths[0]), request.Base!, "--base");
+            if (Array.Find(request.Paths, path => files.IsOutside(services.FullPath(path))) is { } outside)
+            {
+                throw new CommandException(
+                    $"--base {request.Base}: {outside} is outside the repository or behind a symbolic link; "
+                        + "pass the real paths of directories in one repository"
+                );
+            }
+
             var common = ReadMergeBase(files, cancellationToken);
             var (revision, hasViolations) = FindValid(files, common, isPlannedValid, cancellationToken);
             foreach (var path in request.Paths.Where(path => !files.Contains(services.FullPath(path))))

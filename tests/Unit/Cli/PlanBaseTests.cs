@@ -55,12 +55,28 @@ public sealed class PlanBaseTests : IDisposable
     {
         foreach (var file in Directory.GetFiles(Path.Join(Checkout.Root, "docs", "examples")))
             _harness.Write($"examples/{Path.GetFileName(file)}", await File.ReadAllTextAsync(file));
+        // The example proxy forwards the passwords of its clients.
+        var listener = "{name: scram, port: 9094, tls: true, authentication: {type: scram-sha-512}}";
+        Edit("examples/KafkaCluster.yaml", "  listeners:\n", $"  listeners:\n    - {listener}\n");
 
         var created = await PlanAsync(1, "examples --base HEAD");
         _harness.Commit("Add the examples");
 
         Assert.Contains("has no directory examples", TextOf(created, "unchecked"), StringComparison.Ordinal);
         await PlanAsync(0, "examples --base HEAD");
+    }
+
+    [Fact]
+    public async Task Node_that_restarts_repeatedly_counts_once()
+    {
+        Edit(ClusterFile, "template:", "storage: {volumes: [{id: 0, size: 1Ti}]}, template:");
+        _harness.Commit("Add a volume");
+        Edit(ClusterFile, "id: 0", "id: 1");
+        Edit(ClusterFile, "4.2.1", "4.3.1");
+
+        var plan = await PlanAsync(1);
+
+        Assert.Equal("1 to update; 6 nodes to restart, with up to 12 restarts in total", (string?)plan["summary"]);
     }
 
     [Theory]
@@ -175,6 +191,18 @@ public sealed class PlanBaseTests : IDisposable
 
         Assert.Equal(2, result.Code);
         Assert.Contains("fetch-depth: 0", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Directory_outside_the_repository_does_not_count_as_new()
+    {
+        using var other = new CliHarness();
+        other.Write("refunds.yaml", Topic.Replace("orders", "refunds", StringComparison.Ordinal));
+
+        var result = await RunAsync($"kafka {other.Folder} --base HEAD");
+
+        Assert.Equal(2, result.Code);
+        Assert.Contains("is outside the repository", result.Error, StringComparison.Ordinal);
     }
 
     private static string TextOf(JsonNode plan, string list) =>
