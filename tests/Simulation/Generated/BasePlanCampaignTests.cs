@@ -34,7 +34,7 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
         ("the current number of partitions", ["[KT-08]", "blocked by PartitionsCannotDecrease"]),
         ("the current replication factor", ["[KT-12]", "risk of reduced availability"]),
         ("the earlier offset requests", ["[CT-16]", "risk of skipped records"]),
-        ("an earlier reset had the same ID", ["risk of skipped records", "risk of reduced availability"]),
+        ("an earlier reset had the same ID", ["risk of skipped records"]),
         ("the backup has stored anything", ["[KB-07]"]),
         ("the restore is complete", ["[KR-02]"]),
         ("the same acknowledgment", ["blocked by DataLossNotAcknowledged"]),
@@ -60,7 +60,7 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
                 foreach (var difference in differences)
                 {
                     var text = $"{history.Name}, {edit.Step.Description}: {difference}";
-                    if (IsUnchecked(difference, offline))
+                    if (IsUnchecked(difference, offline?.Notices.Unchecked ?? []))
                         output.WriteLine($"unchecked {++excused}: {text}");
                     else
                         failures.Add(text);
@@ -78,6 +78,17 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
         Assert.True(failures.Count == 0, string.Join('\n', failures));
         Assert.InRange(edits, CampaignSettings.IsReplay ? 1 : FullCount ?? 2, int.MaxValue);
     }
+
+    [Theory]
+    [InlineData("KafkaCluster/a/main: blocked by StaticQuorum", true)]
+    [InlineData("KafkaCluster/a/other: blocked by StaticQuorum", false)]
+    [InlineData("KafkaCluster/a/main: restart of main-brokers-0", false)]
+    [InlineData("KafkaCluster/a/main: risk of data loss", false)]
+    public void Notice_excuses_only_what_its_fact_decides(string finding, bool isExcused) =>
+        Assert.Equal(
+            isExcused,
+            IsUnchecked(finding, ["KafkaCluster/a/main: only a live plan knows whether the quorum is dynamic"])
+        );
 
     /// <summary>A full run starts with one history of each kind, and continues in a fixed random order.</summary>
     private static IEnumerable<GeneratedHistory> SelectHistories()
@@ -143,11 +154,14 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
         return findings;
     }
 
-    /// <summary>Only a notice that names the resource counts, and not one that a live plan has too.</summary>
-    private static bool IsUnchecked(string finding, PreviewedPlan? offline) =>
-        offline is not null
-        && offline.Notices.Unchecked.Any(notice =>
+    /// <summary>A notice must name the resource and a fact that can explain this finding.</summary>
+    private static bool IsUnchecked(string finding, IEnumerable<string> notices) =>
+        notices.Any(notice =>
             notice.StartsWith($"{finding.Split(':')[0]}: only a live plan knows", StringComparison.Ordinal)
+            && Excuses.Any(excuse =>
+                notice.Contains(excuse.Fact, StringComparison.Ordinal)
+                && excuse.Findings.Any(part => finding.Contains(part, StringComparison.Ordinal))
+            )
         );
 
     private sealed record Edit(HistoryStep Base, HistoryStep Step, PreviewedPlan? Live);
