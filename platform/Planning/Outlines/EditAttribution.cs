@@ -34,6 +34,9 @@ internal sealed record EditAttribution(
         if (withoutEdit is null || withEdit is null)
             return null;
 
+        // Each field costs up to two plans, and only the line of a restart names the fields.
+        if (!change.Effects.Any(effect => effect is IRestartEffect))
+            return new EditAttribution(withoutEdit, withEdit, []);
         var fields = new List<string>();
         foreach (var edited in EditedField.Of(change.Deltas, before, after))
         {
