@@ -30,11 +30,15 @@ plan:
     GIT_DEPTH: "0" # The plan reads the target branch.
   script:
     # GitLab checks out the source branch, but the reconciler will read the result of the merge.
+    # In a fork, origin does not have the current target branch, so the plan starts at the merge base.
     - |
-      branch=$CI_MERGE_REQUEST_TARGET_BRANCH_NAME
-      git fetch origin "+refs/heads/$branch:refs/remotes/origin/$branch"
-      git -c user.name=CI -c user.email=ci@example.com merge --no-edit "origin/$branch"
-      target="--base=origin/$branch"
+      target="--base=$CI_MERGE_REQUEST_DIFF_BASE_SHA"
+      if [ "$CI_PROJECT_ID" = "$CI_MERGE_REQUEST_PROJECT_ID" ]; then
+        branch=$CI_MERGE_REQUEST_TARGET_BRANCH_NAME
+        git fetch origin "+refs/heads/$branch:refs/remotes/origin/$branch"
+        git -c user.name=CI -c user.email=ci@example.com merge --no-edit "origin/$branch"
+        target="--base=origin/$branch"
+      fi
       if [ -n "${KUBECONFIG:-}" ]; then target="--kubeconfig=$KUBECONFIG"; fi
     # Exit code 1 means that the plan has changes. Exit code 3 means that it meets a condition of --fail-on.
     - gitopskafka plan . --source __SOURCE__ "$target" --fail-on denied,blocked,data-loss || [ $? -eq 1 ]
