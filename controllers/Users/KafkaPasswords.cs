@@ -2,6 +2,7 @@ using System.Net;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Users;
 
@@ -19,6 +20,7 @@ internal sealed record KafkaPasswords(IReadOnlyList<int?> Iterations)
     /// <summary>Returns whether Kafka has a later password than the one from the user's Secret.</summary>
     public bool AreNewerThan(KafkaUser user, UserCredential? stored) =>
         stored is UserCredential.WithPassword password
+        && (password.Revision > 0 || user.Status?.PasswordRevision is not null || HasCountOfRotation(user))
         && PasswordRevisions.IsNewer(
             Revision,
             PasswordRevisions.OrDeclared(password.Revision, user.Spec.Authentication)
@@ -42,6 +44,17 @@ internal sealed record KafkaPasswords(IReadOnlyList<int?> Iterations)
         var replacesLostSecret = user.Status?.UserName is not null && Iterations.Any(count => count is not null);
         var isReplacement = previous is null ? replacesLostSecret : !isKept;
         return password with { Revision = isReplacement ? PasswordRevisions.Next(newest) : newest };
+    }
+
+    /// <summary>
+    /// Returns whether only a rotation explains a count. An earlier release recorded no revision, and an odd count
+    /// from that time can also be from another owner or from a previous manifest.
+    /// </summary>
+    private bool HasCountOfRotation(KafkaUser user)
+    {
+        var declared = user.Spec.Authentication?.Iterations;
+        return (declared is not null || !ServerPolicy.ForKindOf(user.ClusterKey).KeepsUndeclared)
+            && Iterations.Contains(PasswordRevisions.ToIterations(declared, Revision));
     }
 
     private static KubernetesApiException Outdated(KafkaUser user)

@@ -15,7 +15,7 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
     /// <summary>The names in Kafka of a user with graceful rotation; otherwise null.</summary>
     public CredentialsStatus? Names { get; init; }
 
-    /// <summary>The number from <see cref="PasswordRevisions"/>; null for revision 0 and for a certificate.</summary>
+    /// <summary>The number from <see cref="PasswordRevisions"/>; null for a certificate.</summary>
     public int? PasswordRevision { get; init; }
 
     public static CredentialInfo Of(KafkaUser user, UserCredential credential, string? rotation)
@@ -28,9 +28,7 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
             rotation
         )
         {
-            PasswordRevision = credential is UserCredential.WithPassword { Revision: > 0 } password
-                ? password.Revision
-                : null,
+            PasswordRevision = (credential as UserCredential.WithPassword)?.Revision,
         };
     }
 }

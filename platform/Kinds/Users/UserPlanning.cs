@@ -116,7 +116,9 @@ internal static class UserPlanning
     {
         var rotation = user.Spec.Authentication is null ? null : PendingRotationRequest(difference, user);
         var isRotating = rotation is not null;
-        if (policy.KeepsUndeclared && !HasNewerPassword(difference, user.Spec.Authentication, view))
+        // An earlier release recorded no revision, and kept any count that it found.
+        var hasRevision = difference.Live?.Status.PasswordRevision is not null;
+        if (policy.KeepsUndeclared && !(hasRevision && HasNewerPassword(difference, user.Spec.Authentication, view)))
             user = WithIterationsOf(view, user);
         ImmutableArray<Effect> effects =
         [

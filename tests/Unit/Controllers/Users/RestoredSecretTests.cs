@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 
@@ -44,6 +45,28 @@ public sealed class RestoredSecretTests
             await _fixture.ApplyAsync(User(Scram, gracePeriod: null, extra: Provided));
 
             Assert.True(Users.Accepts("saved"));
+            Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Odd_iteration_count_of_an_earlier_release_can_be_changed(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            var password = await Users.GetPasswordAsync();
+            await Users.Kafka.SetPasswordAsync("checkout", new Password(password), 9999, default);
+            var live = (await Users.FindAsync(UserFixture.User))!;
+            var status = live.ToNode()["status"]!.DeepClone().AsObject();
+            Assert.True(status.Remove("passwordRevision"));
+            var earlier = live.ToApplyPatch("status", status);
+            await Users.Api.ApplyStatusAsync(earlier, new(MetadataKeys.StatusManager), default);
+
+            await _fixture.ApplyAsync(User(Scram, gracePeriod, extra: ""","iterations":8192"""));
+
+            var users = await Users.Kafka.DescribeUsersAsync("checkout", default);
+            Assert.InRange(users["checkout"].Iterations ?? 0, 8192, 8192 + 255);
+            Assert.True(Users.Accepts(password));
             Assert.Null(await _fixture.PlanAsync());
         });
 

@@ -70,6 +70,26 @@ public sealed class ExternalUserTests
         Assert.Equal(["ACLs of user checkout: remove allow Write on topic \"ledger\""], world.Effects());
     }
 
+    [Theory]
+    [InlineData(9999, false)]
+    [InlineData(4097, false)]
+    [InlineData(8193, true)]
+    public void Odd_iteration_count_is_drift_only_after_a_revision_was_recorded(int iterations, bool hasRevision)
+    {
+        var user = User($"{ReadsOrders},{Provided}");
+        var world = new ExternalWorld()
+            .HasUser("checkout", UserView.None with { Iterations = iterations })
+            .Has(user, json =>
+            {
+                Adopted("checkout")(json);
+                json["status"]!["secret"] = "checkout";
+                if (hasRevision)
+                    json["status"]!["passwordRevision"] = 0;
+            });
+
+        Assert.Equal(hasRevision, world.Change().Effects.Any(effect => effect is UserEffect.GiveCredential));
+    }
+
     [Fact]
     public void Existing_password_is_never_replaced_by_adoption()
     {
