@@ -16,6 +16,7 @@ namespace GitOpsKafka.Controllers.Users.Rotations;
 /// </summary>
 internal sealed class GracefulRotator(
     IKubernetesApi kubernetes,
+    IKafkaAdminProvider kafka,
     CredentialReconciler credentials,
     RotationAccessWriter accessWriter,
     BrokerPropagation propagation,
@@ -49,6 +50,14 @@ internal sealed class GracefulRotator(
             await credentials.FindCurrentSecretAsync(user, liveSecret, cancellationToken)
         );
         var previous = stored?.Credential;
+        var newer = await NewerCertificates.FindNameAsync(kafka.For(user.ClusterKey), user, stored, cancellationToken);
+        if (newer is not null)
+        {
+            // The Secret gets a new certificate for that name, so the clients with the lost one keep working.
+            stored = stored! with { UserName = newer, Previous = null };
+            previous = null;
+        }
+
         var isOutdated = inKafka.AreNewerThan(user, previous);
         var isRequested = live.Annotation(MetadataKeys.Rotate) is { } request && request != stored?.Request;
         // An outdated password gets no grace period, so the user starts again as if its Secret were lost.
@@ -78,7 +87,7 @@ internal sealed class GracefulRotator(
         var (state, pending) = await RotateIfDueAsync(step, secret, access, cancellationToken);
         if (pending is not null)
             return pending;
-        if (step.NextName is not null || stored is null)
+        if (step.NextName is not null || stored is null || newer is not null)
             run.CompletedSteps.Add(new UserEffect.GiveCredential(state.UserName, authentication.Type).Describe());
         return new(secret.Describe(state, time.GetUtcNow()));
     }

@@ -48,6 +48,11 @@ internal static class ReasonsPage
             "Wait for the cluster, or see [TLS certificates](../guides/listeners.md#tls-certificates).",
         ],
         [
+            "CertificateOutdated",
+            "The Secret of a KafkaUser has a revoked certificate, and several newer names have ACLs.",
+            "Find the newest name in the audit log, and remove the ACLs of the other names in Kafka.",
+        ],
+        [
             "PasswordOutdated",
             "Kafka has a newer password than the Secret of a KafkaUser, as after a restore of etcd.",
             "[Rotate the password](../guides/users.md#rotate-a-password-or-certificate).",

@@ -7,7 +7,7 @@ using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Users;
 
-/// <summary>Tests users whose Secret and whose password in Kafka are from different times.</summary>
+/// <summary>Tests users whose Secret and whose credential in Kafka are from different times.</summary>
 public sealed class RestoredSecretTests
 {
     private const string Provided = ""","password":{"secretKeyRef":{"name":"provided","key":"password"} }""";
@@ -68,6 +68,32 @@ public sealed class RestoredSecretTests
             Assert.InRange(users["checkout"].Iterations ?? 0, 8192, 8192 + 255);
             Assert.True(Users.Accepts(password));
             Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Revoked_certificate_does_not_get_its_ACLs_back(bool hasTwoNewerNames) =>
+        _fixture.Run(User(Mtls), async () =>
+        {
+            var acls = (await Users.Kafka.DescribeUsersAsync("checkout", default))["checkout"].Acls;
+            await Users.Kafka.AddAclsAsync("checkout_0000000a", acls, default);
+            await Users.Kafka.RemoveAclsAsync("checkout", acls, default);
+            if (hasTwoNewerNames)
+            {
+                await Users.Kafka.AddAclsAsync("checkout_0000000b", acls, default);
+                OutcomeAssert.Rejected("CertificateOutdated", await RestoreAsync());
+                Assert.False(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+                await Users.Kafka.RemoveAclsAsync("checkout_0000000b", acls, default);
+            }
+
+            Assert.IsType<Outcome.Applied>(await RestoreAsync());
+
+            Assert.Equal("checkout_0000000a", Assert.Single(await _fixture.NamesInKafkaAsync()));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+            Assert.Null(await _fixture.PlanAsync());
+
+            Task<Outcome> RestoreAsync() => Users.ApplyAsync(_fixture.Desired, operation: ChangeOperation.Restore);
         });
 
     [Fact]
