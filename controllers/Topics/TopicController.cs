@@ -141,9 +141,10 @@ internal sealed class TopicController(
         var factor = policy.AllowsReplicaMoves
             ? await replicator.ConfirmFactorAsync(run, observed, view, cancellationToken)
             : null;
+        var spec = run.Desired.IsUnmanaged ? run.Desired.Applied.ToNode()["spec"]?.ToJsonString() : null;
         await status.WriteAsync(
             run.Resource,
-            live => TopicStatus.UpToDate(live, view, factor, status.Now),
+            live => TopicStatus.UpToDate(live, view, factor, status.Now) with { ConfirmedSpec = spec },
             cancellationToken
         );
         return run.Complete(observed);

@@ -202,6 +202,9 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              confirmedSpec:
+                description: The spec that Kafka last matched, as JSON. Set only for a topic that is not managed by Git.
+                type: string
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer

@@ -23,7 +23,8 @@ internal static class LastAppliedResource
             : null;
     }
 
-    private static Resource? ParseSpec(Resource live, string spec)
+    /// <returns>A resource of the same kind that has only the spec; null if the spec is unreadable.</returns>
+    public static Resource? ParseSpec(Resource live, string spec)
     {
         try
         {

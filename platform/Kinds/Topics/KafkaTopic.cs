@@ -79,4 +79,7 @@ public sealed record KafkaTopicStatus : ResourceStatus
 
     [Description("Current number of replicas of each partition.")]
     public int? ReplicationFactor { get; init; }
+
+    [Description("The spec that Kafka last matched, as JSON. Set only for a topic that is not managed by Git.")]
+    public string? ConfirmedSpec { get; init; }
 }

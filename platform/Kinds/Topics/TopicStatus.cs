@@ -29,6 +29,7 @@ public static class TopicStatus
             Commit = live.Annotation(MetadataKeys.Commit),
             Partitions = view?.Partitions.Length ?? previous?.Partitions,
             ReplicationFactor = SettledFactorOf(view) ?? previous?.ReplicationFactor ?? view?.ReplicationFactor,
+            ConfirmedSpec = previous?.ConfirmedSpec,
         };
 
         // Outside the mode Observe, a partition count marks the topic as adopted. A wait must not do that.

@@ -70,6 +70,22 @@ public sealed class AuthoredRecordTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    public void Blocked_spec_does_not_release_storage(bool hasHash) => RunWithoutWebhook(Budget, async platform =>
+        {
+            await ApplyAsync(platform, TopicOf("carts", 4));
+            var understated = TopicOf("carts", 1);
+            understated["spec"]!["config"]!["segment.bytes"] = "268435456";
+            await ApplyAsync(platform, AsApplied(understated, hasHash));
+
+            await ApplyAsync(platform, TopicOf("orders", 2));
+
+            Assert.NotNull(platform.Kafka.Topics.Find("carts"));
+            Assert.Null(platform.Kafka.Topics.Find("orders"));
+        });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
     public void Records_do_not_excuse_a_group(bool hasHash) =>
         RunWithoutWebhook("policies: [{name: owners, requiredLabels: [owner]}]", async platform =>
         {

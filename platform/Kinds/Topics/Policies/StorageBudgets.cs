@@ -114,8 +114,8 @@ public sealed class StorageBudgets
     {
         var declared = ClaimOf(topic, topic.Status);
         var applied = topic.Metadata.Labels.ContainsKey(MetadataKeys.Source)
-            ? new Lazy<StorageClaim?>(declared)
-            : new Lazy<StorageClaim?>(() => RecordedClaimOf(topic, declared));
+            ? new Lazy<StorageClaim?>(AtLeastConfirmed(topic, declared))
+            : new Lazy<StorageClaim?>(() => AtLeastConfirmed(topic, RecordedClaimOf(topic, declared)));
         return new CachedClaims(Fingerprint, declared, applied);
     }
 
@@ -125,6 +125,18 @@ public sealed class StorageBudgets
         var recorded = LastAppliedResource.Of(topic) is KafkaTopic last ? ClaimOf(last, topic.Status) : null;
         return Acceptance.IsContradictedBy(topic.Metadata, topic.Status?.Accepted) ? declared ?? recorded : recorded;
     }
+
+    /// <summary>
+    /// Storage is released only after Kafka has the smaller spec. The acceptance does not prove that, because a spec
+    /// can pass the rules and still be blocked by the topic in Kafka.
+    /// </summary>
+    private StorageClaim? AtLeastConfirmed(KafkaTopic topic, StorageClaim? claim) =>
+        topic.Status?.ConfirmedSpec is { } spec
+        && LastAppliedResource.ParseSpec(topic, spec) is KafkaTopic parsed
+        && ClaimOf(topic with { Spec = parsed.Spec }, topic.Status) is { } confirmed
+        && confirmed.Bytes >= (claim?.Bytes ?? 0)
+            ? confirmed
+            : claim;
 
     private sealed record CachedClaims(string Fingerprint, StorageClaim? Declared, Lazy<StorageClaim?> Applied);
 }
