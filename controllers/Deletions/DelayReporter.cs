@@ -29,7 +29,13 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
             || blocked.Reason.Code is OrderingBlocks.HandoverPending or Handovers.StillWanted;
         var hasStarted = DeletionDelays.HasStarted(live);
         if (blocked.Reason.Code != DeletionDelays.Reason)
-            return (hasStarted && !isBackInGit ? live : await CancelAsync(live, cancellationToken), blocked.Reason);
+        {
+            // The block may have been planned before the delay was reported, and must not hide it.
+            return hasStarted && !isBackInGit
+                ? (live, DeletionDelays.WithDeadline(blocked.Reason, live))
+                : (await CancelAsync(live, cancellationToken), blocked.Reason);
+        }
+
         if (!hasStarted)
         {
             if (blocked.DelaySeconds is not { } seconds)

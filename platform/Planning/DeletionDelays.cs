@@ -47,11 +47,7 @@ public static class DeletionDelays
     public static bool HasStarted(KubeObject live) =>
         live.Annotation(MetadataKeys.DeleteAt) is not null
         && ReportedBlock.Of(live)?.Reason is { } block
-        && (
-            block.Code is Reason or Due
-            || block.Explanation.StartsWith(RunningPrefix, StringComparison.Ordinal)
-            || block.Explanation.StartsWith(OverPrefix, StringComparison.Ordinal)
-        );
+        && IsMentionedIn(block);
 
     /// <summary>Returns whether a deletion waits for its delay, even if something else blocks it for now.</summary>
     internal static bool IsWaiting(Change deletion, ObservedState observed) =>
@@ -113,13 +109,21 @@ public static class DeletionDelays
             || !IsWaiting(change, observed)
         )
             return change;
-        var delay = DeadlineOf(observed.Find(ResourceKinds.ObjectOf(change.Key))!) switch
+        return change with { Blocked = WithDeadline(block, observed.Find(ResourceKinds.ObjectOf(change.Key))!) };
+    }
+
+    /// <summary>Returns the block with the deadline of a resource whose delay has started.</summary>
+    public static BlockReason WithDeadline(BlockReason block, KubeObject live)
+    {
+        if (IsMentionedIn(block))
+            return block;
+        var delay = DeadlineOf(live) switch
         {
             null => $"{RunningPrefix}has no valid end",
             { } deadline when deadline == DateTimeOffset.MinValue => OverPrefix,
             { } deadline => $"{RunningPrefix}ends at {Format(deadline)}",
         };
-        return change with { Blocked = block with { Explanation = $"{delay}; {block.Explanation}" } };
+        return block with { Explanation = $"{delay}; {block.Explanation}" };
     }
 
     /// <summary>Returns the block of a deletion that is still delayed, or the deletion unchanged.</summary>
@@ -236,6 +240,11 @@ public static class DeletionDelays
         var explanation = $"the deletion delay changes after the deletion of {starting.Key} has been scheduled";
         return change with { Blocked = new BlockReason(OrderingBlocks.DependentDeletionPending, explanation) };
     }
+
+    private static bool IsMentionedIn(BlockReason block) =>
+        block.Code is Reason or Due
+        || block.Explanation.StartsWith(RunningPrefix, StringComparison.Ordinal)
+        || block.Explanation.StartsWith(OverPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns whether a deletion would proceed by itself, and has no deadline of its own.</summary>
     private static bool CanBeHeld(Change deletion, ObservedState observed) =>

@@ -43,6 +43,20 @@ public sealed class BlockReporterTests : IAsyncLifetime, IDisposable
     public void Dispose() => _services.Dispose();
 
     [Fact]
+    public async Task Block_that_was_planned_before_a_delay_started_keeps_the_delay()
+    {
+        var deletion = Blocked(new BlockReason("Suspended", "the source is suspended")) with
+        {
+            Operation = ChangeOperation.Delete,
+        };
+        await ReportAsync(deletion with { Reason = new BlockReason(DeletionDelays.Reason, ""), DelaySeconds = 600 });
+
+        await ReportAsync(deletion);
+
+        Assert.True(DeletionDelays.HasStarted(await GetLiveAsync()));
+    }
+
+    [Fact]
     public async Task Blocked_condition_is_added_next_to_Ready_and_redelivery_changes_nothing()
     {
         await ReportAsync(Blocked(PartitionDecrease));
