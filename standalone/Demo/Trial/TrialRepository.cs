@@ -12,7 +12,15 @@ internal sealed record TrialRepository(Dictionary<string, string?> Configuration
 {
     private const string UrlKey = "Git:Url";
     private const string PathKey = "Git:Path";
-    private const string BranchKey = "Git:Branch";
+
+    /// <summary>The flags that select a revision, in the order of their precedence.</summary>
+    private static readonly RevisionFlag[] RevisionFlags =
+    [
+        new(SharedSwitches.Commit, "the commit", "To apply another commit, restart the demo."),
+        new(SharedSwitches.Semver, "the highest tag in the range", "Add a higher tag there to see it applied."),
+        new(SharedSwitches.Tag, "the tag", "Move the tag there to a later commit to see it applied."),
+        new(SharedSwitches.Branch, "the branch", Hint: null),
+    ];
 
     /// <summary>Says how the user makes a change.</summary>
     public string Instructions
@@ -26,11 +34,15 @@ internal sealed record TrialRepository(Dictionary<string, string?> Configuration
             }
 
             var url = GitUrl.Parse(Configuration[UrlKey]!);
-            var branch = Configuration.GetValueOrDefault(BranchKey);
-            return url.Transport is GitTransport.Local
-                ? $"The demo tracks {branch ?? "the checked-out branch"} of {url.Text}.\n"
-                    + "Commit a change to see it applied. You do not need to push, and uncommitted files are ignored."
-                : $"The demo tracks {branch ?? "the default branch"} of {url.Text}.\nPush a change to see it applied.";
+            var isLocal = url.Transport is GitTransport.Local;
+            var tracked = isLocal ? "the checked-out branch" : "the default branch";
+            var hint = isLocal
+                ? "Commit a change to see it applied. You do not need to push, and uncommitted files are ignored."
+                : "Push a change to see it applied.";
+            var revision = FindRevisionFlag(Configuration);
+            if (revision is not null)
+                tracked = $"{revision.Noun} {Configuration[revision.Flag.Setting]}";
+            return $"The demo tracks {tracked} of {url.Text}.\n{revision?.Hint ?? hint}";
         }
     }
 
@@ -61,22 +73,25 @@ internal sealed record TrialRepository(Dictionary<string, string?> Configuration
         }
     }
 
+    private static RevisionFlag? FindRevisionFlag(Dictionary<string, string?> configuration) =>
+        Array.Find(RevisionFlags, revision => configuration.ContainsKey(revision.Flag.Setting));
+
     private static TrialRepository FindLocal(string folder, Dictionary<string, string?> configuration)
     {
-        var hasBranch = configuration.ContainsKey(BranchKey);
+        var revision = FindRevisionFlag(configuration);
         var root = folder;
         while (root is not null && !Repository.IsValid(root))
             root = Path.GetDirectoryName(root);
         if (root is null)
         {
-            return hasBranch
-                ? throw new CommandException($"{folder} is not in a Git repository; remove --branch")
+            return revision is not null
+                ? throw new CommandException($"{folder} is not in a Git repository; remove {revision.Flag.Name}")
                 : new TrialRepository(configuration, folder);
         }
 
         using var repository = new Repository(root);
         var prefix = root == folder ? "" : Path.GetRelativePath(root, folder).Replace('\\', '/').TrimEnd('/');
-        if (!hasBranch && !repository.Info.IsBare)
+        if (revision is null && !repository.Info.IsBare)
         {
             if (repository.Head.Tip is not { } tip || (prefix.Length > 0 && tip[prefix] is null))
                 return new TrialRepository(configuration, folder);
@@ -99,4 +114,7 @@ internal sealed record TrialRepository(Dictionary<string, string?> Configuration
         if (problem is not null)
             throw new CommandException($"cannot track the repository: {problem}; see 'gitopskafka demo --help'");
     }
+
+    /// <param name="Hint">How the user makes a change; null if a commit is enough.</param>
+    private sealed record RevisionFlag(Switch Flag, string Noun, string? Hint);
 }

@@ -22,6 +22,9 @@ public sealed class DemoRepositoryTests : IDisposable
     [InlineData("demo --serve --branch main", "--branch requires --repository")]
     [InlineData("demo --serve --repository missing", "no such directory")]
     [InlineData("demo --serve --repository . --path ../other", "must be inside the repository")]
+    [InlineData("demo --serve --tag production", "--tag requires --repository")]
+    [InlineData("demo --serve --repository . --semver 1.x", "remove --semver")]
+    [InlineData("demo --serve --repository . --commit abc", "must be a full SHA")]
     public async Task Invalid_flags_are_rejected(string commandLine, string message)
     {
         var result = await _cli.RunAsync(commandLine.Split(' '));
@@ -58,6 +61,25 @@ public sealed class DemoRepositoryTests : IDisposable
         LibGit2Sharp.Repository.Init(_cli.Folder);
 
         Assert.Equal(_cli.Folder, Find(".").UncommittedFolder);
+    }
+
+    [Theory]
+    [InlineData("Git:Tag", "production", "the tag")]
+    [InlineData("Git:Semver", "1.x", "the highest tag in the range")]
+    [InlineData("Git:Commit", "0123456789012345678901234567890123456789", "the commit")]
+    public void Selected_revision_does_not_depend_on_the_checkout(string key, string value, string noun)
+    {
+        _cli.Write("README.md", "Kafka").Commit("Add Kafka");
+        using var repository = new LibGit2Sharp.Repository(_cli.Folder);
+        LibGit2Sharp.Commands.Checkout(repository, repository.Head.Tip);
+        _cli.Write("kafka/README.md", "Draft");
+        var flags = new Dictionary<string, string?> { ["Git:Url"] = "kafka", [key] = value };
+
+        var found = TrialRepository.Find(flags, _cli.Folder);
+
+        Assert.Null(found.UncommittedFolder);
+        Assert.Equal(value, found.Configuration[key]);
+        Assert.Contains($"tracks {noun} {value} of", found.Instructions, StringComparison.Ordinal);
     }
 
     [Fact]
