@@ -5,6 +5,8 @@ using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
+using GitOpsKafka.Queries.Sources;
+using GitOpsKafka.Standalone.Demo.Remote;
 using k8s.Exceptions;
 using YamlDotNet.Core;
 
@@ -162,13 +164,20 @@ internal sealed class AuditLogOptions
         }
 
         var worker = await FindWorkerAsync(kubernetes, installNamespace, cancellationToken);
-        var discovery = new EventTopicDiscovery(kubernetes.Value.Api, warn);
-        var found = await discovery.DiscoverAsync(worker, properties, cancellationToken);
+        var api = kubernetes.Value.Api;
+        var found = worker is null
+            ? await DemoClient.Find(api)!.FindEventTopicAsync(cancellationToken) with
+            {
+                ClientProperties = properties,
+            }
+            : await new EventTopicDiscovery(api, warn).DiscoverAsync(worker, properties, cancellationToken);
+        var @namespace = worker?.Key.Namespace ?? ResourceLocator.InstallationNamespace;
         var target = found with { Topic = topic ?? found.Topic };
-        return (target, worker.Key.Namespace, target.Topic == found.Topic ? worker.Key.Namespace : null);
+        return (target, @namespace, target.Topic == found.Topic ? @namespace : null);
     }
 
-    private static async Task<KubeObject> FindWorkerAsync(
+    /// <returns>Null if the kubeconfig selects the demo, whose worker has no StatefulSet.</returns>
+    private static async Task<KubeObject?> FindWorkerAsync(
         Lazy<KubernetesAccess> kubernetes,
         string? @namespace,
         CancellationToken cancellationToken
@@ -178,6 +187,8 @@ internal sealed class AuditLogOptions
             $"no audit log is specified; pass --bootstrap-servers or --file, or set {BootstrapVariable}";
         try
         {
+            if (DemoClient.Find(kubernetes.Value.Api) is not null)
+                return null;
             if (await WorkerSearch.FindAsync(kubernetes.Value.Api, @namespace, cancellationToken) is { } worker)
                 return worker;
         }

@@ -130,6 +130,12 @@ internal sealed class DemoApiServer : IAsyncDisposable
             review["status"] = new JsonObject { ["allowed"] = true };
             await context.SendAsync(review);
         }
+        else if (url == "/" + DemoClient.EventTopicPath)
+        {
+            var bus = _platform.BusOptions;
+            var topic = new JsonObject { ["bootstrapServers"] = bus.BootstrapServers, ["topic"] = bus.Topic };
+            await context.SendAsync(topic);
+        }
         else if (url == "/" + ServerCall.Path && await ReadBodyAsync(context) is JsonObject body)
         {
             var call = body.Deserialize<ServerCall>(ServerCallJson.Options)!;

@@ -1,8 +1,10 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Standalone.Demo.Remote;
 
@@ -14,6 +16,8 @@ internal sealed class DemoClient(KubernetesHttpApi api) : IKafkaAdminProvider, I
 {
     /// <summary>The <c>tls-server-name</c> of the demo's kubeconfig, which identifies it without a request.</summary>
     public const string ServerName = "demo.gitopskafka.invalid";
+
+    public const string EventTopicPath = "demo/event-topic";
 
     /// <returns>Null if the client is not connected to a demo.</returns>
     public static DemoClient? Find(IKubernetesApi kubernetes) =>
@@ -32,6 +36,17 @@ internal sealed class DemoClient(KubernetesHttpApi api) : IKafkaAdminProvider, I
     IConnectApi IConnectApiProvider.For(ResourceKey connect) => ServerProxy.For<IConnectApi>(this, connect);
 
     public ISchemaRegistry ForRegistry(ResourceKey registry) => ServerProxy.For<ISchemaRegistry>(this, registry);
+
+    /// <exception cref="KubernetesApiException">The demo is not running.</exception>
+    public async Task<EventTopicTarget> FindEventTopicAsync(CancellationToken cancellationToken)
+    {
+        var json = JsonElement.Parse(await api.PostAsync(ResourceType.Events, EventTopicPath, [], cancellationToken));
+        return new EventTopicTarget(
+            json.GetProperty("bootstrapServers").GetString()!,
+            json.GetProperty("topic").GetString()!,
+            new Dictionary<string, string>(StringComparer.Ordinal)
+        );
+    }
 
     /// <exception cref="ServerApiException">The simulated server or the demo reported a failure.</exception>
     public async Task<T?> SendAsync<T>(ServerCall call, CancellationToken cancellationToken)

@@ -61,13 +61,13 @@ internal sealed class TrialDemo : IAsyncDisposable
         );
     }
 
-    /// <summary>Runs the CLI in the user's folder, with the variables that the demo has printed.</summary>
+    /// <summary>Runs the CLI in the user's folder, with only the kubeconfig that the demo has printed.</summary>
     public async Task<ToolRun> CliAsync(string commandLine)
     {
         var environment = new Dictionary<string, string?>(StringComparer.Ordinal)
         {
             ["KUBECONFIG"] = _process is null ? "/dev/null" : Printed("KUBECONFIG="),
-            ["GITOPSKAFKA_BOOTSTRAP_SERVERS"] = Printed("GITOPSKAFKA_BOOTSTRAP_SERVERS="),
+            ["GITOPSKAFKA_BOOTSTRAP_SERVERS"] = null,
         };
         using var timeout = new CancellationTokenSource(Deadline);
         string[] arguments = [Checkout.GetProgramPath("cli"), .. commandLine.Split(' ')];

@@ -1,0 +1,28 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Standalone.Demo.Api;
+using GitOpsKafka.Standalone.Demo.Remote;
+using GitOpsKafka.Standalone.Demo.Serving;
+using Microsoft.Extensions.Options;
+
+namespace GitOpsKafka.Tests.Unit.Cli;
+
+/// <summary>Tests the clients of the demo's API server over TLS. The reconciler and the worker do not run.</summary>
+public sealed class DemoConnectionTests
+{
+    [Fact]
+    public async Task Kubeconfig_leads_to_the_event_topic()
+    {
+        await using var platform = new ShowcasePlatform(TimeProvider.System);
+        await using var server = new DemoApiServer(platform);
+        using var api = Connect(await server.StartAsync("streaming", CancellationToken.None));
+
+        var topic = await new DemoClient(api).FindEventTopicAsync(CancellationToken.None);
+
+        Assert.NotNull(DemoClient.Find(api));
+        Assert.Equal(platform.BusOptions.BootstrapServers, topic.Bootstrap);
+        Assert.Equal("gitopskafka.changes", topic.Topic);
+    }
+
+    private static KubernetesHttpApi Connect(string kubeconfig) =>
+        new(Options.Create(new KubernetesApiOptions { Kubeconfig = kubeconfig }), TimeProvider.System, new Random(1));
+}
