@@ -2,6 +2,7 @@ using System.CommandLine;
 using GitOpsKafka.Cli.Install;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Install;
+using GitOpsKafka.Standalone.Demo.Remote;
 
 namespace GitOpsKafka.Cli.Check;
 
@@ -41,9 +42,15 @@ internal static class CheckCommand
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
-                using var access = target.Connect(parsed, services);
+                using var access = target.Connect(parsed, services, allowsDemo: true);
                 var installation = new LiveInstallation(access.Api, target.ReadNamespace(parsed));
                 var isPre = parsed.GetValue(pre);
+                if (DemoClient.Find(access.Api) is not null)
+                {
+                    var ofDemo = await new DemoChecks(access, services.Time).RunAsync(isPre, cancellationToken);
+                    return Print(ofDemo, parsed.GetRequiredValue(output), services.Console);
+                }
+
                 var prerequisites = new PrerequisiteChecks(installation, access.Diagnostics)
                 {
                     RequiresPermissions = isPre,

@@ -86,7 +86,7 @@ internal sealed class InstallationChecks(
     /// <summary>
     /// Sends an invalid resource as a dry run. A denial proves that the API server reaches the webhook.
     /// </summary>
-    private async Task<CheckResult> CheckAdmissionAsync(string name, CancellationToken cancellationToken)
+    public async Task<CheckResult> CheckAdmissionAsync(string name, CancellationToken cancellationToken)
     {
         var invalid = InstallLabels.CreateObject(
             new ObjectKey(ResourceKinds.Sources, installation.Namespace, "gitopskafka-check"),

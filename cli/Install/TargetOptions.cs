@@ -49,10 +49,11 @@ internal sealed partial class TargetOptions(bool hasTimeout)
         return GoDuration.TryParse(text) ?? throw new CommandException($"--timeout {text}: {GoDuration.Hint}");
     }
 
-    public KubernetesAccess Connect(ParseResult parsed, CliServices services)
+    public KubernetesAccess Connect(ParseResult parsed, CliServices services, bool allowsDemo = false)
     {
         var access = services.Kubernetes(_kubernetes.Read(parsed, services));
-        DemoClient.RequireRealCluster(access.Api, "runs without an installation");
+        if (!allowsDemo)
+            DemoClient.RequireRealCluster(access.Api, "runs without an installation");
         return access;
     }
 

@@ -68,6 +68,7 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
         AssertEvent("change.applied", "refunds");
         AssertEvent("revision.rejected", bad);
         AssertEvent("admission.denied", "invoices");
+        Assert.Matches("(?s)passed +admission.*failed +git", (await demo.CliAsync("check")).Output);
         await demo.StopAsync();
         Assert.Equal(entries, demo.ListEntries());
 
@@ -100,7 +101,9 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
         foreach (var command in commands)
             Assert.DoesNotMatch("failed", (await demo.CliAsync(command)).EnsureSuccess().Error);
         Assert.Matches("selects the demo", (await demo.CliAsync("run --repository .")).Error);
-        Assert.Matches("selects the demo", (await demo.CliAsync("check")).Error);
+        var check = (await demo.CliAsync("check")).EnsureSuccess();
+        Assert.Matches("(?s)is a simulation.*passed +admission.*passed +git", check.Output);
+        Assert.Equal(1, (await demo.CliAsync("check --pre")).ExitCode);
         await demo.Kubectl.AssertTopicLifecycleAsync("main");
         Assert.Matches("partitions", await demo.Kubectl.RunAsync("explain kafkatopic.spec"));
         Assert.Matches("deletionProtection", (await demo.Kubectl.TryAsync("delete gkt orders")).Error);
