@@ -1,8 +1,10 @@
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Standalone.Demo.Remote;
@@ -20,7 +22,7 @@ internal sealed record ServerCall(string Port, string Server, string Method, Jso
 
     /// <returns>An object with a <c>result</c> or a <c>failure</c>.</returns>
     public async Task<JsonObject> InvokeAsync(
-        IKafkaAdminProvider kafka,
+        SimulatedKafka kafka,
         IConnectApiProvider connects,
         CancellationToken cancellationToken
     )
@@ -32,6 +34,10 @@ internal sealed record ServerCall(string Port, string Server, string Method, Jso
             {
                 nameof(IKafkaAdmin) => await CallAsync(kafka.For(key), cancellationToken),
                 nameof(ISchemaRegistry) => await CallAsync(kafka.ForRegistry(key), cancellationToken),
+                nameof(IRegistryQueries) => await CallAsync<IRegistryQueries>(
+                    new SimulatedRegistryQueries(() => Task.FromResult(kafka.RegistryOf(key))),
+                    cancellationToken
+                ),
                 nameof(IConnectApi) => await CallAsync(connects.For(key), cancellationToken),
                 _ => throw Unknown(),
             };

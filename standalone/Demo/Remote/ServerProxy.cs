@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Standalone.Demo.Remote;
@@ -26,9 +27,9 @@ internal class ServerProxy : DispatchProxy
 
     protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
     {
-        // The only property is ISchemaRegistry.Queries, an optional feature that a simulated registry lacks.
+        // The only property is ISchemaRegistry.Queries.
         if (targetMethod is not { IsSpecialName: false } || args is null)
-            return null;
+            return For<IRegistryQueries>(_client, ResourceKey.Parse(_server));
         var arguments = args[..^1]
             .Zip(targetMethod.GetParameters(), (value, parameter) =>
                 JsonSerializer.SerializeToElement(value, parameter.ParameterType, ServerCallJson.Options)

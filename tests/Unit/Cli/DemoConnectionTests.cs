@@ -1,4 +1,6 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Schemas;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Standalone.Demo.Api;
 using GitOpsKafka.Standalone.Demo.Remote;
 using GitOpsKafka.Standalone.Demo.Serving;
@@ -21,6 +23,22 @@ public sealed class DemoConnectionTests
         Assert.NotNull(DemoClient.Find(api));
         Assert.Equal(platform.BusOptions.BootstrapServers, topic.Bootstrap);
         Assert.Equal("gitopskafka.changes", topic.Topic);
+    }
+
+    [Fact]
+    public async Task Registry_reports_an_incompatible_schema_before_it_is_committed()
+    {
+        await using var platform = new ShowcasePlatform(TimeProvider.System);
+        await using var server = new DemoApiServer(platform);
+        using var api = Connect(await server.StartAsync("streaming", CancellationToken.None));
+        var registry = new DemoClient(api).ForRegistry(ResourceKey.Parse("ExternalSchemaRegistry/streaming/shop"));
+        var spec = new SchemaSpec { Subject = "orders-key", Schema = """{"type":"string"}""" };
+        await registry.RegisterAsync(new Schema { Spec = spec }, CancellationToken.None);
+
+        var changed = spec with { Schema = """{"type":"int"}""" };
+        var test = await registry.Queries!.TestAsync("orders-key", 1, changed, CancellationToken.None);
+
+        Assert.Equal(SchemaTestResult.Incompatible, test.Result);
     }
 
     private static KubernetesHttpApi Connect(string kubeconfig) =>
