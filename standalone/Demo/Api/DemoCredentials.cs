@@ -20,7 +20,8 @@ internal sealed class DemoCredentials : IDisposable
     public DemoCredentials(DateTimeOffset now)
     {
         _ca = CertificateAuthority.Create("gitopskafka-demo", 2 * Lifetime, now);
-        var names = new NodeNames("demo", [DemoClient.ServerName]);
+        // A client that ignores tls-server-name verifies the address.
+        var names = new NodeNames("demo", [DemoClient.ServerName, "127.0.0.1"]);
         var issued = CertificateIssuer.ForNode(_ca, null, names, Lifetime, now);
         using var inMemory = X509Certificate2.CreateFromPem(issued.ChainPem, issued.Key.Reveal());
         // TLS on Windows cannot use a key that exists only in memory.

@@ -41,6 +41,21 @@ public sealed class DemoConnectionTests
         Assert.Equal(SchemaTestResult.Incompatible, test.Result);
     }
 
+    [Fact]
+    public async Task Client_that_ignores_the_server_name_trusts_the_certificate()
+    {
+        await using var platform = new ShowcasePlatform(TimeProvider.System);
+        await using var server = new DemoApiServer(platform);
+        var file = await server.StartAsync("streaming", CancellationToken.None);
+        var text = await File.ReadAllTextAsync(file);
+        await File.WriteAllTextAsync(file, text.Replace("tls-server-name:", "#", StringComparison.Ordinal));
+        using var api = Connect(file);
+
+        var version = await api.Diagnostics.GetVersionAsync(CancellationToken.None);
+
+        Assert.EndsWith("-demo", version, StringComparison.Ordinal);
+    }
+
     private static KubernetesHttpApi Connect(string kubeconfig) =>
         new(Options.Create(new KubernetesApiOptions { Kubeconfig = kubeconfig }), TimeProvider.System, new Random(1));
 }
