@@ -2,6 +2,7 @@ using System.CommandLine;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Standalone.Demo;
+using GitOpsKafka.Standalone.Demo.Remote;
 
 namespace GitOpsKafka.Cli.Demo;
 
@@ -81,6 +82,7 @@ internal static class DemoCommand
 
         var target = options.ReadTarget(parsed, services);
         using var kubernetes = services.Kubernetes(target);
+        DemoClient.RequireRealCluster(kubernetes.Api, "runs no real brokers");
         await using var cluster = new ClusterPlatform(
             target.Kubeconfig,
             target.Context,

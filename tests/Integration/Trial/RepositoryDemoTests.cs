@@ -5,6 +5,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Trial;
@@ -86,6 +87,7 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
         await demo.WaitForAsync(Ready);
         demo.Write("topics/refunds.yaml", DemoKubectl.Topic("refunds", 3));
         await demo.WaitForAsync(Ready + "4 resources");
+        await Eventually.TrueAsync(async () => (await demo.CliAsync("status -A")).ExitCode == 0, "the health checks");
 
         string[] commands =
         [
@@ -101,6 +103,7 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
         foreach (var command in commands)
             Assert.DoesNotMatch("failed", (await demo.CliAsync(command)).EnsureSuccess().Error);
         Assert.Matches("selects the demo", (await demo.CliAsync("run --repository .")).Error);
+        Assert.Matches("selects the demo", (await demo.CliAsync("demo --cluster")).Error);
         var check = (await demo.CliAsync("check")).EnsureSuccess();
         Assert.Matches("(?s)is a simulation.*passed +admission.*passed +git", check.Output);
         Assert.Equal(1, (await demo.CliAsync("check --pre")).ExitCode);
