@@ -136,7 +136,8 @@ public sealed class SshServer : IAsyncDisposable
     private static async Task KeygenAsync(string[] arguments, CancellationToken cancellationToken) =>
         _ = (await ToolRun.RunAsync("ssh-keygen", arguments, cancellationToken)).EnsureSuccess();
 
-    // StrictModes would reject keys below a world-writable folder such as /tmp.
+    // StrictModes would reject keys below a world-writable folder such as /tmp. With the user's own HOME, bash
+    // would run ~/.bashrc at every login.
     private string Configuration() =>
         $"""
             ListenAddress {_port.Address}
@@ -147,6 +148,7 @@ public sealed class SshServer : IAsyncDisposable
             PasswordAuthentication no
             StrictModes no
             PidFile none
+            SetEnv "HOME={_folder.Path}"
 
             """;
 }
