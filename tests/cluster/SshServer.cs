@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace GitOpsKafka.TestCluster;
 
 /// <summary>
@@ -7,6 +9,10 @@ namespace GitOpsKafka.TestCluster;
 public sealed class SshServer : IAsyncDisposable
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(20);
+
+    /// <summary>All servers have the same RSA host key, because generating one takes seconds.</summary>
+    [SuppressMessage("Usage", "VSTHRD011", Justification = "No caller blocks on the task.")]
+    private static readonly Lazy<Task<(string Private, string Public)>> RsaKey = new(GenerateRsaKeyAsync);
 
     private readonly TempFolder _folder = new("ssh");
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
@@ -86,19 +92,12 @@ public sealed class SshServer : IAsyncDisposable
 
     private async Task RunAsync(string program, string[]? certificate, CancellationToken cancellationToken)
     {
-        foreach (
-            var (name, type) in new[]
-            {
-                ("client", "ed25519"),
-                ("stranger", "ed25519"),
-                ("host-1", "ed25519"),
-                ("host-2", "rsa"),
-            }
-        )
+        foreach (var name in new[] { "client", "stranger", "host-1" })
         {
-            await KeygenAsync(["-q", "-t", type, "-N", "", "-f", _folder.File(name)], cancellationToken);
+            await KeygenAsync(["-q", "-t", "ed25519", "-N", "", "-f", _folder.File(name)], cancellationToken);
         }
 
+        await WriteRsaKeyAsync(_folder.File("host-2"), cancellationToken);
         foreach (var (file, key) in new[] { (KnownHostsFile, "host-2.pub"), (WrongKnownHostsFile, "stranger.pub") })
         {
             await File.WriteAllTextAsync(
@@ -131,6 +130,26 @@ public sealed class SshServer : IAsyncDisposable
             _folder.File("sshd.log")
         );
         await _process.WaitUntilAsync(_port.IsListeningAsync, StartTimeout, cancellationToken);
+    }
+
+    private static async Task<(string Private, string Public)> GenerateRsaKeyAsync()
+    {
+        using var folder = new TempFolder("ssh-key");
+        var file = folder.File("key");
+        await KeygenAsync(["-q", "-t", "rsa", "-N", "", "-f", file], CancellationToken.None);
+        return (await File.ReadAllTextAsync(file), await File.ReadAllTextAsync(file + ".pub"));
+    }
+
+    private static async Task WriteRsaKeyAsync(string file, CancellationToken cancellationToken)
+    {
+        var (privateKey, publicKey) = await RsaKey.Value;
+        await File.WriteAllTextAsync(file, privateKey, cancellationToken);
+        await File.WriteAllTextAsync(file + ".pub", publicKey, cancellationToken);
+        if (!OperatingSystem.IsWindows())
+        {
+            // sshd ignores a host key that others can read.
+            File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        }
     }
 
     private static async Task KeygenAsync(string[] arguments, CancellationToken cancellationToken) =>
