@@ -107,7 +107,9 @@ internal static class ControlPlaneArguments
             "--leader-elect=false",
             "--bind-address=127.0.0.1",
             $"--secure-port={controllersPort}",
-            $"--cert-dir={folder.File("pki-controllers")}",
+            // Without a certificate, it would generate two RSA keys for a port that no test uses.
+            $"--tls-cert-file={folder.File("apiserver.crt")}",
+            $"--tls-private-key-file={folder.File("apiserver.key")}",
             $"--service-account-private-key-file={folder.File("service-accounts.key")}",
             $"--root-ca-file={folder.File("ca.crt")}",
             "--use-service-account-credentials=false",
