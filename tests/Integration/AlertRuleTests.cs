@@ -12,7 +12,12 @@ public sealed class AlertRuleTests
         Skip.If(dependencies.PrometheusSkipReason is not null, dependencies.PrometheusSkipReason);
         var files = Directory.GetFiles(Path.Combine(Checkout.Root, "manifests", "monitoring"), "*.test.yaml");
 
-        var run = await ToolRun.RunAsync(dependencies.Promtool!, ["test", "rules", .. files], CancellationToken.None);
+        var run = await ToolRun.RunAsync(
+            dependencies.Promtool!,
+            ["test", "rules", .. files],
+            CancellationToken.None,
+            ToolRun.GoEnvironment
+        );
 
         Assert.NotEmpty(files);
         Assert.True(run.ExitCode == 0, run.Output + run.Error);

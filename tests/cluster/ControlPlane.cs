@@ -149,7 +149,7 @@ public sealed class ControlPlane : IAsyncDisposable
             dependencies.KubeApiServer!,
             arguments,
             folder.File("kube-apiserver.log"),
-            ControlPlaneArguments.ApiServerEnvironment
+            ToolRun.GoEnvironment
         );
         await apiServer.WaitUntilAsync(IsReadyAsync, StartTimeout, cancellationToken);
     }

@@ -37,12 +37,6 @@ internal static class ControlPlaneArguments
         "--node-monitor-period=1s",
     ];
 
-    /// <summary>
-    /// Trades memory for CPU: the API server collects garbage a quarter as often. See https://go.dev/doc/gc-guide#GOGC.
-    /// </summary>
-    public static IReadOnlyDictionary<string, string?> ApiServerEnvironment { get; } =
-        new Dictionary<string, string?>(StringComparer.Ordinal) { ["GOGC"] = "400" };
-
     public static string[] Etcd(
         TempFolder folder,
         LoopbackPort etcdPort,

@@ -25,6 +25,7 @@ public sealed class Kubectl(string program, string kubeconfigPath, string cacheF
             program,
             [$"--kubeconfig={kubeconfigPath}", $"--cache-dir={cacheFolder}", .. arguments],
             cancellationToken,
+            ToolRun.GoEnvironment,
             input: input
         );
 

@@ -103,7 +103,13 @@ public sealed class ModernApiServer : IAsyncDisposable
         ];
         for (var attempt = 1; ; attempt++)
         {
-            _process = ChildProcess.Start("crd-apiserver", _dependencies.CrdApiServer!, arguments, LogFile);
+            _process = ChildProcess.Start(
+                "crd-apiserver",
+                _dependencies.CrdApiServer!,
+                arguments,
+                LogFile,
+                ToolRun.GoEnvironment
+            );
             try
             {
                 await _process.WaitUntilAsync(

@@ -12,6 +12,12 @@ namespace GitOpsKafka.TestCluster;
 public sealed record ToolRun(string CommandLine, int ExitCode, string Output, string Error, TimeSpan Duration)
 {
     /// <summary>
+    /// Trades memory for CPU: a Go program collects garbage a quarter as often. See https://go.dev/doc/gc-guide#GOGC.
+    /// </summary>
+    public static IReadOnlyDictionary<string, string?> GoEnvironment { get; } =
+        new Dictionary<string, string?>(StringComparer.Ordinal) { ["GOGC"] = "400" };
+
+    /// <summary>
     /// Runs a program to completion. The kernel kills it if the test host dies, and cancellation kills it and its
     /// children. A null value in <paramref name="environment"/> removes the inherited variable.
     /// </summary>
