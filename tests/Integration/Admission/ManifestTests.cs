@@ -38,8 +38,7 @@ public abstract class ManifestTests(AdmissionApiServer server, ITestOutputHelper
     public async Task Sample_and_test_manifests_are_accepted()
     {
         Skip.If(server.SkipReason is not null, server.SkipReason);
-        foreach (var manifest in TestManifests)
-            await CreateAsync(manifest, "--dry-run=server");
+        await CreateAsync(string.Join("\n---\n", TestManifests), "--dry-run=server");
 
         foreach (var file in Directory.GetFiles(Path.Combine(Checkout.Root, "manifests", "samples"), "*.yaml"))
         {
