@@ -253,7 +253,7 @@ public sealed class HiddenTopicTests : IDisposable
         _repository.Options.Path = "carts";
         _repository.Options.DefaultNamespace = "hidden";
         var live = await ApplyAsync("carts", [.. chart, "values.yaml", "names: [carts]"]);
-        await FillHistoryAsync(101);
+        FillHistory(101);
 
         await WriteAsync(_repository.Root, "tools", "scripts", Submodule);
         await CommitAsync("carts", [.. chart, "values.yaml", "names: [other]"]);
@@ -269,7 +269,7 @@ public sealed class HiddenTopicTests : IDisposable
         var live = await ApplyAsync("carts", Base);
         await CommitAsync("carts", [Base[0], "resources: []", .. Base[2..]]);
 
-        await FillHistoryAsync(101);
+        FillHistory(101);
 
         Assert.NotNull(await FindBlockAsync(live));
         Assert.Null(await FindBlockAsync(WithBlock(live, DeletionDelays.Reason, "the deletion is delayed")));
@@ -281,11 +281,11 @@ public sealed class HiddenTopicTests : IDisposable
         string[] archive = ["topics.zip", "PK\u0003\u0004"];
         var live = await ApplyAsync("carts", "topic.yaml", Topic);
         await CommitAsync("carts", [.. archive, "topic.yaml", Topic]);
-        await FillHistoryAsync(90);
+        FillHistory(90);
         var block = FindBlock(await CommitAsync("carts", archive), live);
         Assert.NotNull(block);
 
-        await FillHistoryAsync(11);
+        FillHistory(11);
 
         Assert.Equal(block, await FindBlockAsync(WithBlock(live, IgnoredManifest.Code, block)));
     }
@@ -311,7 +311,7 @@ public sealed class HiddenTopicTests : IDisposable
         var block = FindBlock(await CommitAsync("overlays", "prod/kustomization.yaml", "resources: []"), live);
         Assert.NotNull(block);
 
-        await FillHistoryAsync(101);
+        FillHistory(101);
         Assert.Equal(block, await FindBlockAsync(live));
         Assert.Contains("gitopskafka.io/delete: acknowledge-data-loss", block, StringComparison.Ordinal);
 
@@ -365,7 +365,7 @@ public sealed class HiddenTopicTests : IDisposable
         var live = await ApplyAsync("carts", "topic.yaml", Topic);
         var unrelated = await ApplyAsync("refunds", "topic.yaml", Topic);
         await CommitAsync("carts", "vendor", Submodule);
-        await FillHistoryAsync(101);
+        FillHistory(101);
         await WriteAsync(_repository.Root, "refunds");
         Assert.Null(FindBlock(await ReadWithCliAsync(null), unrelated));
         await CommitAsync("refunds");
@@ -459,10 +459,13 @@ public sealed class HiddenTopicTests : IDisposable
         ).Revision;
     }
 
-    private async Task FillHistoryAsync(int commits)
+    private void FillHistory(int commits)
     {
+        using var repository = new LibGit2Sharp.Repository(_repository.Root);
+        var author = new LibGit2Sharp.Signature("Ada", "ada@example.com", TimeProvider.System.GetUtcNow());
+        var options = new LibGit2Sharp.CommitOptions { AllowEmptyCommit = true };
         for (var count = 0; count < commits; count++)
-            await GitAsync(_repository.Root, "commit", "--allow-empty", "--message", "Change something else");
+            repository.Commit("Change something else", author, author, options);
     }
 
     private Task<KubeObject> ApplyBaseAsync()
