@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
@@ -10,6 +11,14 @@ namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 /// <summary>Performs a real mutual TLS 1.3 handshake over loopback, and sends one byte in each direction.</summary>
 internal static class Handshake
 {
+    /// <summary>
+    /// The contexts by keystore, because parsing a key and building its chain is slow. Session resumption is off, so
+    /// every handshake still exchanges and verifies both certificates.
+    /// </summary>
+    private static readonly ConcurrentDictionary<string, SslStreamCertificateContext> Contexts = new(
+        StringComparer.Ordinal
+    );
+
     /// <summary>Attempts a handshake between the server and the client.</summary>
     /// <param name="serverTrust">
     /// The PEM certificates of the CAs that the server accepts as issuers of client certificates.
@@ -31,6 +40,9 @@ internal static class Handshake
         using var clientConnection = new TcpClient();
         await clientConnection.ConnectAsync((IPEndPoint)listener.LocalEndpoint, timeout.Token);
         using var serverConnection = await listener.AcceptTcpClientAsync(timeout.Token);
+        // Otherwise the single byte can wait for the delayed acknowledgment of the handshake.
+        clientConnection.NoDelay = true;
+        serverConnection.NoDelay = true;
 
         var serverResult = ServeAsync(serverConnection, server, serverTrust, now, timeout.Token);
         var clientResult = ConnectAsync(clientConnection, client, clientTrust, host, now, timeout.Token);
@@ -58,7 +70,8 @@ internal static class Handshake
             await stream.AuthenticateAsServerAsync(
                 new SslServerAuthenticationOptions
                 {
-                    ServerCertificateContext = CreateContext(server),
+                    ServerCertificateContext = GetContext(server),
+                    AllowTlsResume = false,
                     ClientCertificateRequired = true,
                     EnabledSslProtocols = SslProtocols.Tls13,
                     CertificateChainPolicy = CreateChainPolicy(trust, now),
@@ -96,7 +109,8 @@ internal static class Handshake
                 {
                     TargetHost = host,
                     EnabledSslProtocols = SslProtocols.Tls13,
-                    ClientCertificateContext = client is null ? null : CreateContext(client),
+                    ClientCertificateContext = client is null ? null : GetContext(client),
+                    AllowTlsResume = false,
                     CertificateChainPolicy = CreateChainPolicy(trust, now),
                     RemoteCertificateValidationCallback = (_, _, _, policyErrors) =>
                         (errors = policyErrors) == SslPolicyErrors.None,
@@ -113,6 +127,9 @@ internal static class Handshake
             return $"client: {(errors == SslPolicyErrors.None ? failure.Message : errors.ToString())}";
         }
     }
+
+    private static SslStreamCertificateContext GetContext(IssuedCertificate issued) =>
+        Contexts.GetOrAdd(issued.RevealKeystore(), static (_, certificate) => CreateContext(certificate), issued);
 
     private static SslStreamCertificateContext CreateContext(IssuedCertificate issued) =>
         SslStreamCertificateContext.Create(
