@@ -107,7 +107,9 @@ if ! version=$("$dotnet" --version 2>&1); then echo "test.sh: $version" >&2; exi
 # Test processes run for only seconds, so profile-guided optimization costs more CPU time than it saves.
 export DOTNET_TieredPGO=0
 # The JIT compiler optimizes nothing while new methods keep being called, which in a build or a simulation never ends.
-eager_jit=(env DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=100)
+tuned_runtime=(env DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=100)
+# Fewer and blocking garbage collections save a sixth of a simulation's CPU time. The size is 64 MiB, in hexadecimal.
+tuned_runtime+=(DOTNET_gcConcurrent=0 DOTNET_GCgen0size=4000000 DOTNET_GCRetainVM=1)
 
 report() { awk -v mode="$1" -f tests/runner/trx.awk "${@:2}"; } # report MODE TRX...
 
@@ -144,7 +146,7 @@ if [ -n "$strict" ]; then analyzers=(-p:RunAnalyzers=true); fi # This property a
 if [ -n "$build" ]; then
   echo "restore and build"
   "$dotnet" restore "$solution" "${locked[@]}" "${analyzers[@]}" --verbosity quiet -clp:NoSummary
-  "${eager_jit[@]}" "$dotnet" build "$solution" --no-restore -c Release "${analyzers[@]}" --verbosity quiet -nologo -clp:NoSummary
+  "${tuned_runtime[@]}" "$dotnet" build "$solution" --no-restore -c Release "${analyzers[@]}" --verbosity quiet -nologo -clp:NoSummary
 fi
 while IFS= read -r line; do
   if [ -n "$line" ]; then export "${line?}"; fi
@@ -227,7 +229,7 @@ if (($(getconf _NPROCESSORS_ONLN) < 3)); then parallelism=(-- xUnit.MaxParallelT
 run() { # run FOLDER [PREFIX...]: runs the tests in FOLDER under a command prefix, and writes NAME.trx.
   local name=${1##*/}
   case $name in
-    Unit | Simulation) set -- "$@" "${eager_jit[@]}" ;;
+    Unit | Simulation) set -- "$@" "${tuned_runtime[@]}" ;;
     EndToEnd) set -- "$@" "${isolation[@]}" ;;
   esac
   "${@:2}" "$dotnet" test "$1"/bin/Release/*/"GitOpsKafka.Tests.$name.dll" --nologo --filter "$(selection "$name")" \
