@@ -10,11 +10,13 @@ namespace GitOpsKafka.Controllers.Backups;
 /// Reads the image of the installation from the worker's StatefulSet. Every installer and every image override ends up
 /// there, and all workers read the same value during an upgrade. Thread-safe.
 /// </summary>
+/// <param name="fallback">The image of a host that has no installation, such as the demo.</param>
 internal sealed class WorkerImageReader(
     IKubernetesApi kubernetes,
     InstallationNamespace installation,
     TimeProvider time,
-    ILogger<WorkerImageReader> logger
+    ILogger<WorkerImageReader> logger,
+    WorkerImage? fallback = null
 )
 {
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(30);
@@ -23,14 +25,14 @@ internal sealed class WorkerImageReader(
     private readonly MessageDeduplicator _failures = new(time);
     private volatile CachedImage? _cached;
 
-    /// <returns>Null if the StatefulSet does not exist or may not be read, as can happen outside Kubernetes.</returns>
+    /// <returns>The fallback if the StatefulSet is missing or may not be read, as outside Kubernetes.</returns>
     /// <exception cref="KubernetesApiException">The API server did not respond.</exception>
     public async Task<WorkerImage?> ReadAsync(CancellationToken cancellationToken)
     {
         if (_cached is { } cached && time.GetElapsedTime(cached.ReadAt) < MaxAge)
             return cached.Image;
 
-        WorkerImage? image = null;
+        var image = fallback;
         try
         {
             if (await kubernetes.GetAsync(_key, cancellationToken) is { } statefulSet)

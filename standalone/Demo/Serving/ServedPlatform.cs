@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -89,6 +90,7 @@ internal abstract class ServedPlatform : EmbeddedPlatform
         var certificates = new ServedCertificates(Simulated);
         builder
             .Services.AddSingleton<IBackupApi>(Backups)
+            .AddSingleton(new WorkerImage { Name = "gitopskafka:demo" })
             .AddSingleton<ITlsProbe>(certificates)
             .AddSingleton<IKafkaAdminProvider>(new DemoKafka(Simulated, SimulatedKafka, certificates))
             .AddSingleton(SourceRestriction.Demo);

@@ -15,6 +15,15 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
 {
     private const string Ready = "Everything is Ready in the simulation: ";
 
+    private const string BackupWithoutImage = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaBackup
+        metadata: {name: main, namespace: streaming}
+        spec:
+          clusterRef: {name: main}
+          storage: {s3: {bucket: backups, region: eu-central-1, endpoint: "https://s3.example.com"}}
+        """;
+
     [Fact]
     public async Task Output_of_init_becomes_ready_without_Git()
     {
@@ -27,6 +36,8 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
         output.WriteLine($"Ready after {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s");
         demo.Write("topics/refunds.yaml", DemoKubectl.Topic("refunds", 3));
         await demo.WaitForAsync(Ready + "4 resources");
+        demo.Write("backup.yaml", BackupWithoutImage);
+        await demo.WaitForAsync(Ready + "5 resources");
 
         var login = new Uri(demo.Printed("Open the console: "));
         using var browser = new HttpClient(new SocketsHttpHandler { UseProxy = false });
