@@ -143,18 +143,18 @@ internal static class PlanMarkdown
         var label = LabelOf(change) is { } risk ? $" <b>{risk}</b>" : "";
         var headline = WebUtility.HtmlEncode(PlanPrinter.Headline(change));
         var text = new StringBuilder($"<details><summary><code>{headline}</code>{label}</summary>\n\n");
-        if (!change.Deltas.IsEmpty)
+        if (!outline.Fields.IsEmpty)
         {
-            var diff = change.Deltas.Take(MaxFields).SelectMany(DiffLines);
-            if (change.Deltas.Length > MaxFields)
-                diff = diff.Append($"  … and {Print.Count(change.Deltas.Length - MaxFields, "more field")}");
+            var diff = outline.Fields.Take(MaxFields).SelectMany(DiffLines);
+            if (outline.Fields.Length > MaxFields)
+                diff = diff.Append($"  … and {Print.Count(outline.Fields.Length - MaxFields, "more field")}");
             text.Append(MarkdownText.Block("diff", diff)).Append('\n');
         }
 
         // The text form without its headline and fields has the effects, the risk and the location.
         List<string> remarks =
         [
-            .. Limit(PlanPrinter.PrintBlock(change with { Deltas = [] }, outline).Skip(1), MaxRemarks),
+            .. Limit(PlanPrinter.PrintBlock(change, outline with { Fields = [] }).Skip(1), MaxRemarks),
             .. Limit(describe(change), MaxRemarks).Select(remark => "  " + remark),
         ];
         if (remarks.Count > 0)

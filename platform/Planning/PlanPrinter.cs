@@ -13,7 +13,10 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 public static class PlanPrinter
 {
-    private const int MaxValueLength = 128;
+    internal const int MaxValueLength = 128;
+
+    /// <summary>Leaves room for one entry of a list, such as an ACL with all its operations.</summary>
+    private const int MaxObjectLength = 320;
 
     private static readonly JsonSerializerOptions RelaxedEscaping = new()
     {
@@ -43,7 +46,7 @@ public static class PlanPrinter
     public static IEnumerable<string> PrintBlock(Change change, ChangeOutline outline) =>
         [
             Headline(change),
-            .. change.Deltas.Select(delta => "    " + Print(delta)),
+            .. outline.Fields.Select(delta => "    " + Print(delta)),
             .. PrintEffects(change, outline),
             .. PrintRemarks(change).Select(remark => "  " + remark),
         ];
@@ -149,7 +152,8 @@ public static class PlanPrinter
         {
             null => "absent",
             { ValueKind: JsonValueKind.String } text => Print(text.GetString()!),
-            { } other => Truncate(ToReadableJson(other)),
+            { ValueKind: JsonValueKind.Object } entry => Truncate(ToReadableJson(entry), MaxObjectLength),
+            { } other => Truncate(ToReadableJson(other), MaxValueLength),
         };
 
     private static string Print(string text) =>
@@ -164,5 +168,6 @@ public static class PlanPrinter
         return json.Contains(@"\u", StringComparison.Ordinal) ? JsonSerializer.Serialize(value, RelaxedEscaping) : json;
     }
 
-    private static string Truncate(string json) => json.Length <= MaxValueLength ? json : json[..MaxValueLength] + "…";
+    private static string Truncate(string json, int maxLength) =>
+        json.Length <= maxLength ? json : json[..maxLength] + "…";
 }

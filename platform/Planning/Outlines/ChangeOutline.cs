@@ -3,14 +3,19 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning.Outlines;
 
-/// <summary>The effects of a change as a plan prints them. Immutable.</summary>
+/// <summary>The fields and effects of a change as a plan prints them. Immutable.</summary>
+/// <param name="Fields">The differences to print, which the printer must still redact.</param>
 /// <param name="Effects">One line for each listed effect, in execution order.</param>
 /// <param name="GeneratedObjects">Counts the other effects, as in <c>2 to update</c>; null if there are none.</param>
-public sealed record ChangeOutline(ImmutableArray<string> Effects, string? GeneratedObjects)
+public sealed record ChangeOutline(
+    ImmutableArray<FieldDelta> Fields,
+    ImmutableArray<string> Effects,
+    string? GeneratedObjects
+)
 {
     /// <summary>Lists every effect as the audit log describes it.</summary>
     public static ChangeOutline Detailed(Change change) =>
-        new([.. change.Effects.Select(effect => effect.Describe())], null);
+        new(LongValues.Narrow(change), [.. change.Effects.Select(effect => effect.Describe())], null);
 
     /// <summary>
     /// Only counts the writes of generated objects that are known to follow from the manifest, and names the edited
@@ -44,10 +49,15 @@ public sealed record ChangeOutline(ImmutableArray<string> Effects, string? Gener
                 counted.Add(write);
         }
 
-        var counts = counted
+        return new ChangeOutline(LongValues.Narrow(change), [.. lines], CountWrites(counted));
+    }
+
+    private static string? CountWrites(List<ObjectWrite> writes)
+    {
+        var counts = writes
             .CountBy(item => item.Verb, StringComparer.Ordinal)
             .Select(count => $"{count.Value} to {count.Key}");
-        return new ChangeOutline([.. lines], counted.Count == 0 ? null : string.Join(", ", counts));
+        return writes.Count == 0 ? null : string.Join(", ", counts);
     }
 
     /// <returns>Null if the edit and the other effects explain the write.</returns>

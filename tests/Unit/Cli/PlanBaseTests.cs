@@ -205,6 +205,21 @@ public sealed class PlanBaseTests : IDisposable
         Assert.Contains("is outside the repository", result.Error, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("text")]
+    [InlineData("markdown")]
+    public async Task Long_list_shows_only_the_edited_entry(string format)
+    {
+        await _harness.RunAsync(["init", "starter"]);
+        _harness.Commit("Add the starter files");
+        Edit("starter/users/checkout.yaml", "[Read]", "[Read, Delete]");
+
+        var result = await RunAsync($"starter --base HEAD -o {format}");
+
+        Assert.Matches("""spec.acls\[1\]: .*"checkout".*\["Read","Delete"\]""", result.Output);
+        Assert.DoesNotMatch("orders|patternType|…", result.Output);
+    }
+
     private static string TextOf(JsonNode plan, string list) =>
         string.Join('\n', plan[list]!.AsArray().Select(item => (string?)item));
 
