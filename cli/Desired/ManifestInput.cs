@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Files;
@@ -44,4 +45,14 @@ internal sealed record ManifestInput(
 
     /// <summary>Moves an error in rendered output to the file that causes it.</summary>
     public ManifestError Locate(ManifestError error) => RenderedFolder.Locate(error, Renders);
+
+    /// <summary>Replaces a line of rendered output, which users never see, with a place in their files.</summary>
+    public DesiredResource WithSourceLocation(DesiredResource desired)
+    {
+        var colon = desired.Location.LastIndexOf(':');
+        if (colon < 0 || !int.TryParse(desired.Location.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var line))
+            return desired;
+        var place = Locate(new ManifestError(desired.Location[..colon], line, 1, null, "", ""));
+        return desired with { Location = place.Line > 0 ? $"{place.File}:{place.Line}" : place.File };
+    }
 }

@@ -23,8 +23,25 @@ internal sealed class PlanPreviewer(CliServices services)
         if (request.Base is not null)
             BaseReader.CheckRequest(services, request);
         var (input, revision) = await ReadAsync(request, cancellationToken);
-        if (request.Base is not null)
-            return PreviewAgainstBase(request, input, revision, cancellationToken);
+        var preview = request.Base is null
+            ? await PreviewLiveAsync(request, input, revision, cancellationToken)
+            : PreviewAgainstBase(request, input, revision, cancellationToken);
+        // Scripts may rely on the location in JSON and YAML, which names the kustomization or the chart.
+        if (preview is null || input.Renders.IsEmpty || request.Format is not ("text" or "markdown"))
+            return preview;
+        var changes = preview.Plan.Changes.Select(change =>
+            change.Desired is { } desired ? change with { Desired = input.WithSourceLocation(desired) } : change
+        );
+        return preview with { Plan = preview.Plan with { Changes = [.. changes] } };
+    }
+
+    private async Task<PreviewedPlan?> PreviewLiveAsync(
+        PlanRequest request,
+        ManifestInput input,
+        Revision revision,
+        CancellationToken cancellationToken
+    )
+    {
         if (ViolatesOnlyRules(revision))
             revision = await RevalidateAsync(request, input, revision, cancellationToken);
         if (!revision.IsValid)

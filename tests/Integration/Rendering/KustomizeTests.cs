@@ -56,6 +56,17 @@ public sealed class KustomizeTests : IDisposable
     }
 
     [SkippableFact]
+    public async Task Plan_names_the_patch_instead_of_a_line_of_the_rendered_output()
+    {
+        await _repository.CommitAndReadAsync();
+        _repository.Write("prod/partitions.yaml", Patch(48));
+
+        var result = await _repository.RunAsync("plan", "prod", "--base", "HEAD");
+
+        Assert.Contains("from prod/partitions.yaml:1", result.Text, StringComparison.Ordinal);
+    }
+
+    [SkippableFact]
     public async Task Failed_render_includes_the_message_from_Kustomize_and_keeps_the_previous_revision()
     {
         var good = await _repository.CommitAndReadAsync();
