@@ -157,7 +157,7 @@ internal sealed class PlanPreviewer(CliServices services)
         else
         {
             var errors = Print.Count(rejected.Errors.Length, "error");
-            services.Console.Warn($"{errors} that {origin} already has (allowed, and listed with --details)");
+            services.Console.Warn($"{errors} in values that {origin} already has (allowed, and listed with --details)");
         }
 
         return revision;

@@ -243,7 +243,7 @@ public sealed class PlanCommandTests : IDisposable
         Assert.Equal(2, (await PlanAsync()).Code);
 
         _harness.Kubernetes.Add(live.Has(topic));
-        Assert.Contains("1 error that the live resource already has", (await PlanAsync()).Error);
+        Assert.Contains("1 error in values that the live resource already has", (await PlanAsync()).Error);
         var result = await PlanAsync("--details");
 
         Assert.Equal(0, result.Code);
