@@ -205,7 +205,7 @@ public abstract record ClusterEffect : Effect
         public bool IsFinalizationApproved { get; init; }
 
         public override string Describe() =>
-            $"upgrade Kafka {From} → {To}"
+            $"{(KafkaVersions.IsOlder(To, From) ? "downgrade" : "upgrade")} Kafka {From} → {To}"
             + (IsFinalizationApproved ? ", and later finalize the upgrade, which prevents a downgrade" : "");
 
         public override RiskClass Risk => RiskClass.Restart;

@@ -124,6 +124,7 @@ public sealed class FinalizePlanningTests
 
         Assert.Equal(code, change.Blocked?.Code);
         Assert.Contains(new ClusterEffect.UpgradeVersion("4.3.1", "4.2.1"), change.Effects);
+        Assert.Contains(change.Effects, effect => effect.Describe() == "downgrade Kafka 4.3.1 → 4.2.1");
     }
 
     [Fact]
