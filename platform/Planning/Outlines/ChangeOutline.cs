@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning.Outlines;
@@ -23,6 +24,9 @@ public sealed record ChangeOutline(
     /// </summary>
     public static ChangeOutline Brief(Change change, ObservedState observed)
     {
+        if (FollowsOtherChange(change, observed))
+            return OfFollower(change);
+
         // The write of the resource itself repeats the headline and the fields, if there are any.
         var repeatsHeadline = ManifestRisks.FindApply(change) is { Exists: false } or { Deltas.IsEmpty: false };
         var effects = change.Effects.Skip(repeatsHeadline ? 1 : 0).ToList();
@@ -50,6 +54,23 @@ public sealed record ChangeOutline(
         }
 
         return new ChangeOutline(LongValues.Narrow(change), [.. lines], CountWrites(counted));
+    }
+
+    /// <summary>Returns whether pods restart only because of <see cref="CommittedInputs"/>.</summary>
+    private static bool FollowsOtherChange(Change change, ObservedState observed) =>
+        change is { Operation: ChangeOperation.Update, Blocked: null, Desired: { } desired }
+        && ResourceKinds.Get(change.Key.Kind).Parent is not null
+        && change.Effects.Any(effect => effect is IRestartEffect)
+        && change.Effects.All(effect => effect is IRestartEffect or Effect.ApplyObject { Hazards.IsEmpty: true })
+        && Planner.PlanOne(desired, change.Cause.Commit, observed) is null;
+
+    /// <summary>Omits the fields, which all belong to generated objects.</summary>
+    private static ChangeOutline OfFollower(Change change)
+    {
+        var restarts = change
+            .Effects.Where(effect => effect is IRestartEffect)
+            .Select(effect => DescribeRestart([.. effect.ListRestartedPods()], ["a change of a referenced resource"]));
+        return new ChangeOutline([], [.. restarts], CountWrites([.. ObjectWrite.In(change.Effects)]));
     }
 
     private static string? CountWrites(List<ObjectWrite> writes)

@@ -220,6 +220,24 @@ public sealed class PlanBaseTests : IDisposable
         Assert.DoesNotMatch("orders|patternType|…", result.Output);
     }
 
+    [Fact]
+    public async Task Connect_workers_that_follow_an_upgrade_show_no_internals()
+    {
+        const string Connect = """
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaConnect
+            metadata: {name: shop, namespace: streaming}
+            spec: {clusterRef: {name: main}, replicas: 2}
+            """;
+        _harness.Write("kafka/connect.yaml", Connect).Commit("Add Kafka Connect");
+        Edit(ClusterFile, "4.2.1", "4.3.1");
+
+        var result = await RunAsync("kafka --base HEAD");
+
+        Assert.Matches("restart 2 nodes because of a change of a referenced resource: shop-connect", result.Output);
+        Assert.DoesNotMatch(@"StatefulSet|containers\[", result.Output);
+    }
+
     private static string TextOf(JsonNode plan, string list) =>
         string.Join('\n', plan[list]!.AsArray().Select(item => (string?)item));
 
