@@ -80,10 +80,7 @@ internal sealed class RollbackGuard(GitSourceOptions options, RevisionSequence s
         // Without a range, only an edit of the source can select another tag.
         if (options.Semver is null && active.Tag is not null && active.Tag != tag)
             return true;
-        // A major or minor release need not contain the patches on the previous release branch. The date excludes
-        // a new version that was tagged in an outdated checkout.
-        if (TagRange.IsLaterSeries(tag, active.Tag) && commit.Committer.When > active.Time)
-            return FindActiveCommit(repository) is not { } known || !Contains(repository, known, commit.Sha);
+        // A higher version and a later date prove nothing, because a commit on an outdated branch can have both.
         return !IsLowerVersion(tag, active) && Contains(repository, commit, active.Sha);
     }
 

@@ -40,12 +40,6 @@ public sealed partial class TagRange
     public static int? Compare(string? tag, string? other) =>
         VersionOf(tag) is { } left && VersionOf(other) is { } right ? left.ComparePrecedenceTo(right) : null;
 
-    /// <summary>Returns whether both tags are versions, and the first has a higher major or minor version.</summary>
-    public static bool IsLaterSeries(string tag, string? other) =>
-        VersionOf(tag) is { } left
-        && VersionOf(other) is { } right
-        && (left.Major == right.Major ? left.Minor > right.Minor : left.Major > right.Major);
-
     /// <summary>Returns whether the tag is in the range. A prerelease needs an alternative that names one.</summary>
     public bool Contains(string tag) =>
         VersionOf(tag) is { } version
