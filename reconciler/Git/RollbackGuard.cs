@@ -34,14 +34,14 @@ internal sealed class RollbackGuard(GitSourceOptions options, RevisionSequence s
         var commit = tip.Peel(repository);
         if (commit.Sha == active.Sha || IsAllowed(repository, commit, tag, active))
             return null;
+        // Restoring the tag is not suggested: if a release was withdrawn, that would release its pending deletions.
         var problem = IsLowerVersion(tag, active)
-            ? $"is a lower version than the last active tag {active.Tag}"
-            : $"does not have the last active commit {active.Sha} in its fetched history";
+            ? $"is a lower version than the last active tag {active.Tag}: push a higher version in the range"
+            : $"does not have the last active commit {active.Sha} in its fetched history: tag a commit that has it";
         return GitRule.At(
             ".",
             GitRule.MovedBack,
-            $"tag {tag} {problem}: restore the tag, or push a newer one; "
-                + $"to roll back on purpose, set spec.commit or Git:Commit to {commit.Sha}"
+            $"tag {tag} {problem}; to undo a release, tag a revert, or set spec.commit or Git:Commit to {commit.Sha}"
         );
     }
 

@@ -73,6 +73,24 @@ public sealed class TagRollbackTests(GitServers servers) : IClassFixture<GitServ
         Assert.True(rollback.Commit.Sequence > active.Commit.Sequence);
     }
 
+    [SkippableTheory]
+    [InlineData("git tag -d v1.1.0")]
+    [InlineData("git tag -f v1.1.0 main~3")]
+    public async Task Withdrawn_release_is_rejected_with_the_ways_to_undo_it(string withdrawal)
+    {
+        var git = await TaggedRepository.CreateAsync(servers);
+        await git.RunAsync(Releases);
+        using var source = servers.Track(git.Remote, "git", options => options.Semver = "1.x");
+        await source.ReadAsync();
+
+        await git.RunAsync(withdrawal);
+        var error = Assert.Single((await source.ReadAsync()).Errors).ToString();
+
+        var remedy = $"tag a revert, or set spec.commit or Git:Commit to {git.Commits[0]}";
+        Assert.Contains(remedy, error, StringComparison.Ordinal);
+        Assert.DoesNotContain("restore", error, StringComparison.Ordinal);
+    }
+
     private static GitSourceStatus? StatusOf(Revision active) =>
         SourceStatus.Next(null, 1, new SourceReport { Latest = active, Active = active }, DateTimeOffset.UnixEpoch);
 }
