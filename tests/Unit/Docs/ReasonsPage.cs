@@ -428,7 +428,7 @@ internal static class ReasonsPage
         [
             "RevisionRejected",
             "The newest commit of the source has errors, so nothing is deleted, and no irreversible update is retried.",
-            "Run `gitopskafka validate`, and push a fix.",
+            "Fix the error that the source reports. `gitopskafka validate` checks manifests.",
         ],
         [
             "SourceUnread",
@@ -587,7 +587,7 @@ internal static class ReasonsPage
         [
             "RevisionRejected",
             "The newest commit has errors. The last valid commit, if there is one, stays active.",
-            "Run `gitopskafka validate`, and push a fix.",
+            "Fix the error that the source reports. `gitopskafka validate` checks manifests.",
         ],
         [
             "SecretUnusable",
