@@ -40,6 +40,7 @@ public sealed class InitCommandTests : IDisposable
         Assert.Contains("gitopskafka validate .", pipeline, StringComparison.Ordinal);
         Assert.Contains("gitopskafka plan . --source payments/team", pipeline, StringComparison.Ordinal);
         Assert.Contains("--base=origin/", pipeline, StringComparison.Ordinal);
+        Assert.DoesNotContain("plan . --source", _cli.Read("README.md"), StringComparison.Ordinal);
         Assert.Contains(path, _cli.Read("README.md"), StringComparison.Ordinal);
     }
 
