@@ -71,7 +71,10 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
             }
 
             var state = Assume(revision, planned, hasViolations, cancellationToken);
-            return new PlanBase($"commit {revision.Commit.ShortSha} of {request.Base}", state, _unchecked);
+            return new PlanBase($"commit {revision.Commit.ShortSha} of {request.Base}", revision, state, _unchecked)
+            {
+                Previous = FindPrevious(files, planned, cancellationToken),
+            };
         }
         catch (LibGit2SharpException failure)
         {
@@ -171,6 +174,23 @@ internal sealed class BaseReader(CliServices services, PlanRequest request)
         _unchecked.AddRange(toleratedNotices);
         files.MoveTo(tolerated.Commit.Sha);
         return (tolerated, true);
+    }
+
+    private Revision? FindPrevious(CommittedFiles files, ManifestInput planned, CancellationToken cancellationToken)
+    {
+        var hashes = HashesOf(ReadInput(files, cancellationToken));
+        if (hashes.SetEquals(HashesOf(planned)))
+            return null;
+        for (var count = 0; count < MaxCommits && files.TryMoveToParent(); count++)
+        {
+            var input = ReadInput(files, cancellationToken);
+            if (hashes.SetEquals(HashesOf(input)))
+                continue;
+            var previous = DesiredRevision.Of(input, files.Commit(request.Source));
+            return previous.IsValid ? previous : null;
+        }
+
+        return null;
     }
 
     private static string[] DescribeSkipped(string? rejection) =>

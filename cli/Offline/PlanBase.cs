@@ -6,8 +6,11 @@ namespace GitOpsKafka.Cli.Offline;
 /// <summary>The commit that <c>plan --base</c> uses in place of a cluster. Immutable.</summary>
 /// <param name="Name">The commit and the revision that the user named, for messages.</param>
 /// <param name="Unchecked">The reasons why another commit may be the one that is applied.</param>
-internal sealed record PlanBase(string Name, ObservedState State, IReadOnlyList<string> Unchecked)
+internal sealed record PlanBase(string Name, Revision Revision, ObservedState State, IReadOnlyList<string> Unchecked)
 {
+    /// <summary>The manifests before their last change; null if they are unknown, invalid or not needed.</summary>
+    public Revision? Previous { get; init; }
+
     /// <summary>Adds what the plan assumes, and what only a live plan can know.</summary>
     public PlanNotices AddTo(PlanNotices notices, Plan plan, Revision revision) =>
         notices with

@@ -67,6 +67,7 @@ internal sealed class PlanPreviewer(CliServices services)
             if (revision.IsValid)
             {
                 var policy = InputCoverage.CreatePolicy(services, request, systemResources: null);
+                applied = new WithheldChanges(policy, services.Time, cancellationToken).Correct(applied, revision);
                 var plan = Planner.Preview(revision, applied.State, policy);
                 plan = ExternalPreview.Refine(plan, revision, applied.State);
                 var previews = new Dictionary<ResourceKey, ChangePreview>();

@@ -144,6 +144,45 @@ public sealed class PlanBaseTests : IDisposable
         Assert.Contains("the last valid commit", TextOf(plan, "unchecked"), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(TopicFile, "streaming}", "streaming, annotations: {gitopskafka.io/acknowledge-data-loss: shorter}}")]
+    [InlineData(ClusterFile, "policies: [{name: guard, acknowledgeDataLoss: true}]", "")]
+    public async Task Only_the_release_of_a_blocked_change_has_its_risk(string file, string from, string to)
+    {
+        Edit(TopicFile, "2592000000", "3600000");
+        _harness.Commit("Lower the retention");
+        _harness.Write("README.md", "Kafka").Commit("Add a README");
+        _harness.Write("kafka/refunds.yaml", Topic.Replace("orders", "refunds", StringComparison.Ordinal));
+        await PlanAsync(1, "kafka --base HEAD --fail-on blocked,data-loss");
+        Edit(file, from, to);
+
+        var plan = await PlanAsync(3, "kafka --base HEAD --fail-on data-loss");
+
+        Assert.Contains("of an older commit", TextOf(plan, "unchecked"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Revert_of_a_denied_change_changes_nothing()
+    {
+        Edit(TopicFile, "partitions: 6", "partitions: 2");
+        _harness.Commit("Remove partitions");
+        _harness.Write(TopicFile, Topic);
+
+        Assert.Contains("denied by KT-08", TextOf(await PlanAsync(0), "unchecked"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Revert_of_a_delayed_deletion_creates_nothing()
+    {
+        Edit(ClusterFile, "policies: [{name: guard, acknowledgeDataLoss: true}]", "deletionDelay: 24h");
+        _harness.Commit("Delay deletions");
+        File.Delete(Path.Join(_harness.Folder, TopicFile));
+        _harness.Commit("Delete the topic");
+        _harness.Write(TopicFile, Topic);
+
+        Assert.Contains("whose delay", TextOf(await PlanAsync(0), "unchecked"), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Violation_is_an_error_unless_the_base_has_inherited_it()
     {
