@@ -270,8 +270,9 @@ internal sealed class CredentialReconciler(
         var version = existing?.ResourceVersion ?? Preconditions.CreateOnlyVersion;
         var otherOwners = UserSecrets.OwnersOf(existing).Where(owner => owner.Name != user.Metadata.Name).ToList();
         var secret = UserSecrets.Render(user, live.Uid, credential, access, rotation, version, otherOwners);
+        secret = ListenerRevisions.AddTo(secret, existing, access);
         if (!ObjectDiff.Between(secret, existing, MetadataKeys.FieldManager).IsEmpty)
             await kubernetes.ApplyAsync(secret, ObjectWriter.Options, cancellationToken);
-        return CredentialInfo.Of(user, credential, rotation);
+        return CredentialInfo.Of(user, credential, rotation) with { ListenerRevisions = ListenerRevisions.Of(secret) };
     }
 }

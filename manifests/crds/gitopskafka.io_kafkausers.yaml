@@ -405,6 +405,9 @@ spec:
                     items:
                       type: string
                     x-kubernetes-list-type: atomic
+              listenerRevisions:
+                description: Counts the changes of the address or protocol of each listener in the Secret, such as scram=1.
+                type: string
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer

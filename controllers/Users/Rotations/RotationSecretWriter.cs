@@ -27,6 +27,7 @@ internal sealed class RotationSecretWriter(
     {
         var version = _live?.ResourceVersion ?? Preconditions.CreateOnlyVersion;
         var secret = RotationSecrets.Render(user, uid, state, access, version);
+        secret = ListenerRevisions.AddTo(secret, _live, access);
         if (!ObjectDiff.Between(secret, _live, MetadataKeys.FieldManager).IsEmpty)
             _live = await kubernetes.ApplyAsync(secret, ObjectWriter.Options, cancellationToken);
     }
@@ -36,5 +37,6 @@ internal sealed class RotationSecretWriter(
         CredentialInfo.Of(user, state.Credential, state.Request) with
         {
             Names = state.ToStatus(user, now),
+            ListenerRevisions = ListenerRevisions.Of(_live),
         };
 }

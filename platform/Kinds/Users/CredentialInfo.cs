@@ -18,6 +18,9 @@ public sealed record CredentialInfo(string Secret, DateTimeOffset? Expiry, DateT
     /// <summary>The number from <see cref="PasswordRevisions"/>; null for a certificate.</summary>
     public int? PasswordRevision { get; init; }
 
+    /// <summary>How often each listener in the Secret has changed; null if none has.</summary>
+    public string? ListenerRevisions { get; init; }
+
     public static CredentialInfo Of(KafkaUser user, UserCredential credential, string? rotation)
     {
         var issued = (credential as UserCredential.WithCertificate)?.Issued;

@@ -39,6 +39,7 @@ public static class UserStatus
             Secret = credential?.Secret,
             CertificateExpiry = credential?.Expiry,
             Rotation = credential?.Rotation,
+            ListenerRevisions = credential?.ListenerRevisions,
             // The names of a deleted Secret still have access in Kafka.
             Credentials =
                 credential is null && live.At("spec", "authentication") is not null

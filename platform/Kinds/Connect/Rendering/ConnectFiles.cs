@@ -1,5 +1,7 @@
+using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Rules;
@@ -64,6 +66,11 @@ internal static class ConnectFiles
             && active != status.UserName
         )
             files["userName"] = active;
+        // The port in the cluster's spec would restart the workers before their Secret has it.
+        var listener = ConnectClientConfig.FindListener(identity.Dependencies)?.Spec.Name;
+        var changes = ListenerRevisions.CountOf(identity.Dependencies.User?.Status?.ListenerRevisions, listener);
+        if (changes > 0)
+            files["listener"] = changes.ToString(CultureInfo.InvariantCulture);
         return CanonicalJson.Hash(JsonSerializer.SerializeToElement(files))[..16];
     }
 

@@ -1,6 +1,9 @@
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
@@ -33,6 +36,31 @@ public sealed class RotatingUserTests
         Assert.Equal(pods, KarapacePodsOf(Rotating("connect_alt")));
         Assert.Equal(pods, KarapacePodsOf(Rotating("connect_alt") with { Spec = Plain.Spec }));
         Assert.DoesNotContain("\"key\":\"username\"", KarapacePodsOf(Plain));
+    }
+
+    [Fact]
+    public void Connect_restarts_only_when_the_Secret_gets_a_new_address_for_its_listener()
+    {
+        var name = ConnectClientConfig.FindListener(Connects.WithUser)!.Spec.Name;
+        KubeObject? secret = null;
+
+        Assert.Equal(ConnectHash(Plain), HashAfterWrite("kafka:9094", "kafka:9100"));
+        Assert.Equal(ConnectHash(Plain), HashAfterWrite("kafka:9094", "kafka:9101"));
+        var moved = HashAfterWrite("kafka:9095", "kafka:9101");
+        Assert.NotEqual(ConnectHash(Plain), moved);
+        Assert.Equal(moved, HashAfterWrite("kafka:9095", "kafka:9101"));
+        Assert.NotEqual(moved, HashAfterWrite("kafka:9094", "kafka:9101"));
+
+        string HashAfterWrite(string own, string other)
+        {
+            var listener = new ClientListener(name, Plain.Spec.Authentication!.Type, "SASL_PLAINTEXT", own);
+            var access = new ClientAccess([listener, listener with { Name = "other", Bootstrap = other }], "", null);
+            var password = new UserCredential.WithPassword(Password.Create());
+            var rendered = UserSecrets.Render(Plain, "uid", password, access, null, null);
+            secret = ListenerRevisions.AddTo(rendered, secret, access);
+            var status = Plain.Status! with { ListenerRevisions = ListenerRevisions.Of(secret) };
+            return ConnectHash(Plain with { Status = status });
+        }
     }
 
     private static KafkaUser Rotating(string activeName) =>

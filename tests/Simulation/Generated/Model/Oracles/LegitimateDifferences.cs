@@ -27,6 +27,11 @@ internal static partial class LegitimateDifferences
             @"status\.passwordRevision|metadata\.annotations\.gitopskafka\.io/password-revision",
             "It counts the passwords that the user has had."
         ),
+        new(
+            "KafkaUser|Secret",
+            @"status\.listenerRevisions|metadata\.annotations\.gitopskafka\.io/listener-revisions",
+            "It counts the addresses that each listener has had."
+        ),
         new("KafkaConnector", @"status\.offsetRequests.*", "It lists the requests that the resource has seen."),
         new("KafkaMirror", @"status\.connection\.copiesTopicDefaults", MirrorKeepsDefaults) { When = HadOtherDefaults },
         new("connector", @"config\.(use\.defaults\.from|config\.properties\.exclude)", MirrorKeepsDefaults)
