@@ -39,7 +39,8 @@ internal sealed class WithheldChanges(PlanPolicy policy, TimeProvider time, Canc
         var withheld = Find(previous, applied.Revision);
         if (withheld.Count == 0)
             return applied.State;
-        var remaining = Find(WithPrevious(withheld.Keys), planned);
+        // A removed policy still blocks until its removal is applied, so the other planned changes count as live here.
+        var remaining = Find(WithPrevious(planned, withheld.Keys), planned);
         foreach (var (key, reason) in withheld)
         {
             var fact = $"{key}: its change after commit {previous.Commit.ShortSha} appears to be {reason}";
@@ -49,12 +50,12 @@ internal sealed class WithheldChanges(PlanPolicy policy, TimeProvider time, Canc
                 notices.Add($"{fact}, but the plan assumes that it is applied; check it with a live plan");
         }
 
-        return Assume(WithPrevious(withheld.Keys.Except(remaining.Keys)), planned);
+        return Assume(WithPrevious(applied.Revision, withheld.Keys.Except(remaining.Keys)), planned);
 
-        Revision WithPrevious(IEnumerable<ResourceKey> keys)
+        Revision WithPrevious(Revision revision, IEnumerable<ResourceKey> keys)
         {
             var versions = keys.Select(kept => KeyValuePair.Create(kept, previous.Resources[kept]));
-            return applied.Revision with { Resources = applied.Revision.Resources.SetItems(versions) };
+            return revision with { Resources = revision.Resources.SetItems(versions) };
         }
     }
 
