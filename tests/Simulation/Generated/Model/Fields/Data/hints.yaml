@@ -402,5 +402,7 @@
 # GitSource
 - fields: GitSource.url
   values: [https://git.test/moved.git]
+- fields: GitSource.commit
+  values: [a1b2c3d4e5f60718293a4b5c6d7e8f9012345678, b2c3d4e5f60718293a4b5c6d7e8f90123456789a]
 - fields: GitSource.helm.valuesFiles
   values: [[values/production.yaml], [values/production.yaml, values/eu.yaml]]
