@@ -31,7 +31,10 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
         ("the replicas fit", ["[KC-009]", "blocked by VolumesTooSmall"]),
         ("an external address changes", Restarts),
         ("restarts the brokers", Restarts),
-        ("the current number of partitions", ["[KT-08]", "blocked by PartitionsCannotDecrease"]),
+        (
+            "the current number of partitions",
+            ["[KT-08]", "blocked by PartitionsCannotDecrease", "risk of skipped records from partitions"]
+        ),
         ("the current replication factor", ["[KT-12]", "risk of reduced availability"]),
         ("the earlier offset requests", ["[CT-16]", "risk of skipped records"]),
         ("an earlier reset had the same ID", ["risk of skipped records", "risk of reduced availability"]),
