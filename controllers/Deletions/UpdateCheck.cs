@@ -11,7 +11,7 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// </summary>
 internal sealed class UpdateCheck(WatchCaches caches, WorkTracker workTracker, TimeProvider time)
 {
-    /// <summary>A write this soon after its request or confirmation has not waited for anything.</summary>
+    /// <summary>A write this soon after its confirmation has not waited for anything.</summary>
     private static readonly TimeSpan MaxLatency = TimeSpan.FromSeconds(1);
 
     /// <summary>Replaces <see cref="MaxLatency"/> if only a new request can confirm the update.</summary>
@@ -55,7 +55,7 @@ internal sealed class UpdateCheck(WatchCaches caches, WorkTracker workTracker, T
     }
 
     /// <summary>
-    /// Obtains an <see cref="UpdateConfirmation"/> unless the write directly follows its request. The run keeps its
+    /// Obtains an <see cref="UpdateConfirmation"/> unless the write directly follows another one. The run keeps its
     /// place in the worker meanwhile, because a new request could wait in the queue again.
     /// </summary>
     /// <returns>Null if the update may be sent now; otherwise the reason.</returns>

@@ -37,14 +37,10 @@ internal abstract class Run(RunContext context)
     public bool WasDelayed { get; set; }
 
     /// <summary>
-    /// When Git was last known to have the change; null after a wait. A repeated request does not count, because the
-    /// reconciler sends it without fetching the branch. Neither does a request from a commit that may not be the head.
+    /// When a fetch last confirmed the change; null after a wait for a dependency. The request itself does not count,
+    /// because the fetch that caused it can be much older.
     /// </summary>
-    public DateTimeOffset? ConfirmedAt { get; set; } =
-        context.Request is { EarlierRequests: > 0 } or { IsHeadUnknown: true }
-        || (context.Resource.Live is { } live && ReportedBlock.Of(live) is not null)
-            ? null
-            : context.Request.PublishedAt;
+    public DateTimeOffset? ConfirmedAt { get; set; }
 
     /// <summary>The controller that takes the steps of an update; null for a deletion.</summary>
     public IKindController? Controller { get; set; }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -156,6 +157,27 @@ public sealed class WithdrawnWorkTests
         });
 
     [Fact]
+    public void Revert_at_the_start_of_a_change_is_fetched() =>
+        Run(async group =>
+        {
+            Action? onStart = null;
+            group.Platform.DecoratePorts = (_, _, ports) =>
+                ports with
+                {
+                    Events = new StartObserver(ports.Events, () => Interlocked.Exchange(ref onStart, null)?.Invoke()),
+                };
+            await group.CommitAsync(null, Dependent(Orders, "partitions: 3"));
+            var original = group.Platform.Environment.Repository.Files;
+            onStart = () => group.Platform.RestoreCommits([original]);
+
+            await group.PushAsync(null, Dependent(Orders, "partitions: 6"));
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(90));
+
+            Assert.Null(onStart);
+            Assert.Equal(3, group.Kafka.Topics.View([Topic])[Topic].Partitions.Length);
+        });
+
+    [Fact]
     public void Repeated_reset_follows_a_fetch_without_the_status_of_the_source() =>
         Run(async group =>
         {
@@ -194,5 +216,15 @@ public sealed class WithdrawnWorkTests
         var options = new ApplyOptions(MetadataKeys.SuspendManager);
         await group.Platform.Environment.Kubernetes.ApplyAsync(KubeObject.Of(key.Type, json), options, default);
         await group.Platform.WaitAsync(TimeSpan.FromSeconds(2));
+    }
+
+    private sealed class StartObserver(IEventPublisher inner, Action onStart) : IEventPublisher
+    {
+        public Task PublishAsync(IReadOnlyList<PlatformEvent> events, CancellationToken cancellationToken)
+        {
+            if (events.OfType<PlatformEvent.ChangeStarted>().Any())
+                onStart();
+            return inner.PublishAsync(events, cancellationToken);
+        }
     }
 }
