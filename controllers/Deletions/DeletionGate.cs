@@ -88,13 +88,20 @@ internal sealed class DeletionGate(
     /// Returns if an upgrade or a migration may be finalized. Its request may be old, because it waits for a soak time.
     /// </summary>
     /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>
-    public void RequireForFinalization() =>
+    public async Task RequireForFinalizationAsync(CancellationToken cancellationToken)
+    {
         RequireNoDoubt(run =>
         {
             if (updates.AwaitSource(run, "the finalization") is { } wait)
                 throw new DeletionDeniedException("the previous metadata", "the newest commit is unknown", wait);
             return run.HasAwaitedSource ? "the source may have a new commit" : updates.DescribeIfSuspended(run);
         });
+        if (
+            WriteScope.Current?.Run is ChangeRun { Desired.IsUnmanaged: false } current
+            && await updates.ConfirmFinalizationAsync(current, cancellationToken) is { } doubt
+        )
+            throw new UnconfirmedUpdateException(doubt);
+    }
 
     /// <summary>Returns if the current change may send an update that no revert can undo.</summary>
     /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>

@@ -62,7 +62,7 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
         )
         {
             if (!validateOnly)
-                gate.RequireForFinalization();
+                await gate.RequireForFinalizationAsync(cancellationToken);
             await inner.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken);
         }
 

@@ -82,6 +82,26 @@ internal sealed class UpdateCheck(WatchCaches caches, WorkTracker workTracker, T
             : null;
     }
 
+    /// <summary>Obtains a new <see cref="UpdateConfirmation"/> for each attempt of a finalization.</summary>
+    /// <inheritdoc cref="ConfirmAsync" path="/returns"/>
+    public async Task<string?> ConfirmFinalizationAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        if (run.Request.PublishedAt is not { } requestedAt)
+            return null;
+
+        // A confirmation changes the status, which ends the next wait, so a failing write would fetch without a pause.
+        if (time.GetUtcNow() - run.ConfirmedAt < MaxRequestLatency)
+            await Task.Delay(MaxRequestLatency, time, cancellationToken);
+        await caches.WaitForSyncAsync(cancellationToken);
+        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
+            return await RequestConfirmationAsync(run, cancellationToken);
+
+        // This limit must not grow with each request, because the reconciler repeats the request during a soak time.
+        return time.GetUtcNow() - requestedAt > SourceTimeout
+            ? "Git may have changed while the finalization was waiting"
+            : null;
+    }
+
     private async Task<string?> RequestConfirmationAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var step = UpdateConfirmation.StepAt(time.GetUtcNow());

@@ -124,11 +124,12 @@ internal sealed class Reconciler(
         return plan;
     }
 
-    /// <summary>A source without a status confirms an update by repeating its request.</summary>
+    /// <summary>A source without a status confirms an update or a finalization with a new request.</summary>
     private static bool NeedsPoll(Change change, Revision revision, ObservedState observed) =>
         change is { Operation: ChangeOperation.Delete, Blocked: null }
         || (
-            change is { Failure.Reason: FailedAttempt.UpdateUnconfirmed, Blocked: null }
+            change is { Blocked: null, IsUnmanaged: false }
+            && (change.IsFinalization || change.Failure?.Reason == FailedAttempt.UpdateUnconfirmed)
             && !UpdateConfirmation.IsSupportedBy(revision.Commit.Source, observed)
         );
 

@@ -93,7 +93,7 @@ internal sealed class MigrationStep(
         // Git may have reverted the migration since this change was requested.
         if (record.Phase == DualWrite)
         {
-            gate.RequireForFinalization();
+            await gate.RequireForFinalizationAsync(cancellationToken);
             gate.RequireRecentRequest();
         }
         return await writer.EnterAsync(run, snapshot, record, NextOf(record.Phase), cancellationToken);

@@ -40,7 +40,7 @@ internal sealed class FinalizeProtocolStep(
             if (await FindWaitReasonAsync(run, snapshot, cancellationToken) is { } reason)
                 return new ClusterStepResult.Wait(reason) { Progress = reason };
             // No client sends this write, so none calls the gate.
-            gate.RequireForFinalization();
+            await gate.RequireForFinalizationAsync(cancellationToken);
             metadataCache.Set(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, effect.To);
             run.IsFinalizing = true;
             run.CompletedSteps.Add(effect.Describe());

@@ -108,6 +108,24 @@ public sealed class MigrationTests
         });
 
     [Fact]
+    public void Revert_that_no_webhook_announces_is_fetched_before_the_point_of_no_return() =>
+        Run(async cluster =>
+        {
+            var environment = cluster.Platform.Environment;
+            var original = environment.Repository.Files;
+            await cluster.PushAsync(OnKRaft);
+            await cluster.WaitUntilAsync(() => Blocks(cluster).Any());
+            environment.LateKind = "KafkaCluster";
+            await cluster.AnnotateAsync(MetadataKeys.Finalize, "kraft");
+            await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(5));
+
+            cluster.Platform.RestoreCommits([original]);
+            environment.LateKind = null;
+
+            await WaitForAsync(cluster, MigrationPhase.RevertingBrokers);
+        });
+
+    [Fact]
     public void Revert_after_the_point_of_no_return_changes_nothing() =>
         Run(async cluster =>
         {

@@ -47,6 +47,33 @@ public sealed class SuspendedUpgradeTests
             bool IsFinalized() => cluster.Platform.Writes.Any(write => write.Detail == "raise-features");
         });
 
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(false, false)]
+    public void Queued_finalization_follows_a_fetch(bool isReverted, bool hasStatus) =>
+        OperatedCluster.Run(SpecOf("4.2.1"), async cluster =>
+        {
+            var environment = cluster.Platform.Environment;
+            var original = environment.Repository.Files;
+            if (!hasStatus)
+                await cluster.Kubernetes.DeleteAsync(RepositoryConfigMap.KeyIn("gitopskafka"), null, default);
+            await cluster.PushAsync(SpecOf("4.3.1").Replace("soak: 15m", "finalize: Manual", StringComparison.Ordinal));
+            await cluster.WaitAsync(minutes: 5);
+            environment.LateKind = "KafkaCluster";
+            await cluster.AnnotateAsync(MetadataKeys.Finalize, "4.3.1");
+            await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(80));
+
+            // No Git webhook announces this commit.
+            if (isReverted)
+                cluster.Platform.RestoreCommits([original]);
+            environment.LateKind = null;
+            await cluster.WaitAsync(minutes: hasStatus ? 1 : 6);
+
+            Assert.Equal(isReverted ? 0 : 1, cluster.Platform.Writes.Count(write => write.Detail == "raise-features"));
+        });
+
     /// <summary>Only one release has ZooKeeper, so an edited status stands in for the upgrade.</summary>
     [Theory]
     [InlineData("true", "3.9.2")]
