@@ -48,14 +48,14 @@ internal sealed record BudgetLock(Resource Cluster, KubeObject? Live)
         && DateTimeOffset.TryParse(Data.GetValueOrDefault(ExpiryKey), CultureInfo.InvariantCulture, out var expiry)
         && now < expiry;
 
-    /// <summary>Returns the reservations that still count, oldest first.</summary>
+    /// <summary>Returns the reservations that may still count, oldest first.</summary>
     public List<RecentReservation> ReservationsAt(DateTimeOffset now) =>
         [
             .. Data.GetValueOrDefault(ReservedKey, "")
                 .Split('\n')
                 .Select(RecentReservation.TryParse)
                 .OfType<RecentReservation>()
-                .Where(reservation => reservation.CountsAt(now)),
+                .Where(reservation => reservation.IsRetainedAt(now)),
         ];
 
     /// <summary>Returns the write that takes the lock. It conflicts if the ConfigMap has changed.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Topics;
@@ -123,8 +124,8 @@ internal sealed class StorageBudgetGuard(
         run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
         var recent = held.ReservationsAt(time.GetUtcNow());
         // A reservation may never become a topic, so it only causes another attempt with a new listing.
-        var wait = stored?.FitsWith(recent, ObserveLive(), time.GetUtcNow()) is false ? Busy : null;
-        if ((FindDenial(run, budgets) ?? wait) is { } exceeded)
+        var fits = stored is null || await FitsAsync(stored, budgets, recent, cancellationToken);
+        if ((FindDenial(run, budgets) ?? (fits ? null : Busy)) is { } exceeded)
         {
             await TryWriteAsync(held.Release(written: null), cancellationToken);
             return exceeded;
@@ -143,6 +144,54 @@ internal sealed class StorageBudgetGuard(
         {
             await TryWriteAsync(held.Release(written: null), cancellationToken);
             throw;
+        }
+    }
+
+    /// <summary>
+    /// Checks the topic against the reservations, and removes the obsolete ones from the list. It queries Kafka only if
+    /// the overdue ones decide the result, because it runs under the lock.
+    /// </summary>
+    private async Task<bool> FitsAsync(
+        StoredTopics stored,
+        StorageBudgets budgets,
+        List<RecentReservation> recent,
+        CancellationToken cancellationToken
+    )
+    {
+        var related = ObserveLive();
+        var now = time.GetUtcNow();
+        if (stored.FitsWith(recent, related, now))
+            return true;
+        var overdue = recent.FindAll(reservation => stored.IsOverdue(reservation, now));
+        if (!stored.FitsWith(recent.Except(overdue), related, now))
+            return false;
+
+        var admin = kafka.For(budgets.Cluster.Key);
+        var byTopic = overdue.GroupBy(reservation => reservation.TopicName, StringComparer.Ordinal).ToList();
+        var mayExist = await Task.WhenAll(byTopic.Select(group => MayExistAsync(admin, group.Key, cancellationToken)));
+        var unused = byTopic.Where((_, index) => !mayExist[index]).SelectMany(group => group).ToHashSet();
+
+        // A resource can still become a topic.
+        var declared = budgets.TopicsIn(related).Select(topic => topic.TopicName).ToHashSet(StringComparer.Ordinal);
+        recent.RemoveAll(reservation => unused.Contains(reservation) && !declared.Contains(reservation.TopicName));
+        return stored.FitsWith(recent.Except(unused), related, now);
+    }
+
+    /// <summary>
+    /// Validates a creation, because the controller responds to that request, whereas a listing comes from a broker.
+    /// Kafka's <c>ReplicationControlManager</c> reports an existing topic before it checks settings or policies.
+    /// </summary>
+    private static async Task<bool> MayExistAsync(IKafkaAdmin admin, string topic, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var config = ImmutableDictionary<string, string>.Empty;
+            await admin.ValidateTopicCreationAsync(topic, 1, 1, config, cancellationToken);
+            return false;
+        }
+        catch (ServerApiException failure)
+        {
+            return failure.Code == TopicRequests.AlreadyExistsError || !failure.IsRejection;
         }
     }
 

@@ -12,6 +12,9 @@ public static class TopicRequests
     /// </summary>
     public const int MaxMetadataRecords = 10_000;
 
+    /// <summary>Kafka's error code TOPIC_ALREADY_EXISTS.</summary>
+    public const int AlreadyExistsError = 36;
+
     /// <summary>Kafka's error code INVALID_PARTITIONS.</summary>
     public const int InvalidPartitionsError = 37;
 

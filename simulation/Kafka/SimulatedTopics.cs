@@ -48,7 +48,7 @@ internal sealed class SimulatedTopics(BrokerSet brokers)
     {
         TopicRules.CheckName(name);
         if (_topics.ContainsKey(name))
-            throw TopicRules.Rejection($"Topic '{name}' already exists.");
+            throw TopicRules.AlreadyExists(name);
         if (_topics.Keys.FirstOrDefault(other => other.Replace('.', '_') == name.Replace('.', '_')) is { } colliding)
             throw TopicRules.Rejection($"Topic '{name}' collides with existing topic: {colliding}");
         if (partitions == TopicRequests.ClusterDefault)

@@ -56,6 +56,9 @@ internal static partial class TopicRules
 
     public static ServerApiException Rejection(string message) => new(isRejection: true, message);
 
+    public static ServerApiException AlreadyExists(string name) =>
+        new(isRejection: true, $"Topic '{name}' already exists.") { Code = TopicRequests.AlreadyExistsError };
+
     public static ServerApiException InvalidPartitions(string message) =>
         new(isRejection: true, message) { Code = TopicRequests.InvalidPartitionsError };
 

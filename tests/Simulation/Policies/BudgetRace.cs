@@ -61,6 +61,9 @@ internal sealed class BudgetRace
     /// <summary>Replaces the race: a topic is requested right after the resource of another one is deleted.</summary>
     public bool DeletesFirstRacer { get; init; }
 
+    /// <summary>The time between that deletion and the next request.</summary>
+    public int PauseSeconds { get; init; } = 1;
+
     public bool HasCrashed { get; private set; }
 
     /// <param name="crashPoint">The kind of the object after whose write a holder crashes; null for no crash.</param>
@@ -107,7 +110,7 @@ internal sealed class BudgetRace
         var topics = _environment.Kubernetes.Store.List(ResourceKinds.Topics, null).Items;
         var carts = topics.Single(live => live.Key.Name == "shop.carts");
         await _environment.Kubernetes.DeleteAsync(carts.Key, carts.Uid, default);
-        await WaitAsync(1);
+        await WaitAsync(PauseSeconds);
         Request(worker: 1, Topic("shop.orders"));
         await WaitAsync(20);
     }

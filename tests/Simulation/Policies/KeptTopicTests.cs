@@ -102,10 +102,12 @@ public sealed class KeptTopicTests
             Assert.DoesNotContain(Carts, status, StringComparison.Ordinal);
         });
 
-    [Fact]
-    public void Topic_counts_if_its_resource_is_deleted_before_Kafka_lists_it()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(120)]
+    public void Topic_counts_if_its_resource_is_deleted_before_Kafka_lists_it(int seconds)
     {
-        var race = new BudgetRace(seed: 1) { DeletesFirstRacer = true }.Run(crashPoint: null);
+        var race = new BudgetRace(seed: 1) { DeletesFirstRacer = true, PauseSeconds = seconds }.Run(crashPoint: null);
 
         Assert.Empty(race.Applied);
         Assert.Equal(Carts, Assert.Single(race.Created));

@@ -44,7 +44,7 @@ internal static class TeamReasonRows
         ],
         [
             "StorageBudgetBusy",
-            "Another worker is checking a topic against the cluster's storage budgets.",
+            "Another worker is checking a topic against the storage budgets, or Kafka does not list a new topic yet.",
             "Wait. If that worker has stopped, its lock expires after a minute.",
         ],
     ];

@@ -8,6 +8,9 @@ public sealed record RecentReservation(string TopicName, long Bytes, long UnixSe
     /// <summary>How long a reservation counts without a resource and without a topic.</summary>
     public static TimeSpan Lifetime { get; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>How long a reservation is recorded, so that a topic counts although a broker omits it.</summary>
+    private static readonly TimeSpan Retention = TimeSpan.FromDays(1);
+
     /// <returns>Null if the text is not a result of <see cref="ToString"/>.</returns>
     public static RecentReservation? TryParse(string text) =>
         text.Split(' ') is [var name, var size, var time]
@@ -17,6 +20,8 @@ public sealed record RecentReservation(string TopicName, long Bytes, long UnixSe
             : null;
 
     public bool CountsAt(DateTimeOffset now) => UnixSeconds > (now - Lifetime).ToUnixTimeSeconds();
+
+    public bool IsRetainedAt(DateTimeOffset now) => UnixSeconds > (now - Retention).ToUnixTimeSeconds();
 
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{TopicName} {Bytes} {UnixSeconds}");

@@ -27,6 +27,7 @@ public sealed class StoredTopics
     private readonly KafkaTopic _topic;
     private readonly StorageBudgets _budgets;
     private readonly List<StorageClaim> _claims;
+    private readonly HashSet<string> _listed;
     private readonly DateTimeOffset _listedAt;
 
     /// <param name="topic">The topic to check.</param>
@@ -43,7 +44,9 @@ public sealed class StoredTopics
         _topic = topic;
         _budgets = budgets;
         var server = ServerPolicy.Of(budgets.Cluster);
-        _claims = [.. inKafka.Select(view => ClaimOf(view, server)).OfType<StorageClaim>()];
+        var views = inKafka.ToList();
+        _listed = [.. views.Where(view => !view.Partitions.IsEmpty).Select(view => view.Name)];
+        _claims = [.. views.Select(view => ClaimOf(view, server)).OfType<StorageClaim>()];
     }
 
     /// <summary>Returns whether a topic grows in a cluster that has tenants, so that Kafka must be queried.</summary>
@@ -73,9 +76,16 @@ public sealed class StoredTopics
     public bool FitsWith(IEnumerable<RecentReservation> recent, IRelatedResources related, DateTimeOffset time)
     {
         var server = ServerPolicy.Of(_budgets.Cluster);
-        var reserved = recent.Select(reservation => ClaimOf(reservation, server)).OfType<StorageClaim>();
+        var reserved = recent
+            .Where(reservation => reservation.CountsAt(time) || IsOverdue(reservation, time))
+            .Select(reservation => ClaimOf(reservation, server))
+            .OfType<StorageClaim>();
         return time - _listedAt < RecentReservation.Lifetime / 2 && Check(related, reserved, time) is null;
     }
+
+    /// <summary>Returns whether the listing lacks the topic of an old reservation, which may be deleted.</summary>
+    public bool IsOverdue(RecentReservation reservation, DateTimeOffset time) =>
+        !reservation.CountsAt(time) && !_listed.Contains(reservation.TopicName);
 
     public RecentReservation Reserve(DateTimeOffset time)
     {
