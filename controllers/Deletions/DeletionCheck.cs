@@ -64,7 +64,7 @@ internal sealed class DeletionCheck(
         // A new leader does not know this request, so it would not withdraw it.
         if (await fence.HasTermEndedAsync(run.Request, cancellationToken))
             return Superseded;
-        if (FindDoubt(run) is { } doubt)
+        if ((FindDoubt(run) ?? run.Doubt) is { } doubt)
             return new StepResult.Failed(
                 Unconfirmed,
                 $"{doubt}, so the reconciler must confirm the deletion",

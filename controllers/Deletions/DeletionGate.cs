@@ -190,6 +190,8 @@ internal sealed class DeletionGate(
     {
         if (KeptObjects.IsKept(run.Change))
             throw new DeletionDeniedException(target, "the deletion of its resource must keep it");
+        if (updates.NeedsConfirmation(run))
+            run.Doubt ??= await updates.ConfirmDeletionAsync(run, cancellationToken);
         if (await deletions.CheckAsync(run, cancellationToken) is not null || KeptObjects.IsKept(run.Change))
             throw new DeletionDeniedException(target, "the request is no longer valid", new StepResult.Replan());
         return run.Live;

@@ -18,6 +18,13 @@ internal sealed class DeletionSteps(DeletionCheck check, DependentRemovals depen
         var result = await check.CheckAsync(run, cancellationToken);
         if (result is StepResult.Failed { Reason: DeletionCheck.Unconfirmed } failed)
         {
+            // The reconciler recognizes another failure with the same reason only by a new transition time.
+            if (FailedAttempt.Of(run.Live) is { IsRetryPending: true, Reason: DeletionCheck.Unconfirmed })
+            {
+                var attempt = new Health.Retrying(failed.Reason, failed.Message);
+                await controller.ReportAsync(run, attempt, cancellationToken);
+            }
+
             // The reconciler learns from the status that it must request the deletion again.
             var health = new Health.Retrying(failed.Reason, failed.Message) { IsRetryPending = true };
             await controller.ReportAsync(run, health, cancellationToken);

@@ -102,10 +102,38 @@ internal sealed class UpdateCheck(WatchCaches caches, WorkTracker workTracker, T
             : null;
     }
 
-    private async Task<string?> RequestConfirmationAsync(ChangeRun run, CancellationToken cancellationToken)
+    /// <summary>Returns whether a deletion from Git has waited since the last fetch that confirmed it.</summary>
+    public bool NeedsConfirmation(DeleteRun run) =>
+        run.Request.PublishedAt is { } requestedAt
+        && !run.IsObjectDeleted
+        && !run.Live.IsTerminating
+        && !UnmanagedResources.IsUnmanaged(run.Live)
+        && (Dependencies.IsAppliedInParent(run.Request.Resource.Kind) || run.Change.Risk >= RiskClass.DataLoss)
+        && (time.GetUtcNow() - (run.FetchedAt ?? requestedAt)).Duration() > MaxRequestLatency;
+
+    /// <summary>Obtains an <see cref="UpdateConfirmation"/> that the newest commit still lacks the resource.</summary>
+    /// <returns>Null if the deletion may be sent now; otherwise the reason.</returns>
+    public async Task<string?> ConfirmDeletionAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        await caches.WaitForSyncAsync(cancellationToken);
+        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
+        {
+            var doubt = await RequestConfirmationAsync(run, cancellationToken);
+            run.FetchedAt = run.ConfirmedAt;
+            return doubt;
+        }
+
+        // Each request follows a fetch. The limit grows, so a long queue or a checkpoint cannot starve a deletion.
+        var age = time.GetUtcNow() - run.Request.PublishedAt.GetValueOrDefault();
+        return run.HasAwaitedServer || age / MaxRequestLatency > Math.Pow(2, run.Request.EarlierRequests)
+            ? "Git may have changed while the deletion was waiting"
+            : null;
+    }
+
+    private async Task<string?> RequestConfirmationAsync(Run run, CancellationToken cancellationToken)
     {
         var step = UpdateConfirmation.StepAt(time.GetUtcNow());
-        if (Dependencies.IsAppliedInParent(run.Desired.Key.Kind))
+        if (Dependencies.IsAppliedInParent(run.Request.Resource.Kind))
         {
             await run.Controller!.ReportAsync(run, new Health.Progressing("Progressing", step), cancellationToken);
             return await AwaitConfirmationAsync(run, step, cancellationToken);
@@ -124,7 +152,7 @@ internal sealed class UpdateCheck(WatchCaches caches, WorkTracker workTracker, T
         }
     }
 
-    private async Task<string?> AwaitConfirmationAsync(ChangeRun run, string step, CancellationToken cancellationToken)
+    private async Task<string?> AwaitConfirmationAsync(Run run, string step, CancellationToken cancellationToken)
     {
         var source = run.Request.Cause.ActiveCommit.Source;
         var start = time.GetTimestamp();
@@ -133,13 +161,16 @@ internal sealed class UpdateCheck(WatchCaches caches, WorkTracker workTracker, T
             await Task.Delay(CheckInterval, time, cancellationToken);
             if (run.IsSuperseded)
                 throw new DeletionDeniedException(
-                    $"the state of {run.Desired.Key}",
+                    $"the state of {run.Request.Resource}",
                     "its resource has a newer desired state",
                     new StepResult.Done(new Outcome.Superseded(0))
                 );
-            if (DescribeIfSuspended(run) is { } suspended)
+            if (run is ChangeRun change && DescribeIfSuspended(change) is { } suspended)
                 return suspended;
-            if (UpdateConfirmation.IsReportedBy(source, run.Desired, step, Observe()))
+            var isConfirmed = run is ChangeRun update
+                ? UpdateConfirmation.IsReportedBy(source, update.Desired, step, Observe())
+                : UpdateConfirmation.IsDeletionReportedBy(source, run.Request.Resource, step, Observe());
+            if (isConfirmed)
             {
                 run.ConfirmedAt = time.GetUtcNow();
                 return null;

@@ -96,7 +96,10 @@ internal sealed class ChangeRunner(
         using var dependency = deadlines.StartDependencyWait(Dependencies.Of(manifest), key.Type, supersededToken);
         var run = new DeleteRun(
             new RunContext(request, new TrackedResource(key), dependency, time.GetUtcNow(), supersededToken)
-        );
+        )
+        {
+            Controller = controller,
+        };
         return await impact.MeasureAsync(run, Dependencies.Of(manifest), () =>
             RunAsync(
                 run,

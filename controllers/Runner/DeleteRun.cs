@@ -25,6 +25,17 @@ internal sealed class DeleteRun(RunContext context) : Run(context)
     /// <summary>Whether the API server has rejected that mark.</summary>
     public bool IsMarkRejected { get; set; }
 
+    /// <summary>
+    /// Like <see cref="Run.ConfirmedAt"/>, but it outlasts a wait, so that not every retry of a write causes a fetch.
+    /// </summary>
+    public DateTimeOffset? FetchedAt { get; set; }
+
+    /// <summary>Why a confirmation has failed, which ends the run at its next check; null if none has.</summary>
+    public string? Doubt { get; set; }
+
+    /// <summary>Whether the run has waited for an unreachable server.</summary>
+    public bool HasAwaitedServer { get; set; }
+
     /// <summary>The progress that was last reported in the audit log.</summary>
     public string LastProgress { get; set; } = "";
 

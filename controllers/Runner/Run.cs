@@ -42,7 +42,7 @@ internal abstract class Run(RunContext context)
     /// </summary>
     public DateTimeOffset? ConfirmedAt { get; set; }
 
-    /// <summary>The controller that takes the steps of an update; null for a deletion.</summary>
+    /// <summary>The controller that takes the steps.</summary>
     public IKindController? Controller { get; set; }
 
     /// <summary>Records an effect that a later step may repeat, unless it is already recorded.</summary>

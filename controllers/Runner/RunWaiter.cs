@@ -112,6 +112,14 @@ internal sealed class RunWaiter(
         CancellationToken stoppingToken
     )
     {
+        if (run is DeleteRun deletion)
+        {
+            deletion.HasAwaitedServer |= failure is ServerApiException;
+            // A confirmation has replaced the last report in the status.
+            if (run.ConfirmedAt is not null)
+                _lastReport = default;
+        }
+
         run.ConfirmedAt = null;
         run.WasDelayed |= wait.Progress.Length == 0 || wait.IsQueued;
         var liveParent = parent is null ? null : await cache.GetParentAsync(parent, stoppingToken);

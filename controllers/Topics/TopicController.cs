@@ -154,7 +154,13 @@ internal sealed class TopicController(
         await checkpoints.AwaitForTopicAsync(run, cancellationToken)
         ?? await deleter.DeleteFromParentAsync(
             run,
-            (cluster, effect) => topics.WriteAsync(cluster, effect, cancellationToken),
+            async (cluster, effect) =>
+            {
+                // The write fetches Git first, which is of no use until the outage has ended.
+                if (run.HasAwaitedServer)
+                    await kafka.For(cluster).DescribeClusterAsync(cancellationToken);
+                return await topics.WriteAsync(cluster, effect, cancellationToken);
+            },
             cancellationToken
         );
 

@@ -35,14 +35,33 @@ public static class UpdateConfirmation
             ? TokenOf(desired, step)
             : null;
 
+    /// <summary>Reads the step from the live resource of a deletion, which a plan omits too.</summary>
+    /// <inheritdoc cref="TokenOf(Change)" path="/returns"/>
+    public static string? TokenOfDeletion(Change deletion, KubeObject? live) =>
+        deletion.Blocked is null
+        && live is not null
+        && ReconcileProgress.CurrentStep(live) is { } step
+        && step.StartsWith(StepPrefix, StringComparison.Ordinal)
+        && !KeptObjects.IsKept(deletion)
+            ? TokenOf(deletion.Key, ConfirmedDeletions.Mark, step)
+            : null;
+
     /// <summary>Returns whether a source has a status. The configured repository needs its ConfigMap.</summary>
     public static bool IsSupportedBy(ResourceKey source, ObservedState observed) =>
         UnknownHeads.StatusOf(source, observed) is not null;
 
     public static bool IsReportedBy(ResourceKey source, DesiredResource desired, string step, ObservedState observed) =>
-        UnknownHeads.StatusOf(source, observed)?.Text("confirmedUpdates") is { } tokens
-        && tokens.Contains(TokenOf(desired, step), StringComparison.Ordinal);
+        HasToken(source, TokenOf(desired, step), observed);
 
-    private static string TokenOf(DesiredResource desired, string step) =>
-        Planner.Hash([$"{desired.Key}", desired.Hash, step])[..16];
+    public static bool IsDeletionReportedBy(ResourceKey source, ResourceKey key, string step, ObservedState observed) =>
+        HasToken(source, TokenOf(key, ConfirmedDeletions.Mark, step), observed);
+
+    private static bool HasToken(ResourceKey source, string token, ObservedState observed) =>
+        UnknownHeads.StatusOf(source, observed)?.Text("confirmedUpdates") is { } tokens
+        && tokens.Contains(token, StringComparison.Ordinal);
+
+    private static string TokenOf(DesiredResource desired, string step) => TokenOf(desired.Key, desired.Hash, step);
+
+    private static string TokenOf(ResourceKey key, string hash, string step) =>
+        Planner.Hash([$"{key}", hash, step])[..16];
 }

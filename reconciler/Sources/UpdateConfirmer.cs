@@ -21,9 +21,15 @@ internal sealed class UpdateConfirmer
             .All.Where(kind => !Dependencies.IsAppliedInParent(kind.Name))
             .SelectMany(kind => caches.Of(kind.Type).Snapshot.Values)
             .Select(live => UpdateConfirmation.TokenOf(live, planned.Revision, planned.Plan));
+        var deletionTokens =
+            from change in planned.Plan.Changes
+            where change.Operation == ChangeOperation.Delete
+            let key = ResourceKinds.ObjectOf(change.Key)
+            select UpdateConfirmation.TokenOfDeletion(change, caches.Of(key.Type).Snapshot.GetValueOrDefault(key));
         _requiredPolls = planned
             .Plan.Changes.Select(UpdateConfirmation.TokenOf)
             .Concat(parentTokens)
+            .Concat(deletionTokens)
             .OfType<string>()
             .Distinct(StringComparer.Ordinal)
             .ToDictionary(

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Backups;
@@ -73,7 +74,7 @@ internal sealed class BackupPlatform
     public IEnumerable<PlatformEvent> Events => Environment.EventLog.Records.Select(record => record.Event);
 
     /// <summary>Runs a scenario after the first commit, with the cluster and the backup, has been applied.</summary>
-    /// <param name="isInstalled">Whether the worker's StatefulSet and the backup's Secret exist.</param>
+    /// <param name="isInstalled">Whether the objects of an installation and the backup's Secret exist.</param>
     public void Run(Func<Task> scenario, bool isInstalled = true)
     {
         Push(_files.Add("backup.yaml", BackupYaml));
@@ -82,6 +83,7 @@ internal sealed class BackupPlatform
             if (isInstalled)
             {
                 await InstallWorkerAsync(WorkerImage);
+                await CreateSourceStatusAsync();
                 await CreateSecretAsync("id", "secret", "key");
             }
 
@@ -170,6 +172,16 @@ internal sealed class BackupPlatform
                "template": {"metadata": {"labels": {"app": "worker"} },
                  "spec": {"imagePullSecrets": [{"name": "registry"}],
                    "containers": [{"name": "worker", "image": "{{image}}"}] } } } }
+            """
+        );
+
+    /// <summary>The reconciler confirms a deletion in this status after its final checkpoint.</summary>
+    private Task CreateSourceStatusAsync() =>
+        ApplyAsync(
+            ResourceType.ConfigMaps,
+            $$"""
+            {"metadata": {"name": "{{RepositoryConfigMap.Name}}", "namespace": "gitopskafka",
+              "labels": {"{{MetadataKeys.Cluster}}": "{{RepositoryConfigMap.ClusterLabel}}"} } }
             """
         );
 

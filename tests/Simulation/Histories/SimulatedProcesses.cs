@@ -109,7 +109,11 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         var passes = provider.GetRequiredService<ReconcileLoop>();
         if (Installation is null)
         {
-            await RunLoopsAsync(cancellationToken, caches.RunAsync, passes.RunAsync);
+            // A deletion that has waited for a final checkpoint needs a confirmation in the status of its source.
+            Loop[] reporters = environment.MonitorsBackups
+                ? [provider.GetRequiredService<OwnRepositoryReporter>().RunAsync]
+                : [];
+            await RunLoopsAsync(cancellationToken, [caches.RunAsync, passes.RunAsync, .. reporters]);
             return;
         }
 
