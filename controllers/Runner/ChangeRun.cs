@@ -29,6 +29,9 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     /// <summary>Whether a check has failed. The deletion of the live resource then does not end the checks.</summary>
     public bool WasDenied { get; set; }
 
+    /// <summary>Since when a topic fits its budgets unless another one is still growing; null after a denial.</summary>
+    public DateTimeOffset? FitsBudgetSince { get; set; }
+
     /// <summary>Whether the manifest is allowed only because the accepted version has the same violation.</summary>
     public bool KeepsViolation { get; set; }
 

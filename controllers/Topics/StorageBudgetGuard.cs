@@ -124,7 +124,9 @@ internal sealed class StorageBudgetGuard(
         run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
         var recent = held.ReservationsAt(time.GetUtcNow());
         // A reservation may never become a topic, so it only causes another attempt with a new listing.
-        var fits = stored is null || await FitsAsync(stored, budgets, recent, cancellationToken);
+        var fits =
+            stored is null
+            || (await FitsAsync(stored, budgets, recent, cancellationToken) && IsSettled(run, stored, recent));
         if ((FindDenial(run, budgets) ?? (fits ? null : Busy)) is { } exceeded)
         {
             await TryWriteAsync(held.Release(written: null), cancellationToken);
@@ -178,6 +180,18 @@ internal sealed class StorageBudgetGuard(
     }
 
     /// <summary>
+    /// A tenant can delay a growth until its reservation is old, and delete the resource during the write. The topic
+    /// may also have shrunk, so only a later listing can decide.
+    /// </summary>
+    private bool IsSettled(ChangeRun run, StoredTopics stored, List<RecentReservation> recent)
+    {
+        if (stored.FitsWithGrowth(recent, ObserveLive(), time.GetUtcNow()))
+            return true;
+        run.FitsBudgetSince ??= time.GetUtcNow();
+        return stored.ShowsWritesUntil(run.FitsBudgetSince.Value);
+    }
+
+    /// <summary>
     /// Validates a creation, because the controller responds to that request, whereas a listing comes from a broker.
     /// Kafka's <c>ReplicationControlManager</c> reports an existing topic before it checks settings or policies.
     /// </summary>
@@ -225,6 +239,7 @@ internal sealed class StorageBudgetGuard(
         if (block is null)
             return null;
         run.WasDenied = true;
+        run.FitsBudgetSince = null;
         return new StepResult.Requeue(block.Code, block.Explanation);
     }
 

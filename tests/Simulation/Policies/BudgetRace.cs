@@ -5,6 +5,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -41,6 +42,7 @@ internal sealed class BudgetRace
 
     /// <summary>The write under the lock after which the first holder crashes; null for no crash.</summary>
     private string? _crashPoint;
+    private DateTimeOffset _grownAt = DateTimeOffset.MaxValue;
 
     public BudgetRace(int seed, LockDefect defect = LockDefect.None)
     {
@@ -63,6 +65,9 @@ internal sealed class BudgetRace
 
     /// <summary>The time between that deletion and the next request.</summary>
     public int PauseSeconds { get; init; } = 1;
+
+    /// <summary>How long after that request the topics are listed as small; 0 to list none.</summary>
+    public int GrowthSeconds { get; init; }
 
     public bool HasCrashed { get; private set; }
 
@@ -112,7 +117,14 @@ internal sealed class BudgetRace
         await _environment.Kubernetes.DeleteAsync(carts.Key, carts.Uid, default);
         await WaitAsync(PauseSeconds);
         Request(worker: 1, Topic("shop.orders"));
-        await WaitAsync(20);
+        _grownAt = _environment.Clock.GetUtcNow().AddSeconds(GrowthSeconds);
+        await WaitAsync(20 + GrowthSeconds);
+    }
+
+    private TopicView HideGrowth(TopicView view)
+    {
+        var small = view.Config.SetItem("retention.bytes", "1048576").SetItem("segment.bytes", "1048576");
+        return _environment.Clock.GetUtcNow() < _grownAt ? view with { Config = small } : view;
     }
 
     private async Task RaceAsync(string? crashPoint)
@@ -156,7 +168,8 @@ internal sealed class BudgetRace
             .AddSingleton(typeof(ILogger<>), typeof(Logger<>))
             .AddSingleton<IKubernetesApi>(_ => kubernetes)
             .AddSingleton<IKafkaAdminProvider>(_ => new LaggingListings(
-                new FaultyKafka(_environment.Kafka, _environment.KafkaFaults, incarnation)
+                new FaultyKafka(_environment.Kafka, _environment.KafkaFaults, incarnation),
+                GrowthSeconds > 0 ? HideGrowth : null
             ))
             .AddSingleton<IEventPublisher>(_ => new FaultyPublisher(
                 _environment.EventLog,

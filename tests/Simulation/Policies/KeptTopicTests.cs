@@ -103,6 +103,21 @@ public sealed class KeptTopicTests
         });
 
     [Theory]
+    [InlineData(20, 1)]
+    [InlineData(60, 2)]
+    public void Kept_topic_that_is_smaller_than_its_reservation_is_listed_again(int seconds, int topics)
+    {
+        var race = new BudgetRace(seed: 1)
+        {
+            DeletesFirstRacer = true,
+            PauseSeconds = 120,
+            GrowthSeconds = seconds,
+        };
+
+        Assert.Equal(topics, race.Run(crashPoint: null).Created.Count);
+    }
+
+    [Theory]
     [InlineData(1)]
     [InlineData(120)]
     public void Topic_counts_if_its_resource_is_deleted_before_Kafka_lists_it(int seconds)

@@ -83,6 +83,22 @@ public sealed class StoredTopics
         return time - _listedAt < RecentReservation.Lifetime / 2 && Check(related, reserved, time) is null;
     }
 
+    /// <summary>Returns whether the topic also fits if listed topics without a resource grow as reserved.</summary>
+    public bool FitsWithGrowth(IEnumerable<RecentReservation> recent, IRelatedResources related, DateTimeOffset time)
+    {
+        var server = ServerPolicy.Of(_budgets.Cluster);
+        var kept = _listed.ToHashSet(StringComparer.Ordinal);
+        kept.ExceptWith(_budgets.TopicsIn(related).Select(topic => topic.TopicName));
+        var reserved = recent
+            .Where(reservation => reservation.CountsAt(time) || kept.Contains(reservation.TopicName))
+            .Select(reservation => ClaimOf(reservation, server))
+            .OfType<StorageClaim>();
+        return Check(related, reserved, time) is null;
+    }
+
+    /// <summary>Returns whether the listing is new enough to show the writes that were in flight at a time.</summary>
+    public bool ShowsWritesUntil(DateTimeOffset time) => _listedAt - time >= RecentReservation.Lifetime / 2;
+
     /// <summary>Returns whether the listing lacks the topic of an old reservation, which may be deleted.</summary>
     public bool IsOverdue(RecentReservation reservation, DateTimeOffset time) =>
         !reservation.CountsAt(time) && !_listed.Contains(reservation.TopicName);
