@@ -289,6 +289,17 @@ internal static partial class Log
     )]
     public static partial void UserSecretsWaiting(this ILogger logger, ResourceKey resourceKey, string explanation);
 
+    [LoggerMessage(
+        2098,
+        LogLevel.Warning,
+        "Cannot check the passwords of the users of {ResourceKey}: {Explanation}; let the worker reach a SCRAM listener"
+    )]
+    public static partial void UserPasswordsUnverified(
+        this ILogger logger,
+        ResourceKey resourceKey,
+        string explanation
+    );
+
     [LoggerMessage(2099, LogLevel.Warning, "Deleted {ResourceKey} without changing Kafka, because {Reason}")]
     public static partial void UserLeftInKafka(this ILogger logger, ResourceKey resourceKey, string reason);
 

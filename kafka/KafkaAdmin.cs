@@ -39,6 +39,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     private readonly KafkaFeatures _features;
     private readonly KafkaUsers _users;
     private readonly KafkaUserProbe _userProbe;
+    private readonly KafkaLoginProbe _loginProbe;
     private readonly KafkaGroups _groups;
     private readonly KafkaGroupAdmin _groupAdmin;
     private readonly KafkaOffsets _offsets;
@@ -81,6 +82,7 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         _features = new KafkaFeatures(calls, DescribeClusterAsync, timeout);
         _users = new KafkaUsers(_metadata, controller);
         _userProbe = new KafkaUserProbe(_metadata, calls);
+        _loginProbe = new KafkaLoginProbe(_metadata, endpoint.IsExternal, timeout / 3, forwarder);
         _groupAdmin = new KafkaGroupAdmin(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _groups = new KafkaGroups(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
         _offsets = new KafkaOffsets(_metadata, BrokerCalls.Pooled(_pool, timeout / 3));
@@ -294,6 +296,12 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
 
     public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
         _users.SetPasswordAsync(user, password, iterations, cancellationToken);
+
+    public Task<Observed<LoginResult>> ProbeLoginAsync(
+        ResolvedConnection listener,
+        SaslSettings.UserPassword login,
+        CancellationToken cancellationToken
+    ) => _loginProbe.ProbeAsync(listener, login, cancellationToken);
 
     public Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
         string name,

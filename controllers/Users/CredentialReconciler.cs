@@ -22,6 +22,7 @@ internal sealed class CredentialReconciler(
     IKafkaAdminProvider kafka,
     PredecessorSecrets predecessors,
     PrivilegedNameGuard names,
+    PasswordVerifier verifier,
     WriteRecorder recorder,
     CertificateTimes times,
     TimeProvider time
@@ -70,25 +71,35 @@ internal sealed class CredentialReconciler(
         async Task<Awaited<CredentialInfo?>> ProvisionFromAsync(KubeObject? secret)
         {
             var rotation = live.Annotation(MetadataKeys.Rotate);
-            var (credential, wait) = await ChooseAsync(user, secret, rotation, access, inKafka, cancellationToken);
+            var (choice, wait) = await ChooseAsync(user, secret, rotation, access, inKafka, cancellationToken);
             if (wait is not null)
                 return wait;
-            var result = await WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
+            var (credential, kept) = choice;
             // An earlier release may have crashed during a rotation, which then has no revision.
             var isInterrupted =
                 user.Status is { Secret: not null, PasswordRevision: null } earlier
                 && rotation is not null
-                && rotation != earlier.Rotation;
+                && rotation != earlier.Rotation
+                && rotation == secret?.Annotation(MetadataKeys.Rotate);
+            var verdict = isInterrupted
+                ? PasswordVerdict.Writable
+                : await verifier.CheckAsync(user, kept, inKafka, access, cancellationToken, defaultIterations);
+            if (verdict.IsOutdated)
+                throw KafkaPasswords.Outdated(user);
+            if (verdict.Wait is { } unverified)
+                return unverified;
+            var result = await WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
             var known = isInterrupted ? null : inKafka;
             var isSet =
                 !keepsKafkaPassword
+                && verdict.MaySet
                 && await SetPasswordAsync(user, credential, known, cancellationToken, defaultIterations);
             return new(result with { WasSetInKafka = isSet });
         }
     }
 
     /// <param name="secret">The user's Secret; null if it does not exist.</param>
-    private async Task<Awaited<UserCredential>> ChooseAsync(
+    private async Task<Awaited<Choice>> ChooseAsync(
         KafkaUser user,
         KubeObject? secret,
         string? requestedRotation,
@@ -115,7 +126,12 @@ internal sealed class CredentialReconciler(
         if (wait is not null)
             return wait;
         var state = stored is null ? null : new RotationState(user.UserName, stored, Request: null);
-        return new(inKafka.AssignRevision(user, stored, credential, inKafka.AreNewerThan(user, state)));
+        var assigned = inKafka.AssignRevision(user, stored, credential, inKafka.AreNewerThan(user, state));
+        var isKept =
+            stored is UserCredential.WithPassword before
+            && assigned is UserCredential.WithPassword after
+            && before.Password.Reveal() == after.Password.Reveal();
+        return new(new Choice(assigned, isKept ? state : null));
     }
 
     /// <summary>
@@ -154,6 +170,12 @@ internal sealed class CredentialReconciler(
             credential == existing
                 ? await WriteAsync()
                 : await recorder.RecordAsync(renewal, WriteAsync, cancellationToken);
+        await verifier.RequireAsync(
+            live,
+            new RotationState(user.UserName, existing, rotation),
+            access,
+            cancellationToken
+        );
         // Only the change that performs a rotation may report it as complete, because the writer of the Secret may have
         // crashed before it updated Kafka.
         return result with { Rotation = user.Status?.Rotation };
@@ -177,6 +199,7 @@ internal sealed class CredentialReconciler(
         if (!stored.IsEdited && inKafka?.MustSet(user, iterations) is false)
             return false;
         await kafka.For(user.ClusterKey).SetPasswordAsync(user.UserName, password, iterations, cancellationToken);
+        verifier.RecordWrite(user, password);
         return true;
     }
 
@@ -289,4 +312,7 @@ internal sealed class CredentialReconciler(
             await kubernetes.ApplyAsync(secret, ObjectWriter.Options, cancellationToken);
         return CredentialInfo.Of(user, credential, rotation) with { ListenerRevisions = ListenerRevisions.Of(secret) };
     }
+
+    /// <param name="Kept">The state of the Secret if the user keeps its password; otherwise null.</param>
+    private sealed record Choice(UserCredential Credential, RotationState? Kept);
 }

@@ -29,6 +29,13 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
     public bool MustSet(KafkaUser user, int iterations) =>
         !IsGenerated(user) || IsLost || Iterations.GetValueOrDefault(user.UserName) != iterations;
 
+    /// <summary>Returns whether the Secret has a new password that may never have reached Kafka.</summary>
+    public bool AwaitFirstWrite(KafkaUser user, RotationState stored, UserCredential.WithPassword credential) =>
+        credential.IsEdited
+        || (!IsGenerated(user) && user.Status?.Secret is null)
+        // While a password is staged, the revision belongs to that one.
+        || (stored.StagedPassword is null && IsPending(user, credential.Revision));
+
     /// <summary>Returns whether Kafka reports a password, but only one from before a revision.</summary>
     public bool AreBehind(int revision) => Iterations.Count > 0 && PasswordRevisions.IsNewer(revision, Revision);
 
@@ -43,9 +50,7 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
         if (isAhead)
             return true;
 
-        // A recreated user starts at 0 again, so a higher revision is only newer until the status confirms its write.
-        var isPending = PasswordRevisions.IsNewer(revision, Revision) && revision != user.Status?.PasswordRevision;
-        if (!IsGenerated(user) || Iterations.Count == 0 || isPending)
+        if (!IsGenerated(user) || Iterations.Count == 0 || IsPending(user, revision))
             return false;
         return !Iterations.ContainsKey(stored.UserName)
             || (revision > 0 ? !Revisions.Contains(revision) : HasSuccessorWithoutRevision(user, stored));
@@ -78,6 +83,12 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
     }
 
     /// <summary>
+    /// A recreated user starts at 0 again, so a higher revision is only newer until the status confirms its write.
+    /// </summary>
+    private bool IsPending(KafkaUser user, int revision) =>
+        PasswordRevisions.IsNewer(revision, Revision) && revision != user.Status?.PasswordRevision;
+
+    /// <summary>
     /// Returns whether only a rotation explains a count. An earlier release recorded no revision, and an odd count
     /// from that time can also be from another owner or from a previous manifest.
     /// </summary>
@@ -100,7 +111,7 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
 
     private static bool IsGenerated(KafkaUser user) => user.Spec.Authentication?.Password is null;
 
-    private static KubernetesApiException Outdated(KafkaUser user)
+    public static KubernetesApiException Outdated(KafkaUser user)
     {
         var preparation = user.Spec.Authentication?.Password is { SecretKeyRef: var reference }
             ? $"store the current password or a new one in Secret {reference.Name}, and "

@@ -4,8 +4,8 @@ using GitOpsKafka.Platform.Kinds.Users;
 namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>
-/// Reports that a change has set an existing password in Kafka again. A plan can lack that write, because Kafka does
-/// not reveal whether a user-provided password differs.
+/// Reports that a change has set an existing password in Kafka again. A plan can lack that write, because the planner
+/// does not read Secrets.
 /// </summary>
 internal static class PasswordRewrites
 {

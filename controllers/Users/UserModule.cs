@@ -15,6 +15,7 @@ internal static class UserModule
             .AddSingleton<AclRevoker>()
             .AddSingleton<ClientAccessReader>()
             .AddSingleton<CredentialReconciler>()
+            .AddSingleton<PasswordVerifier>()
             .AddSingleton<PredecessorSecrets>()
             .AddSingleton<PrivilegedNameGuard>()
             .AddSingleton<ReconciledSecrets>()

@@ -34,6 +34,7 @@ internal sealed class UserSecretLoop(
     GracefulRotator rotator,
     PrivilegedNameGuard names,
     ReconciledSecrets reconciled,
+    PasswordVerifier verifier,
     StatusWriter status,
     IOptions<CertificateOptions> options,
     TimeProvider time,
@@ -62,6 +63,7 @@ internal sealed class UserSecretLoop(
             .Where(key => key.Type == ResourceKinds.Users && assignment.Owns(ResourceKinds.ResourceOf(key)))
             .ToHashSet();
         reconciled.Retain(item.Resource, owned);
+        verifier.Retain(item.Resource, owned);
         var users = owned.Order().Select(item.Observed.Find).OfType<KubeObject>().Where(IsSettled).ToList();
         if (users.Count > 0)
             await ReconcileAsync(item.Resource, users, cancellationToken);
@@ -71,6 +73,7 @@ internal sealed class UserSecretLoop(
     public override Task ReleaseAsync(WorkItem item)
     {
         reconciled.Retain(item.Resource, []);
+        verifier.Retain(item.Resource, []);
         return Task.CompletedTask;
     }
 
@@ -91,6 +94,7 @@ internal sealed class UserSecretLoop(
             users.Where(user =>
                 !reconciled.IsCurrent(user, accessHash)
                 || HasGracePeriodEnded(user)
+                || verifier.IsDue(user.Key)
                 || PrivilegedNameGuard.NeedsCheck(user, clusters)
             ),
             user =>
@@ -119,7 +123,7 @@ internal sealed class UserSecretLoop(
         {
             await RefreshAsync(live, access, cancellationToken);
         }
-        catch (KubernetesApiException rejection) when (rejection.Reason == PrivilegedNameGuard.PrivilegedName)
+        catch (KubernetesApiException rejection) when (StallsUser(rejection.Reason))
         {
             // The reconciler requests a change for a stalled user, and that change repeats the check.
             var stalled = UserStatus.Of(live, new Health.Stalled(rejection.Reason, rejection.Message), status.Now);
@@ -145,6 +149,9 @@ internal sealed class UserSecretLoop(
         if (credential is not null)
             reconciled.Record(live, access, credential);
     }
+
+    private static bool StallsUser(string? reason) =>
+        reason is PrivilegedNameGuard.PrivilegedName or KafkaPasswords.PasswordOutdated;
 
     /// <summary>Returns whether a grace period has ended and the status does not report that yet.</summary>
     private bool HasGracePeriodEnded(KubeObject user) =>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 
@@ -294,6 +295,13 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         string? name,
         CancellationToken cancellationToken
     ) => ReadAsync("describe-users", admin => admin.DescribeUsersAsync(name, cancellationToken), cancellationToken);
+
+    public virtual Task<Observed<LoginResult>> ProbeLoginAsync(
+        ResolvedConnection listener,
+        SaslSettings.UserPassword login,
+        CancellationToken cancellationToken
+    ) =>
+        ReadAsync("probe-login", admin => admin.ProbeLoginAsync(listener, login, cancellationToken), cancellationToken);
 
     public virtual Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
         string name,

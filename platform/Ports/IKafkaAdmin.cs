@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Ports;
@@ -140,6 +141,16 @@ public interface IKafkaAdmin
     /// </summary>
     Task<ImmutableSortedDictionary<int, BrokerUserView>> DescribeUserPerBrokerAsync(
         string name,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>
+    /// Logs in to a client listener with a SCRAM-SHA-512 password. The result is unknown if the listener is unreachable.
+    /// A broker that has lost the password does not count as a rejection.
+    /// </summary>
+    Task<Observed<LoginResult>> ProbeLoginAsync(
+        ResolvedConnection listener,
+        SaslSettings.UserPassword login,
         CancellationToken cancellationToken
     );
 

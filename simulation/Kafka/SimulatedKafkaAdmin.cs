@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -292,6 +293,17 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
         cluster.RespondAsync(
             isWrite: true,
             () => cluster.Users.SetPassword(user, password, iterations),
+            cancellationToken
+        );
+
+    public Task<Observed<LoginResult>> ProbeLoginAsync(
+        ResolvedConnection listener,
+        SaslSettings.UserPassword login,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.RespondAsync<Observed<LoginResult>>(
+            isWrite: false,
+            () => new Observed<LoginResult>.Known(cluster.Users.LogIn(login.User, login.Password.Reveal())),
             cancellationToken
         );
 

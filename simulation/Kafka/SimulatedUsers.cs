@@ -44,6 +44,12 @@ internal sealed class SimulatedUsers(SimulatedQuotas quotas)
     public bool Accepts(string user, string password) =>
         _passwords.TryGetValue(user, out var credential) && credential.Text == password && !IsLost(user);
 
+    /// <summary>Returns the response of a broker that has not lost its passwords.</summary>
+    public LoginResult LogIn(string user, string password) =>
+        PasswordOf(user) is not { } current ? LoginResult.NoPassword
+        : current == password ? LoginResult.Accepted
+        : LoginResult.Rejected;
+
     /// <summary>Makes one broker lose every password until that password is set again.</summary>
     /// <param name="onRespondingBroker">Whether that broker also answers the requests for a single user.</param>
     public void LosePasswords(bool onRespondingBroker)

@@ -18,6 +18,7 @@ internal sealed class GracefulRotator(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     CredentialReconciler credentials,
+    PasswordVerifier verifier,
     RotationAccessWriter accessWriter,
     BrokerPropagation propagation,
     TimeProvider time
@@ -62,7 +63,10 @@ internal sealed class GracefulRotator(
             previous = null;
         }
 
-        var isOutdated = inKafka.AreNewerThan(user, stored);
+        var verdict = inKafka.AreNewerThan(user, stored)
+            ? PasswordVerdict.Outdated
+            : await verifier.CheckAsync(user, stored, inKafka, access, cancellationToken);
+        var isOutdated = verdict.IsOutdated;
         var isRequested = live.Annotation(MetadataKeys.Rotate) is { } request && request != stored?.Request;
         // An outdated password gets no grace period, so the user starts again as if its Secret were lost.
         if (isOutdated)
@@ -85,8 +89,13 @@ internal sealed class GracefulRotator(
             await secret.SaveAsync(step.State, cancellationToken);
         // A revocation otherwise precedes the Secret, which is the only record that the previous credential exists.
         await accessWriter.WriteAsync(run, step.Access, step.IsTransition, cancellationToken);
+        // A rotation replaces the password, so it can leave an unverified one alone.
+        if (step.NextName is null && verdict.Wait is { } unverified)
+            return unverified;
         await secret.SaveAsync(step.State, cancellationToken);
-        var isSet = await credentials.SetPasswordAsync(current, step.State.Credential, inKafka, cancellationToken);
+        var isSet =
+            (stored is null || verdict.MaySet)
+            && await credentials.SetPasswordAsync(current, step.State.Credential, inKafka, cancellationToken);
         if (isSet && stored is not null)
             PasswordRewrites.Record(run, current);
         var (state, pending) = await RotateIfDueAsync(step, secret, access, cancellationToken);
@@ -124,6 +133,7 @@ internal sealed class GracefulRotator(
 
         var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);
         await secret.SaveAsync(state, cancellationToken);
+        await verifier.RequireAsync(live, state, access, cancellationToken);
         var credential = secret.Describe(state, time.GetUtcNow());
         // Only a change may drop a name from the status, because only a change removes its access.
         var reported = credential.Names ?? new CredentialsStatus { ActiveUserName = state.UserName };

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -64,6 +65,16 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
             clientsCaSecret
         );
     }
+
+    /// <summary>Returns the address and the trusted CAs of each listener that accepts passwords.</summary>
+    public IEnumerable<ResolvedConnection> PasswordListeners() =>
+        from listener in Listeners
+        where listener.Type == ListenerAuthenticationType.ScramSha512
+        let tls = new TlsSettings { CaPem = listener.Trust is "" ? null : listener.Trust ?? Trust }
+        select new ResolvedConnection(
+            listener.Bootstrap,
+            listener.Protocol.EndsWith("SSL", StringComparison.Ordinal) ? tls : null
+        );
 
     /// <summary>
     /// Reads the CAs that an issuer stores next to a certificate. Public issuers store none, because every system

@@ -1,4 +1,5 @@
 using GitOpsKafka.Kafka;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -93,6 +94,34 @@ public sealed class AccessTests
             "30000"
         );
         Assert.Equal("of checkout\n", consumed.EnsureSuccess().Output);
+    }
+
+    [SkippableFact]
+    [Trait("Category", "Soak")]
+    public async Task Login_distinguishes_a_wrong_password_from_a_missing_one_and_from_an_unusable_listener()
+    {
+        const string Version = "4.3.1";
+        var skipReason = TestDependencies.Current.KafkaVersionSkipReason(Version);
+        Skip.If(skipReason is not null, skipReason);
+        await using var broker = await AclTestBroker.StartAsync(TestDependencies.Current.Kafka(Version));
+        var withoutSasl = (await broker.Admin.DescribeClusterAsync(default)).Brokers[0];
+        Assert.Equal(LoginResult.NoPassword, await LogInAsync(broker.ScramBootstrap, "pencil"));
+
+        await broker.Admin.SetPasswordAsync("anna", new Password("pencil"), 4097, default);
+
+        await Eventually.TrueAsync(
+            async () => await LogInAsync(broker.ScramBootstrap, "pencil") == LoginResult.Accepted,
+            "the broker to accept a user without ACLs"
+        );
+        Assert.Equal(LoginResult.Rejected, await LogInAsync(broker.ScramBootstrap, "crayon"));
+        Assert.Null(await LogInAsync($"{withoutSasl.Host}:{withoutSasl.Port}", "pencil"));
+
+        async Task<LoginResult?> LogInAsync(string address, string password)
+        {
+            var login = new SaslSettings.UserPassword(SaslSettings.ScramSha512, "anna", new SensitiveText(password));
+            var result = await broker.Admin.ProbeLoginAsync(new ResolvedConnection(address), login, default);
+            return (result as Observed<LoginResult>.Known)?.Value;
+        }
     }
 
     [SkippableTheory]

@@ -39,6 +39,10 @@ internal sealed class AclTestBroker : IAsyncDisposable
     private KafkaAdmin? _admin;
     private ServiceProvider? _worker;
 
+    public KafkaAdmin Admin => _admin!;
+
+    public string ScramBootstrap => _port.Address;
+
     public static async Task<AclTestBroker> StartAsync(KafkaDistribution distribution)
     {
         var testBroker = new AclTestBroker();

@@ -64,6 +64,7 @@ public sealed class RevertedRotationTests : ServiceScenario
     [Theory]
     [InlineData("", false)]
     [InlineData("", true)]
+    [InlineData(", rotation: {gracePeriod: 0s}", false)]
     [InlineData(", rotation: {gracePeriod: 0s}", true)]
     public void Recreated_user_keeps_its_password_after_an_etcd_restore(string rotation, bool wasRotated) =>
         Platform.Run(async () =>
@@ -86,10 +87,10 @@ public sealed class RevertedRotationTests : ServiceScenario
             snapshot.Restore();
             Platform.KillWorker();
             await Platform.WaitAsync(minutes: 7);
-            if (wasRotated)
-                Assert.Equal("PasswordOutdated", await ReadStalledReasonAsync());
-            await CommitAsync(cluster, Manifest(User, spec + ", quotas: {requestPercentage: 5}"));
+            Assert.Equal("PasswordOutdated", await ReadStalledReasonAsync());
+            await CommitAsync(cluster, Manifest(User, spec[..^1] + ", iterations: 8192}"));
             await Platform.WaitAsync(minutes: 2);
+            Assert.Equal("PasswordOutdated", await ReadStalledReasonAsync());
             Assert.True(Accepts(current));
             Assert.False(Accepts(leaked));
 

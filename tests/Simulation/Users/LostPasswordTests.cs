@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
@@ -31,6 +33,25 @@ public sealed class LostPasswordTests
                 await _platform.WaitAsync(seconds: 35);
                 Assert.True(kafka.Accepts("checkout", password), $"The password is missing after restart {restart}.");
             }
+        });
+
+    [Fact]
+    public void Repair_does_not_bring_back_a_password_that_was_replaced() =>
+        _platform.Run(async () =>
+        {
+            await _platform.CommitAsync("cluster.yaml", ManifestsWith("{type: scram-sha-512}"));
+            await _platform.WaitAsync(minutes: 2);
+            var secret = await _platform.FindAsync(new ObjectKey(ResourceType.Secrets, "streaming", "checkout"));
+            var cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
+            var kafka = _platform.Environment.Kafka;
+            await kafka.For(cluster).SetPasswordAsync("checkout", new Password("second"), 4096, default);
+
+            kafka.Cluster(cluster).LosePasswords();
+            await _platform.WaitAsync(minutes: 2);
+
+            Assert.False(kafka.Cluster(cluster).Accepts("checkout", SecretText.Read(secret, "password")!));
+            var user = await _platform.FindAsync(new ObjectKey(ResourceKinds.Users, "streaming", "checkout"));
+            Assert.False(user!.IsConditionTrue("Ready"));
         });
 
     [Fact]

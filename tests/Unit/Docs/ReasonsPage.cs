@@ -58,6 +58,11 @@ internal static class ReasonsPage
             "[Rotate the password](../guides/users.md#rotate-a-password-or-certificate).",
         ],
         [
+            "PasswordUnverified",
+            "A change would set the password of a KafkaUser again, but no login shows that Kafka still has it.",
+            "Let the worker reach a SCRAM listener, or rotate the password.",
+        ],
+        [
             "PrivilegedName",
             "The certificate of a KafkaUser could be a node or another super user on the internal ports of a cluster. "
                 + "It is not issued or renewed, but an existing one stays valid.",

@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
@@ -86,6 +87,58 @@ public sealed class RestoredSecretTests
             await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "payments"));
 
             Assert.True(Users.Accepts("edited"));
+        });
+
+    [Theory]
+    [InlineData(null, "")]
+    [InlineData(null, Provided)]
+    [InlineData("5m", "")]
+    [InlineData("5m", Provided)]
+    public void New_iteration_count_does_not_bring_back_a_replaced_password(string? gracePeriod, string password) =>
+        _fixture.Run(User(Scram, gracePeriod, extra: password), async () =>
+        {
+            await RemoveRevisionAsync();
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("second"), 4096, default);
+
+            var outcome = await Users.ApplyAsync(User(Scram, gracePeriod, extra: password + ""","iterations":8191"""));
+
+            OutcomeAssert.Rejected("PasswordOutdated", outcome);
+            Assert.True(Users.Accepts("second"));
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Replaced_password_stalls_the_user_until_it_is_rotated(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("second"), 4096, default);
+
+            await _fixture.RunLoopsAsync(seconds: 5);
+
+            Assert.Equal("PasswordOutdated", await ReadStalledReasonAsync());
+            OutcomeAssert.Rejected("PasswordOutdated", await Users.ApplyAsync(_fixture.Desired));
+            await _fixture.RotateAsync("2027-01");
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Unreachable_listener_delays_only_a_change_that_sets_the_password_again(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("second"), 4096, default);
+            Users.WorkerKafka = new UnreachableListener(Users.Kafka);
+            await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "payments"));
+
+            _fixture.Desired = User(Scram, gracePeriod, extra: ""","iterations":8191""");
+            var outcome = await Users.ApplyAsync(_fixture.Desired);
+
+            Assert.Equal("PasswordUnverified", Assert.IsType<Outcome.Failed>(outcome).Reason);
+            Assert.True(Users.Accepts("second"));
+            await _fixture.RotateAsync("2027-01");
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
         });
 
     [Fact]
@@ -180,6 +233,9 @@ public sealed class RestoredSecretTests
             Assert.Null(await _fixture.PlanAsync());
         });
 
+    private async Task<string?> ReadStalledReasonAsync() =>
+        (await Users.FindAsync(UserFixture.User))!.FindTrueCondition("Stalled")?.Reason;
+
     /// <summary>Gives the user the status of an earlier release.</summary>
     private async Task RemoveRevisionAsync()
     {
@@ -188,5 +244,19 @@ public sealed class RestoredSecretTests
         Assert.True(status.Remove("passwordRevision"));
         var earlier = live.ToApplyPatch("status", status);
         await Users.Api.ApplyStatusAsync(earlier, new(MetadataKeys.StatusManager), default);
+    }
+
+    private sealed class UnreachableListener(IKafkaAdmin inner) : DelegatingKafkaAdmin, IKafkaAdminProvider
+    {
+        public IKafkaAdmin For(ResourceKey cluster) => this;
+
+        protected override Task<T> CallAsync<T>(
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        ) =>
+            call.Operation == "probe-login"
+                ? throw new ServerApiException(isRejection: false, "no response within 5 s")
+                : invoke(inner);
     }
 }

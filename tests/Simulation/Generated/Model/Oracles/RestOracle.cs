@@ -20,6 +20,7 @@ internal static class RestOracle
         "KafkaBackupNotFound",
         "CertificateNotFound",
         "PasswordNotFound",
+        "PasswordUnverified",
         "SecretNotFound",
         "ConnectionNotReady",
     ];

@@ -1,0 +1,14 @@
+using GitOpsKafka.Controllers.Runner;
+
+namespace GitOpsKafka.Controllers.Users;
+
+/// <summary>What a change may do with the password that it found in the user's Secret. Immutable.</summary>
+/// <param name="MaySet">Whether the password may be written to Kafka.</param>
+/// <param name="IsOutdated">Whether Kafka has another password.</param>
+/// <param name="Wait">The reason to wait if the change needs a login that was not possible; otherwise null.</param>
+internal sealed record PasswordVerdict(bool MaySet, bool IsOutdated = false, StepResult.Requeue? Wait = null)
+{
+    public static PasswordVerdict Writable { get; } = new(MaySet: true);
+
+    public static PasswordVerdict Outdated { get; } = new(MaySet: false, IsOutdated: true);
+}

@@ -1,0 +1,216 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Users;
+
+/// <summary>
+/// Logs in as a user to learn whether Kafka still has the password in its Secret. Revisions cannot show that for a user
+/// that was recreated, or that an earlier release has rotated (decision 0021). Thread-safe.
+/// </summary>
+internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider time, ILogger<PasswordVerifier> logger)
+{
+    /// <summary>Without this pause, an unreachable listener would cost the Secret loop one timeout per user.</summary>
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(5);
+
+    private readonly ConcurrentDictionary<ObjectKey, Entry> _entries = new();
+    private readonly ConcurrentDictionary<ResourceKey, DateTimeOffset> _pausedUntil = new();
+    private readonly MessageDeduplicator _failures = new(time);
+
+    /// <summary>Records that this worker has set a password, which therefore needs no login.</summary>
+    public void RecordWrite(KafkaUser user, Password password) => Record(user, password, LoginResult.Accepted);
+
+    /// <summary>Returns whether the Secret loop must check a user even if the inputs of its Secret are unchanged.</summary>
+    public bool IsDue(ObjectKey user) =>
+        _entries.TryGetValue(user, out var entry)
+        && entry.Result is null or LoginResult.Rejected
+        && !IsPaused(entry.Cluster);
+
+    /// <summary>Forgets all other users of the cluster, whose passwords another worker may replace.</summary>
+    public void Retain(ResourceKey cluster, HashSet<ObjectKey> users)
+    {
+        foreach (var (key, entry) in _entries)
+        {
+            if (entry.Cluster == cluster && !users.Contains(key))
+                _entries.TryRemove(key, out _);
+        }
+    }
+
+    /// <summary>Checks the password of a ready user, unless this worker has already confirmed it.</summary>
+    /// <exception cref="KubernetesApiException">Kafka has another password.</exception>
+    public async Task RequireAsync(
+        KubeObject live,
+        RotationState stored,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        if (
+            stored.Credential is not UserCredential.WithPassword credential
+            || ExternalReasons.IsOnlyObserved(live)
+            || AwaitsChange(user, stored, credential)
+            || !access.PasswordListeners().Any()
+        )
+        {
+            _entries.TryRemove(live.Key, out _);
+            return;
+        }
+
+        if (Recall(user, credential.Password) == LoginResult.Accepted || IsPaused(user.ClusterKey))
+            return;
+        var (result, failure) = await LogInAsync(user, stored.UserName, credential.Password, access, cancellationToken);
+        if (result == LoginResult.Rejected)
+            throw KafkaPasswords.Outdated(user);
+        if (result is not null)
+            return;
+        _pausedUntil[user.ClusterKey] = time.GetUtcNow() + RetryInterval;
+        if (_failures.IsNew(ResourceKinds.ObjectOf(user.ClusterKey), failure))
+            logger.UserPasswordsUnverified(user.ClusterKey, failure);
+    }
+
+    /// <summary>
+    /// Decides whether a change may set the stored password again. It logs in only before such a write and for a
+    /// password that was rejected, and leaves all others to the Secret loop.
+    /// </summary>
+    /// <param name="defaultIterations">The SCRAM iterations if the manifest specifies none; null for the default.</param>
+    public async Task<PasswordVerdict> CheckAsync(
+        KafkaUser user,
+        RotationState? stored,
+        KafkaPasswords inKafka,
+        ClientAccess access,
+        CancellationToken cancellationToken,
+        int? defaultIterations = null
+    )
+    {
+        if (stored is not { Credential: UserCredential.WithPassword credential })
+            return PasswordVerdict.Writable;
+        var count = inKafka.Iterations.GetValueOrDefault(stored.UserName);
+        if (inKafka.AwaitFirstWrite(user, stored, credential))
+            return PasswordVerdict.Writable;
+        // Only the user's other name has a password, and the Secret knows nothing of it.
+        if (count == 0 && inKafka.Iterations.Count > 0 && stored is { Previous: null, StagedPassword: null })
+            return PasswordVerdict.Outdated;
+        if (count == 0 && !access.PasswordListeners().Any())
+            return PasswordVerdict.Writable;
+
+        var authentication = user.Spec.Authentication!;
+        var desired = PasswordRevisions.ToIterations(
+            authentication.Iterations ?? defaultIterations,
+            credential.Revision
+        );
+        var isRequested = authentication.Password is not null && stored.Previous is null && IsRotationRequested(user);
+        var wasRejected =
+            Recall(user, credential.Password) == LoginResult.Rejected
+            || user.Status?.Conditions.Any(condition => condition.Reason == KafkaPasswords.PasswordOutdated) is true;
+        if (count == desired && !inKafka.IsLost && !isRequested && !wasRejected)
+            return new PasswordVerdict(MaySet: false);
+
+        var (result, failure) = await LogInAsync(user, stored.UserName, credential.Password, access, cancellationToken);
+        if (result == LoginResult.Rejected)
+            return PasswordVerdict.Outdated;
+        // A request to set a provided password needs no proof. A graceful rotation sets it for the next name.
+        if (result is not null || (isRequested && !wasRejected && authentication.Rotation is null))
+            return PasswordVerdict.Writable;
+        var wait = new StepResult.Requeue(
+            "PasswordUnverified",
+            $"cannot check that Kafka still has the password in the Secret of user {user.UserName} ({failure}); let "
+                + $"the worker reach a SCRAM listener, or give the annotation {MetadataKeys.Rotate} a new value"
+        );
+        return new PasswordVerdict(MaySet: false, Wait: wait);
+    }
+
+    /// <summary>Returns whether Kafka may differ from the Secret only because a change has yet to update it.</summary>
+    private static bool AwaitsChange(KafkaUser user, RotationState stored, UserCredential.WithPassword credential)
+    {
+        var confirmed = user.Status?.PasswordRevision ?? credential.Revision;
+        return (stored.Previous is null && IsRotationRequested(user))
+            || PasswordRevisions.IsNewer(credential.Revision, confirmed)
+            || (credential.IsEdited && credential.Revision == confirmed);
+    }
+
+    private static bool IsRotationRequested(KafkaUser user) =>
+        user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate) is { } request
+        && request != user.Status?.Rotation;
+
+    private static string HashOf(Password password) =>
+        Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(password.Reveal())));
+
+    /// <returns>The result, or null and the reason why there is none.</returns>
+    private async Task<(LoginResult? Result, string Failure)> LogInAsync(
+        KafkaUser user,
+        string name,
+        Password password,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var failure = "no SCRAM listener has a known address";
+        foreach (var listener in access.PasswordListeners())
+        {
+            var response = await ProbeAsync(listener, name);
+            if (response is Observed<LoginResult>.Unknown(var reason))
+            {
+                failure = reason;
+                continue;
+            }
+
+            var result = ((Observed<LoginResult>.Known)response).Value;
+            // A Secret with an invalid name falls back to the user's own. Its password has not been revoked.
+            if (
+                result == LoginResult.Rejected
+                && name == user.UserName
+                && user.Status?.Credentials is not null
+                && await ProbeAsync(listener, RotationNames.AlternateOf(name))
+                    is Observed<LoginResult>.Known { Value: LoginResult.Accepted }
+            )
+                result = LoginResult.Accepted;
+            Record(user, password, result);
+            return (result, "");
+        }
+
+        return (null, failure);
+
+        async Task<Observed<LoginResult>> ProbeAsync(ResolvedConnection address, string userName)
+        {
+            var text = new SensitiveText(password.Reveal());
+            var login = new SaslSettings.UserPassword(SaslSettings.ScramSha512, userName, text);
+            try
+            {
+                return await kafka.For(user.ClusterKey).ProbeLoginAsync(address, login, cancellationToken);
+            }
+            catch (ServerApiException outage)
+            {
+                return new Observed<LoginResult>.Unknown(outage.Message);
+            }
+        }
+    }
+
+    /// <summary>Returns the last result for a password. One that this worker has not seen yet becomes due.</summary>
+    private LoginResult? Recall(KafkaUser user, Password password)
+    {
+        if (_entries.TryGetValue(ResourceKinds.ObjectOf(user.Key), out var entry) && entry.Hash == HashOf(password))
+            return entry.Result;
+        Record(user, password, result: null);
+        return null;
+    }
+
+    private void Record(KafkaUser user, Password password, LoginResult? result) =>
+        _entries[ResourceKinds.ObjectOf(user.Key)] = new Entry(user.ClusterKey, HashOf(password), result);
+
+    private bool IsPaused(ResourceKey cluster) =>
+        _pausedUntil.TryGetValue(cluster, out var until) && time.GetUtcNow() < until;
+
+    private sealed record Entry(ResourceKey Cluster, string Hash, LoginResult? Result);
+}
