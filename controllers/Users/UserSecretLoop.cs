@@ -90,6 +90,7 @@ internal sealed class UserSecretLoop(
         _missingInputs.Clear(ResourceKinds.ObjectOf(cluster));
         var accessHash = ReconciledSecrets.HashOf(access);
         var clusters = users.Exists(user => user.Status.HasCertificate) ? names.ListCachedClusters() : [];
+        var unknown = new UnknownCertificates();
         await Loops.ForEachAsync(
             users.Where(user =>
                 !reconciled.IsCurrent(user, accessHash)
@@ -99,13 +100,18 @@ internal sealed class UserSecretLoop(
             ),
             user =>
                 TryReconcileAsync(ResourceKinds.ResourceOf(user.Key), () =>
-                    ReconcileAsync(user, access, cancellationToken)
+                    ReconcileAsync(user, access, unknown, cancellationToken)
                 ),
             cancellationToken
         );
     }
 
-    private async Task ReconcileAsync(KubeObject user, ClientAccess access, CancellationToken cancellationToken)
+    private async Task ReconcileAsync(
+        KubeObject user,
+        ClientAccess access,
+        UnknownCertificates unknown,
+        CancellationToken cancellationToken
+    )
     {
         if (ResourceJson.TryRead<KafkaUser>(user.Json) is null)
             return;
@@ -121,7 +127,7 @@ internal sealed class UserSecretLoop(
         using var writes = WriteScope.Begin(ResourceKinds.ResourceOf(live.Key));
         try
         {
-            await RefreshAsync(live, access, cancellationToken);
+            await RefreshAsync(live, access, unknown, cancellationToken);
         }
         catch (KubernetesApiException rejection) when (StallsUser(rejection.Reason))
         {
@@ -131,11 +137,16 @@ internal sealed class UserSecretLoop(
         }
     }
 
-    private async Task RefreshAsync(KubeObject live, ClientAccess access, CancellationToken cancellationToken)
+    private async Task RefreshAsync(
+        KubeObject live,
+        ClientAccess access,
+        UnknownCertificates unknown,
+        CancellationToken cancellationToken
+    )
     {
         var credential = CredentialsStatus.Read(live) is null
             ? await credentials.RefreshAsync(live, access, cancellationToken)
-            : await rotator.RefreshAsync(live, access, cancellationToken);
+            : await rotator.RefreshAsync(live, access, unknown, cancellationToken);
         var refreshed = UserStatus.Ready(live, live.Status.UserName!, credential, status.Now);
         // The manifest of an observed user was not applied, so the user may not be up to date.
         if (ExternalReasons.IsOnlyObserved(live))
@@ -151,7 +162,10 @@ internal sealed class UserSecretLoop(
     }
 
     private static bool StallsUser(string? reason) =>
-        reason is PrivilegedNameGuard.PrivilegedName or KafkaPasswords.PasswordOutdated;
+        reason
+            is PrivilegedNameGuard.PrivilegedName
+                or KafkaPasswords.PasswordOutdated
+                or NewerCertificates.CertificateOutdated;
 
     /// <summary>Returns whether a grace period has ended and the status does not report that yet.</summary>
     private bool HasGracePeriodEnded(KubeObject user) =>

@@ -52,6 +52,11 @@ internal sealed class GracefulRotator(
         );
         var previous = stored?.Credential;
         var admin = kafka.For(user.ClusterKey);
+        var isRequested = live.Annotation(MetadataKeys.Rotate) is { } request && request != stored?.Request;
+        var unknown = await new UnknownCertificates().FindAsync(admin, user, stored, cancellationToken);
+        if (!isRequested)
+            UnknownCertificates.EnsureNone(user, unknown);
+        stored = await NewerCertificates.WithoutRevokedAsync(admin, stored, cancellationToken);
         var newer = await NewerCertificates.FindNameAsync(admin, user, stored, cancellationToken);
         var successor = newer is null
             ? await NewerCertificates.FindSuccessorAsync(admin, user, stored, cancellationToken)
@@ -67,7 +72,6 @@ internal sealed class GracefulRotator(
             ? PasswordVerdict.Outdated
             : await verifier.CheckAsync(user, stored, inKafka, access, cancellationToken);
         var isOutdated = verdict.IsOutdated;
-        var isRequested = live.Annotation(MetadataKeys.Rotate) is { } request && request != stored?.Request;
         // An outdated password gets no grace period, so the user starts again as if its Secret were lost.
         if (isOutdated)
             stored = null;
@@ -81,14 +85,23 @@ internal sealed class GracefulRotator(
         if (wait is not null)
             return wait;
 
-        var desired = inKafka.AssignRevision(user, previous, resolved, isOutdated);
+        // The name of a successor derives from the certificate, so a renewal would hide it from the next attempt.
+        var desired = successor is null ? inKafka.AssignRevision(user, previous, resolved, isOutdated) : previous!;
         var step = RotationStep.Of(user, stored, desired, successor, time.GetUtcNow());
         var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);
         // Revoking the newer password removes the evidence that the Secret is outdated.
         if (isOutdated)
             await secret.SaveAsync(step.State, cancellationToken);
         // A revocation otherwise precedes the Secret, which is the only record that the previous credential exists.
-        await accessWriter.WriteAsync(run, step.Access, step.IsTransition, cancellationToken);
+        await accessWriter.WriteAsync(
+            run,
+            step.Access with
+            {
+                Unlisted = unknown,
+            },
+            step.IsTransition,
+            cancellationToken
+        );
         // A rotation replaces the password, so it can leave an unverified one alone.
         if (step.NextName is null && verdict.Wait is { } unverified)
             return unverified;
@@ -114,6 +127,7 @@ internal sealed class GracefulRotator(
     public async Task<CredentialInfo?> RefreshAsync(
         KubeObject live,
         ClientAccess access,
+        UnknownCertificates unknown,
         CancellationToken cancellationToken
     )
     {
@@ -124,7 +138,11 @@ internal sealed class GracefulRotator(
             || RotationSecrets.Read(user, liveSecret) is not { } state
         )
             return null;
-        if (state.Credential is UserCredential.WithCertificate certificate)
+        var admin = kafka.For(user.ClusterKey);
+        UnknownCertificates.EnsureNone(user, await unknown.FindAsync(admin, user, state, cancellationToken));
+        // The name of a successor derives from the certificate, so a renewal would hide it.
+        var successor = await NewerCertificates.FindSuccessorAsync(admin, user, state, cancellationToken);
+        if (successor is null && state.Credential is UserCredential.WithCertificate certificate)
         {
             var current = RotationNames.Rename(user, state.UserName);
             var renewed = await credentials.RenewAsync(current, certificate, access, cancellationToken);
@@ -141,8 +159,7 @@ internal sealed class GracefulRotator(
             .Recorded(user.UserName, user.Status?.Credentials)
             .Union(reported.UserNames, StringComparer.Ordinal);
         // The planner reads only the listed names. This one makes it request the change that completes the rotation.
-        var admin = kafka.For(user.ClusterKey);
-        if (await NewerCertificates.FindSuccessorAsync(admin, user, state, cancellationToken) is { } successor)
+        if (successor is not null)
             names = names.Union([successor], StringComparer.Ordinal);
         return credential with { Names = reported with { UserNames = [.. names.Order(StringComparer.Ordinal)] } };
     }

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Users.Rotations;
 
@@ -25,11 +26,10 @@ internal static class NewerCertificates
         if (stored is not { Credential: UserCredential.WithCertificate } || user.Spec.Authentication?.Rotation is null)
             return null;
         var next = RotationNames.Next(user, stored);
-        var views = await admin.DescribeUsersAsync(next, cancellationToken);
-        return views.GetValueOrDefault(next, UserView.None).Acls.IsEmpty ? null : next;
+        return await HasAclsAsync(admin, next, cancellationToken) ? next : null;
     }
 
-    /// <summary>Returns the rotated name that has ACLs instead of the name in the Secret, or null.</summary>
+    /// <summary>Returns the name that has ACLs instead of the name in the Secret, or null.</summary>
     /// <exception cref="KubernetesApiException">Several names have ACLs, so the newest one is unknown.</exception>
     public static async Task<string?> FindNameAsync(
         IKafkaAdmin admin,
@@ -40,23 +40,26 @@ internal static class NewerCertificates
     {
         if (stored is not { Credential: UserCredential.WithCertificate } || user.Spec.Acls.Count == 0)
             return null;
-        var own = await admin.DescribeUsersAsync(stored.UserName, cancellationToken);
-        if (!own.GetValueOrDefault(stored.UserName, UserView.None).Acls.IsEmpty)
+        if (await HasAclsAsync(admin, stored.UserName, cancellationToken))
             return null;
 
         string?[] notNewer =
         [
-            user.UserName,
             RotationNames.AlternateOf(user.UserName),
             stored.UserName,
             stored.Previous?.UserName,
             user.Status?.Credentials?.Previous?.UserName,
         ];
         var all = await admin.DescribeUsersAsync(null, cancellationToken);
-        var names = all.Where(entry => !entry.Value.Acls.IsEmpty && RotationNames.IsNameOf(user.UserName, entry.Key))
+        var names = all.Where(entry =>
+                AllowAccess(entry.Value.Acls) && RotationNames.IsNameOf(user.UserName, entry.Key)
+            )
             .Select(entry => entry.Key)
             .Where(name => !notNewer.Contains(name, StringComparer.Ordinal))
             .ToList();
+        // A recreated user starts with its own name again, which is older than any rotated name beside it.
+        if (names.Count > 1)
+            names.Remove(user.UserName);
         if (names.Count > 1)
             throw new KubernetesApiException(
                 HttpStatusCode.Forbidden,
@@ -67,4 +70,28 @@ internal static class NewerCertificates
             );
         return names.SingleOrDefault();
     }
+
+    /// <summary>Ends the grace period of a certificate that has lost its ACLs while the current one has them.</summary>
+    public static async Task<RotationState?> WithoutRevokedAsync(
+        IKafkaAdmin admin,
+        RotationState? stored,
+        CancellationToken cancellationToken
+    ) =>
+        stored is { Credential: UserCredential.WithCertificate, Previous: { } previous }
+        && !await HasAclsAsync(admin, previous.UserName, cancellationToken)
+        && await HasAclsAsync(admin, stored.UserName, cancellationToken)
+            ? stored with
+            {
+                Previous = null,
+            }
+            : stored;
+
+    /// <summary>Denials do not count as the ACLs of a name, because a stalled change adds them to a revoked one too.</summary>
+    public static bool AllowAccess(IEnumerable<AclBinding> acls) =>
+        acls.Any(acl => acl.Permission == AclPermission.Allow);
+
+    private static async Task<bool> HasAclsAsync(IKafkaAdmin admin, string name, CancellationToken cancellationToken) =>
+        AllowAccess(
+            (await admin.DescribeUsersAsync(name, cancellationToken)).GetValueOrDefault(name, UserView.None).Acls
+        );
 }

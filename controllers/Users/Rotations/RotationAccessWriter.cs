@@ -47,7 +47,7 @@ internal sealed class RotationAccessWriter(
     {
         var user = access.User;
         var recorded = user.Status?.Credentials ?? new CredentialsStatus();
-        var names = RotationNames.Managed(user, recorded).Union(access.Granted);
+        var names = RotationNames.Managed(user, recorded).Union(access.Granted).Union(access.Unlisted);
         // An earlier attempt may already report why the change waits.
         var mustReport = isTransition && !run.Resource.Live!.IsConditionTrue("Reconciling");
         if (mustReport || !access.Granted.IsSubsetOf(recorded.UserNames))

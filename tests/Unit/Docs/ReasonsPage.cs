@@ -49,8 +49,8 @@ internal static class ReasonsPage
         ],
         [
             "CertificateOutdated",
-            "The Secret of a KafkaUser has a revoked certificate, and several newer names have ACLs.",
-            "Find the newest name in the audit log, and remove the ACLs of the other names in Kafka.",
+            "Several certificates of a KafkaUser have ACLs, and its Secret does not show which is the newest.",
+            "Rotate the certificate, or remove the ACLs of the older names in Kafka, as the message describes.",
         ],
         [
             "PasswordOutdated",

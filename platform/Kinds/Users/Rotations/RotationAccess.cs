@@ -13,6 +13,9 @@ public sealed record RotationAccess(
     IReadOnlyList<string?> PasswordHolders
 )
 {
+    /// <summary>Names that must lose their access although the status does not list them.</summary>
+    public IReadOnlyList<string> Unlisted { get; init; } = [];
+
     /// <summary>Returns the effects that give one name its access. They never set a password.</summary>
     public IEnumerable<Effect> Plan(string name, UserView view)
     {

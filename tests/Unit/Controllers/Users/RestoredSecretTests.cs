@@ -1,5 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -218,6 +220,67 @@ public sealed class RestoredSecretTests
         });
 
     [Fact]
+    public void Renewal_does_not_hide_the_successor_of_a_certificate() =>
+        _fixture.Run(User(Mtls, extra: ""","validityDays":2,"renewalDays":1"""), async () =>
+        {
+            var user = (KafkaUser)_fixture.Desired.Value;
+            var successor = RotationNames.Next(
+                user,
+                RotationSecrets.Read(user, await Users.FindAsync(UserFixture.Secret))!
+            );
+            await CopyAclsAsync("checkout", successor);
+            await Users.WaitAsync(TimeSpan.FromHours(25).TotalSeconds);
+
+            await _fixture.RunLoopsAsync(seconds: 5);
+            await Users.ApplyAsync(_fixture.Desired, operation: ChangeOperation.Restore);
+            await _fixture.EndGracePeriodAsync();
+
+            Assert.Equal(successor, Assert.Single(await _fixture.NamesInKafkaAsync()));
+        });
+
+    [Fact]
+    public void Successor_of_a_lost_renewal_stalls_the_user_until_it_is_rotated() =>
+        _fixture.Run(User(Mtls), async () =>
+        {
+            await CopyAclsAsync("checkout", "checkout_0000000a");
+
+            await _fixture.RunLoopsAsync(seconds: 5);
+
+            Assert.Equal("CertificateOutdated", await ReadStalledReasonAsync());
+            OutcomeAssert.Rejected("CertificateOutdated", await Users.ApplyAsync(_fixture.Desired));
+            await _fixture.RotateAsync("2027-01");
+            await _fixture.EndGracePeriodAsync();
+            Assert.Equal((await _fixture.ReadLoginAsync()).Name, Assert.Single(await _fixture.NamesInKafkaAsync()));
+        });
+
+    [Fact]
+    public void Rotated_certificate_of_a_recreated_user_stays_revoked() => _fixture.Run(User(Mtls), async () =>
+        {
+            await _fixture.RotateAsync("2027-01");
+            await _fixture.EndGracePeriodAsync();
+            var revoked = (await _fixture.ReadLoginAsync()).Name;
+            await CopyAclsAsync(revoked, "checkout");
+            await RemoveAclsAsync(revoked);
+
+            await Users.ApplyAsync(_fixture.Desired, operation: ChangeOperation.Restore);
+
+            Assert.Equal("checkout", Assert.Single(await _fixture.NamesInKafkaAsync()));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
+    [Fact]
+    public void Certificate_that_was_revoked_early_gets_no_second_grace_period() => _fixture.Run(User(Mtls), async () =>
+        {
+            await _fixture.RotateAsync("2027-01");
+            await RemoveAclsAsync("checkout");
+
+            await Users.ApplyAsync(_fixture.Desired, operation: ChangeOperation.Restore);
+
+            Assert.Equal((await _fixture.ReadLoginAsync()).Name, Assert.Single(await _fixture.NamesInKafkaAsync()));
+            Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Fact]
     public void Empty_Kafka_gets_the_rotated_password_of_the_Secret() =>
         _fixture.Run(User(Scram, gracePeriod: null), async () =>
         {
@@ -232,6 +295,20 @@ public sealed class RestoredSecretTests
             Assert.True(Users.Accepts(password));
             Assert.Null(await _fixture.PlanAsync());
         });
+
+    private async Task CopyAclsAsync(string source, string target) =>
+        await Users.Kafka.AddAclsAsync(
+            target,
+            (await Users.Kafka.DescribeUsersAsync(source, default))[source].Acls,
+            default
+        );
+
+    private async Task RemoveAclsAsync(string name) =>
+        await Users.Kafka.RemoveAclsAsync(
+            name,
+            (await Users.Kafka.DescribeUsersAsync(name, default))[name].Acls,
+            default
+        );
 
     private async Task<string?> ReadStalledReasonAsync() =>
         (await Users.FindAsync(UserFixture.User))!.FindTrueCondition("Stalled")?.Reason;
