@@ -105,7 +105,9 @@ internal sealed class GracefulRotator(
         // A rotation replaces the password, so it can leave an unverified one alone.
         if (step.NextName is null && verdict.Wait is { } unverified)
             return unverified;
-        await secret.SaveAsync(step.State, cancellationToken);
+        // An odd count would give an unverified password a revision, and the next attempt would take it for a new one.
+        if (verdict.Wait is null)
+            await secret.SaveAsync(step.State, cancellationToken);
         var isSet =
             (stored is null || verdict.MaySet)
             && await credentials.SetPasswordAsync(current, step.State.Credential, inKafka, cancellationToken);
