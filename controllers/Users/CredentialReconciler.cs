@@ -81,18 +81,18 @@ internal sealed class CredentialReconciler(
                 && rotation is not null
                 && rotation != earlier.Rotation
                 && rotation == secret?.Annotation(MetadataKeys.Rotate);
-            var verdict = isInterrupted
-                ? PasswordVerdict.Writable
+            var check = isInterrupted
+                ? PasswordCheck.Writable
                 : await verifier.CheckAsync(user, kept, inKafka, access, cancellationToken, defaultIterations);
-            if (verdict.IsOutdated)
+            if (check.IsOutdated)
                 throw KafkaPasswords.Outdated(user);
-            if (verdict.Wait is { } unverified)
+            if (check.Wait is { } unverified)
                 return unverified;
             var result = await WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
             var known = isInterrupted ? null : inKafka;
             var isSet =
                 !keepsKafkaPassword
-                && verdict.MaySet
+                && check.MaySet
                 && await SetPasswordAsync(user, credential, known, cancellationToken, defaultIterations);
             return new(result with { WasSetInKafka = isSet });
         }

@@ -85,7 +85,7 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     /// password that was rejected, and leaves all others to the Secret loop.
     /// </summary>
     /// <param name="defaultIterations">The SCRAM iterations if the manifest specifies none; null for the default.</param>
-    public async Task<PasswordVerdict> CheckAsync(
+    public async Task<PasswordCheck> CheckAsync(
         KafkaUser user,
         RotationState? stored,
         KafkaPasswords inKafka,
@@ -95,15 +95,15 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     )
     {
         if (stored is not { Credential: UserCredential.WithPassword credential })
-            return PasswordVerdict.Writable;
+            return PasswordCheck.Writable;
         var count = inKafka.Iterations.GetValueOrDefault(stored.UserName);
         if (inKafka.AwaitFirstWrite(user, stored, credential))
-            return PasswordVerdict.Writable;
+            return PasswordCheck.Writable;
         // Only the user's other name has a password, and the Secret knows nothing of it.
         if (count == 0 && inKafka.Iterations.Count > 0 && stored is { Previous: null, StagedPassword: null })
-            return PasswordVerdict.Outdated;
+            return PasswordCheck.Outdated;
         if (count == 0 && !access.PasswordListeners().Any())
-            return PasswordVerdict.Writable;
+            return PasswordCheck.Writable;
 
         var authentication = user.Spec.Authentication!;
         var desired = PasswordRevisions.ToIterations(
@@ -115,20 +115,20 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
             Recall(user, credential.Password) == LoginResult.Rejected
             || user.Status?.Conditions.Any(condition => condition.Reason == KafkaPasswords.PasswordOutdated) is true;
         if (count == desired && !inKafka.IsLost && !isRequested && !wasRejected)
-            return new PasswordVerdict(MaySet: false);
+            return new PasswordCheck(MaySet: false);
 
         var (result, failure) = await LogInAsync(user, stored.UserName, credential.Password, access, cancellationToken);
         if (result == LoginResult.Rejected)
-            return PasswordVerdict.Outdated;
+            return PasswordCheck.Outdated;
         // A request to set a provided password needs no proof. A graceful rotation sets it for the next name.
         if (result is not null || (isRequested && !wasRejected && authentication.Rotation is null))
-            return PasswordVerdict.Writable;
+            return PasswordCheck.Writable;
         var wait = new StepResult.Requeue(
             "PasswordUnverified",
             $"cannot check that Kafka still has the password in the Secret of user {user.UserName} ({failure}); let "
                 + $"the worker reach a SCRAM listener, or give the annotation {MetadataKeys.Rotate} a new value"
         );
-        return new PasswordVerdict(MaySet: false, Wait: wait);
+        return new PasswordCheck(MaySet: false, Wait: wait);
     }
 
     /// <summary>Returns whether Kafka may differ from the Secret only because a change has yet to update it.</summary>

@@ -68,10 +68,10 @@ internal sealed class GracefulRotator(
             previous = null;
         }
 
-        var verdict = inKafka.AreNewerThan(user, stored)
-            ? PasswordVerdict.Outdated
+        var check = inKafka.AreNewerThan(user, stored)
+            ? PasswordCheck.Outdated
             : await verifier.CheckAsync(user, stored, inKafka, access, cancellationToken);
-        var isOutdated = verdict.IsOutdated;
+        var isOutdated = check.IsOutdated;
         // An outdated password gets no grace period, so the user starts again as if its Secret were lost.
         if (isOutdated)
             stored = null;
@@ -103,13 +103,13 @@ internal sealed class GracefulRotator(
             cancellationToken
         );
         // A rotation replaces the password, so it can leave an unverified one alone.
-        if (step.NextName is null && verdict.Wait is { } unverified)
+        if (step.NextName is null && check.Wait is { } unverified)
             return unverified;
         // An odd count would give an unverified password a revision, and the next attempt would take it for a new one.
-        if (verdict.Wait is null)
+        if (check.Wait is null)
             await secret.SaveAsync(step.State, cancellationToken);
         var isSet =
-            (stored is null || verdict.MaySet)
+            (stored is null || check.MaySet)
             && await credentials.SetPasswordAsync(current, step.State.Credential, inKafka, cancellationToken);
         if (isSet && stored is not null)
             PasswordRewrites.Record(run, current);

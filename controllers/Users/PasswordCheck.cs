@@ -6,9 +6,9 @@ namespace GitOpsKafka.Controllers.Users;
 /// <param name="MaySet">Whether the password may be written to Kafka.</param>
 /// <param name="IsOutdated">Whether Kafka has another password.</param>
 /// <param name="Wait">The reason to wait if the change needs a login that was not possible; otherwise null.</param>
-internal sealed record PasswordVerdict(bool MaySet, bool IsOutdated = false, StepResult.Requeue? Wait = null)
+internal sealed record PasswordCheck(bool MaySet, bool IsOutdated = false, StepResult.Requeue? Wait = null)
 {
-    public static PasswordVerdict Writable { get; } = new(MaySet: true);
+    public static PasswordCheck Writable { get; } = new(MaySet: true);
 
-    public static PasswordVerdict Outdated { get; } = new(MaySet: false, IsOutdated: true);
+    public static PasswordCheck Outdated { get; } = new(MaySet: false, IsOutdated: true);
 }
