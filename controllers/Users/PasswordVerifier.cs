@@ -61,7 +61,7 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
             stored.Credential is not UserCredential.WithPassword credential
             || ExternalReasons.IsOnlyObserved(live)
             || AwaitsChange(user, stored, credential)
-            || !access.PasswordListeners().Any()
+            || access.PasswordListeners.IsEmpty
         )
         {
             _entries.TryRemove(live.Key, out _);
@@ -73,11 +73,8 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
         var (result, failure) = await LogInAsync(user, stored.UserName, credential.Password, access, cancellationToken);
         if (result == LoginResult.Rejected)
             throw KafkaPasswords.Outdated(user);
-        if (result is not null)
-            return;
-        _pausedUntil[user.ClusterKey] = time.GetUtcNow() + RetryInterval;
-        if (_failures.IsNew(ResourceKinds.ObjectOf(user.ClusterKey), failure))
-            logger.UserPasswordsUnverified(user.ClusterKey, failure);
+        if (result is null)
+            Pause(user.ClusterKey, failure);
     }
 
     /// <summary>
@@ -102,7 +99,7 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
         // Only the user's other name has a password, and the Secret knows nothing of it.
         if (count == 0 && inKafka.Iterations.Count > 0 && stored is { Previous: null, StagedPassword: null })
             return PasswordCheck.Outdated;
-        if (count == 0 && !access.PasswordListeners().Any())
+        if (count == 0 && access.PasswordListeners.IsEmpty)
             return PasswordCheck.Writable;
 
         var authentication = user.Spec.Authentication!;
@@ -111,22 +108,30 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
             credential.Revision
         );
         var isRequested = authentication.Password is not null && stored.Previous is null && IsRotationRequested(user);
+        var last = Recall(user, credential.Password);
         var wasRejected =
-            Recall(user, credential.Password) == LoginResult.Rejected
+            last == LoginResult.Rejected
             || user.Status?.Conditions.Any(condition => condition.Reason == KafkaPasswords.PasswordOutdated) is true;
         if (count == desired && !inKafka.IsLost && !isRequested && !wasRejected)
             return new PasswordCheck(MaySet: false);
 
+        // Where a login may never be possible, waiting would lock out the clients, so the revisions alone decide.
+        var isConfirmed = last == LoginResult.Accepted && (inKafka.IsLost || isRequested);
+        var admitsWorker = access.PasswordListeners.Any(listener => listener.AdmitsWorker);
+        var needsLogin = wasRejected || (admitsWorker && !isConfirmed);
+        if (!needsLogin && IsPaused(user.ClusterKey))
+            return PasswordCheck.Writable;
         var (result, failure) = await LogInAsync(user, stored.UserName, credential.Password, access, cancellationToken);
         if (result == LoginResult.Rejected)
             return PasswordCheck.Outdated;
-        // A request to set a provided password needs no proof. A graceful rotation sets it for the next name.
-        if (result is not null || (isRequested && !wasRejected && authentication.Rotation is null))
+        if (result is null && !needsLogin)
+            Pause(user.ClusterKey, failure);
+        if (result is not null || !needsLogin)
             return PasswordCheck.Writable;
         var wait = new StepResult.Requeue(
             "PasswordUnverified",
             $"cannot check that Kafka still has the password in the Secret of user {user.UserName} ({failure}); let "
-                + $"the worker reach a SCRAM listener, or give the annotation {MetadataKeys.Rotate} a new value"
+                + $"the worker reach a SCRAM listener, or rotate to a new password with the annotation {MetadataKeys.Rotate}"
         );
         return new PasswordCheck(MaySet: false, Wait: wait);
     }
@@ -157,7 +162,7 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     )
     {
         var failure = "no SCRAM listener has a known address";
-        foreach (var listener in access.PasswordListeners())
+        foreach (var (listener, _) in access.PasswordListeners)
         {
             var response = await ProbeAsync(listener, name);
             if (response is Observed<LoginResult>.Unknown(var reason))
@@ -208,6 +213,13 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
 
     private void Record(KafkaUser user, Password password, LoginResult? result) =>
         _entries[ResourceKinds.ObjectOf(user.Key)] = new Entry(user.ClusterKey, HashOf(password), result);
+
+    private void Pause(ResourceKey cluster, string failure)
+    {
+        _pausedUntil[cluster] = time.GetUtcNow() + RetryInterval;
+        if (_failures.IsNew(ResourceKinds.ObjectOf(cluster), failure))
+            logger.UserPasswordsUnverified(cluster, failure);
+    }
 
     private bool IsPaused(ResourceKey cluster) =>
         _pausedUntil.TryGetValue(cluster, out var until) && time.GetUtcNow() < until;

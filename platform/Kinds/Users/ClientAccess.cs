@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -26,6 +25,9 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
     public string Fingerprint { get; } =
         $"{string.Join(' ', Listeners)} {Trust} {SecretText.Read(ClientsCaSecret, CertificateSecrets.CertificateFile)}";
 
+    /// <summary>The listeners on which the worker checks passwords, with those that admit it first.</summary>
+    public ImmutableArray<PasswordListener> PasswordListeners { get; init; } = [];
+
     /// <param name="trustSecret">The Secret that publishes the cluster CAs, or null if it does not exist.</param>
     /// <param name="clientsCaSecret">The Secret with the clients CA, or null if it does not exist.</param>
     /// <param name="listenerSecrets">
@@ -43,9 +45,10 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
             listener => listener.BootstrapServers,
             StringComparer.Ordinal
         );
-        return new ClientAccess(
+        var listeners = new ClusterIdentity(cluster, "").Listeners.ToList();
+        var access = new ClientAccess(
             [
-                .. from listener in new ClusterIdentity(cluster, "").Listeners
+                .. from listener in listeners
                 where
                     listener.Spec.Authentication is not null
                     && addresses.GetValueOrDefault(listener.Spec.Name) is not null
@@ -64,17 +67,12 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
             SecretText.Read(trustSecret, CertificateSecrets.CertificateFile) ?? "",
             clientsCaSecret
         );
+        var logins =
+            from client in access.Listeners
+            where client.Type == ListenerAuthenticationType.ScramSha512
+            select PasswordListener.Of(listeners.Find(view => view.Spec.Name == client.Name)!, client, access.Trust);
+        return access with { PasswordListeners = [.. logins.OrderByDescending(login => login.AdmitsWorker)] };
     }
-
-    /// <summary>Returns the address and the trusted CAs of each listener that accepts passwords.</summary>
-    public IEnumerable<ResolvedConnection> PasswordListeners() =>
-        from listener in Listeners
-        where listener.Type == ListenerAuthenticationType.ScramSha512
-        let tls = new TlsSettings { CaPem = listener.Trust is "" ? null : listener.Trust ?? Trust }
-        select new ResolvedConnection(
-            listener.Bootstrap,
-            listener.Protocol.EndsWith("SSL", StringComparison.Ordinal) ? tls : null
-        );
 
     /// <summary>
     /// Reads the CAs that an issuer stores next to a certificate. Public issuers store none, because every system

@@ -25,7 +25,14 @@ public static class ExternalClientAccess
         {
             Trust = trust,
         };
-        return new ClientAccess([listener], trust, ClientsCaSecret: null);
+        var login = new PasswordListener(
+            connection with
+            {
+                Sasl = null,
+            },
+            AdmitsWorker: connection.Sasl.Mechanism == SaslSettings.ScramSha512
+        );
+        return new ClientAccess([listener], trust, ClientsCaSecret: null) { PasswordListeners = [login] };
     }
 
     /// <summary>Returns whether the connection authenticates with a password, as <see cref="Of"/> requires.</summary>

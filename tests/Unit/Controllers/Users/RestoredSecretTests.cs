@@ -144,6 +144,26 @@ public sealed class RestoredSecretTests
         });
 
     [Fact]
+    public void Listener_that_excludes_the_worker_does_not_block_a_new_iteration_count() =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            var cluster = ResourceKinds.ObjectOf(((KafkaUser)_fixture.Desired.Value).ClusterKey);
+            await Users.PatchAsync(
+                cluster,
+                """
+                {"spec": {"listeners": [{"name": "login", "port": 9093, "authentication": {"type": "scram-sha-512"},
+                  "networkPolicyPeers": [{"ipBlock": {"cidr": "10.0.0.0/8"} }]}]} }
+                """
+            );
+            Users.WorkerKafka = new UnreachableListener(Users.Kafka);
+
+            await _fixture.ApplyAsync(User(Scram, gracePeriod: null, extra: ""","iterations":8192"""));
+
+            Assert.Equal(8192, (await Users.Kafka.DescribeUsersAsync("checkout", default))["checkout"].Iterations);
+            Assert.True(await Users.CanAuthenticateAsync());
+        });
+
+    [Fact]
     public void First_generated_password_replaces_an_existing_one_after_a_crash() =>
         Users.Run(async () =>
         {

@@ -1,0 +1,31 @@
+using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>A listener on which the worker tries to log in with the password of a user. Immutable.</summary>
+/// <param name="AdmitsWorker">Whether the manifest guarantees that such a login is possible.</param>
+public sealed record PasswordListener(ResolvedConnection Connection, bool AdmitsWorker)
+{
+    /// <summary>
+    /// Uses the Service of an external listener, because its published address may be unreachable or lead to another
+    /// server. The NetworkPolicy admits the worker to every TLS port.
+    /// </summary>
+    internal static PasswordListener Of(ListenerView listener, ClientListener client, string clusterTrust)
+    {
+        var address = listener.IsExternal
+            ? $"{listener.BootstrapName}.{listener.Identity.Namespace}.svc:{listener.Spec.Port}"
+            : client.Bootstrap;
+        var tls = client.Trust is null
+            ? new TlsSettings { CaPem = clusterTrust }
+            : new TlsSettings { CaPem = client.Trust is "" ? null : client.Trust, ServerName = HostOf(client) };
+        return new PasswordListener(
+            new ResolvedConnection(address, listener.Spec.Tls ? tls : null),
+            AdmitsWorker: listener.Spec.Tls || !listener.HasNetworkPolicyPeers
+        );
+    }
+
+    /// <summary>A user-provided certificate is valid only for the published names.</summary>
+    private static string HostOf(ClientListener client) =>
+        string.Join(':', client.Bootstrap.Split(',')[0].Split(':').SkipLast(1)).Trim('[', ']');
+}
