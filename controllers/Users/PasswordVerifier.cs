@@ -24,6 +24,10 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     /// <summary>Without this pause, an unreachable listener would cost the Secret loop one timeout per user.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(5);
 
+    /// <summary>Limits how long the logins of one pass delay renewals. A silent broker makes each one slow.</summary>
+    private static readonly TimeSpan TimePerPass = TimeSpan.FromSeconds(20);
+
+    private readonly ConcurrentDictionary<ResourceKey, TimeSpan> _timeSpent = new();
     private readonly ConcurrentDictionary<ObjectKey, Entry> _entries = new();
     private readonly ConcurrentDictionary<ResourceKey, DateTimeOffset> _pausedUntil = new();
     private readonly MessageDeduplicator _failures = new(time);
@@ -35,11 +39,12 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     public bool IsDue(ObjectKey user) =>
         _entries.TryGetValue(user, out var entry)
         && entry.Result is null or LoginResult.Rejected
-        && !IsPaused(entry.Cluster);
+        && MayLoopLogIn(entry.Cluster);
 
-    /// <summary>Forgets all other users of the cluster, whose passwords another worker may replace.</summary>
+    /// <summary>Starts a pass, and forgets all other users, whose passwords another worker may replace.</summary>
     public void Retain(ResourceKey cluster, HashSet<ObjectKey> users)
     {
+        _timeSpent.TryRemove(cluster, out _);
         foreach (var (key, entry) in _entries)
         {
             if (entry.Cluster == cluster && !users.Contains(key))
@@ -68,9 +73,11 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
             return;
         }
 
-        if (Recall(user, credential.Password) == LoginResult.Accepted || IsPaused(user.ClusterKey))
+        if (Recall(user, credential.Password) == LoginResult.Accepted || !MayLoopLogIn(user.ClusterKey))
             return;
+        var start = time.GetTimestamp();
         var (result, failure) = await LogInAsync(user, stored.UserName, credential.Password, access, cancellationToken);
+        _timeSpent[user.ClusterKey] = _timeSpent.GetValueOrDefault(user.ClusterKey) + time.GetElapsedTime(start);
         if (result == LoginResult.Rejected)
             throw KafkaPasswords.Outdated(user);
         if (result is null)
@@ -220,6 +227,9 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
         if (_failures.IsNew(ResourceKinds.ObjectOf(cluster), failure))
             logger.UserPasswordsUnverified(cluster, failure);
     }
+
+    private bool MayLoopLogIn(ResourceKey cluster) =>
+        !IsPaused(cluster) && _timeSpent.GetValueOrDefault(cluster) < TimePerPass;
 
     private bool IsPaused(ResourceKey cluster) =>
         _pausedUntil.TryGetValue(cluster, out var until) && time.GetUtcNow() < until;
