@@ -106,6 +106,9 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
         // Only the user's other name has a password, and the Secret knows nothing of it.
         if (count == 0 && inKafka.Iterations.Count > 0 && stored is { Previous: null, StagedPassword: null })
             return PasswordCheck.Outdated;
+        // The rotation may have finished and revoked this password since the Secret was saved.
+        if (count == 0 && inKafka.Iterations.Count > 0 && stored.StagedPassword is not null)
+            return new PasswordCheck(MaySet: false);
         if (count == 0 && access.PasswordListeners.IsEmpty)
             return PasswordCheck.Writable;
 
