@@ -94,6 +94,13 @@ internal sealed class CredentialReconciler(
                 !keepsKafkaPassword
                 && check.MaySet
                 && await SetPasswordAsync(user, credential, known, cancellationToken, defaultIterations);
+            if (
+                isSet
+                && credential is UserCredential.WithPassword { IsEdited: true } edited
+                && await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is { } written
+                && SecretText.Read(written, UserSecrets.PasswordFile) == edited.Password.Reveal()
+            )
+                await WriteSecretAsync(live, user, written, edited.AsApplied(), access, rotation, cancellationToken);
             return new(result with { WasSetInKafka = isSet });
         }
     }

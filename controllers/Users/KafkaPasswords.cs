@@ -79,7 +79,8 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
         // A new resource may provide the password that Kafka has, as after an adoption or the loss of the namespace.
         var replacesUnknown = Iterations.Count > 0 && (IsGenerated(user) || user.Status?.UserName is not null);
         var isReplacement = previous is null ? replacesUnknown : !isKept;
-        return password with { Revision = isReplacement ? PasswordRevisions.Next(newest) : newest };
+        var chosen = isKept ? previous! : password;
+        return chosen with { Revision = isReplacement ? PasswordRevisions.Next(newest) : newest };
     }
 
     /// <summary>

@@ -113,6 +113,12 @@ internal sealed class GracefulRotator(
             && await credentials.SetPasswordAsync(current, step.State.Credential, inKafka, cancellationToken);
         if (isSet && stored is not null)
             PasswordRewrites.Record(run, current);
+        if (isSet && step.State.Credential is UserCredential.WithPassword { IsEdited: true } edited)
+        {
+            step = step with { State = step.State with { Credential = edited.AsApplied() } };
+            await secret.SaveAsync(step.State, cancellationToken);
+        }
+
         var (state, pending) = await RotateIfDueAsync(step, secret, access, cancellationToken);
         if (pending is not null)
             return pending;
@@ -215,7 +221,7 @@ internal sealed class GracefulRotator(
             await secret.SaveAsync(staged, cancellationToken);
         }
 
-        var credential = current with { Password = password };
+        var credential = current with { Password = password, IsEditApplied = false };
         await credentials.SetPasswordAsync(next, credential, inKafka: null, cancellationToken);
         return new(credential);
     }

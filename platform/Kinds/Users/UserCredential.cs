@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
@@ -22,6 +24,14 @@ public abstract record UserCredential
 
         /// <summary>Whether another client has written the password to the Secret, so that Kafka may lack it.</summary>
         public bool IsEdited { get; init; }
+
+        /// <summary>Whether Kafka has received the edited password, which then counts like any other.</summary>
+        public bool IsEditApplied { get; init; }
+
+        public WithPassword AsApplied() => this with { IsEdited = false, IsEditApplied = true };
+
+        internal string ComputeHash() =>
+            Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(Password.Reveal())));
     }
 
     public sealed record WithCertificate(IssuedCertificate Issued) : UserCredential;
@@ -32,13 +42,19 @@ public abstract record UserCredential
     /// <returns>Null if the Secret has no usable credential of that type.</returns>
     public static UserCredential? Read(KubeObject? secret, ListenerAuthenticationType type) =>
         type == ListenerAuthenticationType.Mtls ? ReadCertificate(secret)
-        : SecretText.Read(secret, UserSecrets.PasswordFile) is { Length: > 0 } text
-            ? new WithPassword(new Password(text))
-            {
-                Revision = PasswordRevisions.Read(secret),
-                IsEdited = HasEditor(secret!),
-            }
+        : SecretText.Read(secret, UserSecrets.PasswordFile) is { Length: > 0 } text ? ReadPassword(secret!, text)
         : null;
+
+    private static WithPassword ReadPassword(KubeObject secret, string text)
+    {
+        var password = new WithPassword(new Password(text)) { Revision = PasswordRevisions.Read(secret) };
+        return SecretText.Read(secret, UserSecrets.AppliedEditFile) == password.ComputeHash()
+            ? password.AsApplied()
+            : password with
+            {
+                IsEdited = HasEditor(secret),
+            };
+    }
 
     /// <summary>An editor remains a manager of the field until a rotation changes its value.</summary>
     private static bool HasEditor(KubeObject secret) =>

@@ -25,6 +25,9 @@ public static class UserSecrets
 
     public const string TrustFile = "ca.crt";
 
+    /// <summary>The hash of an edited password that Kafka has received. An annotation would expose it.</summary>
+    internal const string AppliedEditFile = "applied-edit";
+
     public static ObjectKey KeyOf(KafkaUser user) => KeyOf(user, user.Spec.Secret.Name ?? user.Metadata.Name);
 
     public static ObjectKey KeyOf(KafkaUser user, string name) =>
@@ -124,6 +127,8 @@ public static class UserSecrets
             yield return (PasswordFile, password.Reveal());
         }
 
+        if (credential is UserCredential.WithPassword { IsEditApplied: true } edited)
+            yield return (AppliedEditFile, edited.ComputeHash());
         if (credential is UserCredential.WithCertificate { Issued: var issued })
         {
             yield return (CertificateFile, issued.ChainPem);

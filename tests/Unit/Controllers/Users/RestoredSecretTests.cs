@@ -80,7 +80,7 @@ public sealed class RestoredSecretTests
     [Theory]
     [InlineData(null)]
     [InlineData("5m")]
-    public void Edited_password_reaches_Kafka_with_the_next_change(string? gracePeriod) =>
+    public void Edited_password_reaches_Kafka_only_with_the_next_change(string? gracePeriod) =>
         _fixture.Run(User(Scram, gracePeriod), async () =>
         {
             await Users.PatchAsync(UserFixture.Secret, """{"data": {"password": "ZWRpdGVk"} }""");
@@ -89,6 +89,10 @@ public sealed class RestoredSecretTests
             await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "payments"));
 
             Assert.True(Users.Accepts("edited"));
+
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("second"), 4096, default);
+            await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "refunds"));
+            Assert.True(Users.Accepts("second"));
         });
 
     [Theory]
