@@ -75,25 +75,23 @@ internal sealed class CredentialReconciler(
             if (wait is not null)
                 return wait;
             var (credential, kept) = choice;
-            // An earlier release may have crashed during a rotation, which then has no revision.
-            var isInterrupted =
-                user.Status is { Secret: not null, PasswordRevision: null } earlier
-                && rotation is not null
-                && rotation != earlier.Rotation
-                && rotation == secret?.Annotation(MetadataKeys.Rotate);
-            var check = isInterrupted
-                ? PasswordCheck.Writable
-                : await verifier.CheckAsync(user, kept, inKafka, access, cancellationToken, defaultIterations);
+            var check = await verifier.CheckAsync(user, kept, inKafka, access, cancellationToken, defaultIterations);
+            if (check.IsOutdated && inKafka.AwaitGenerated(user, kept?.Credential))
+            {
+                var fresh = new UserCredential.WithPassword(Password.Create());
+                credential = inKafka.AssignRevision(user, credential, fresh, isOutdated: true, time.GetUtcNow());
+                check = PasswordCheck.Writable;
+            }
+
             if (check.IsOutdated)
                 throw KafkaPasswords.Outdated(user);
             if (check.Wait is { } unverified)
                 return unverified;
             var result = await WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
-            var known = isInterrupted ? null : inKafka;
             var isSet =
                 !keepsKafkaPassword
                 && check.MaySet
-                && await SetPasswordAsync(user, credential, known, cancellationToken, defaultIterations);
+                && await SetPasswordAsync(user, credential, inKafka, cancellationToken, defaultIterations);
             if (
                 isSet
                 && credential is UserCredential.WithPassword { IsEdited: true } edited
@@ -124,16 +122,24 @@ internal sealed class CredentialReconciler(
             (requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate))
             || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
         var stored = UserCredential.Read(previousSecret, authentication.Type);
+        // An unfinished rotation of an earlier release has neither a revision nor a time, so it starts again.
+        var isInterrupted =
+            stored is UserCredential.WithPassword { Revision: 0 }
+            && inKafka.Iterations.Count > 0
+            && user.Status is { Secret: not null, PasswordRevision: null } earlier
+            && requestedRotation is not null
+            && requestedRotation != earlier.Rotation;
         var (credential, wait) = await ResolveCredentialAsync(
             user,
-            mustRotate ? null : stored,
+            mustRotate || isInterrupted ? null : stored,
             access,
             cancellationToken
         );
         if (wait is not null)
             return wait;
         var state = stored is null ? null : new RotationState(user.UserName, stored, Request: null);
-        var assigned = inKafka.AssignRevision(user, stored, credential, inKafka.AreNewerThan(user, state));
+        var isOutdated = inKafka.AreNewerThan(user, state);
+        var assigned = inKafka.AssignRevision(user, stored, credential, isOutdated, time.GetUtcNow());
         var isKept =
             stored is UserCredential.WithPassword before
             && assigned is UserCredential.WithPassword after

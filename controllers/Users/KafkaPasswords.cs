@@ -31,10 +31,20 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
 
     /// <summary>Returns whether the Secret has a new password that may never have reached Kafka.</summary>
     public bool AwaitFirstWrite(KafkaUser user, RotationState stored, UserCredential.WithPassword credential) =>
-        credential.IsEdited
-        || (!IsGenerated(user) && user.Status?.Secret is null)
-        // While a password is staged, the revision belongs to that one.
-        || (stored.StagedPassword is null && IsPending(user, credential.Revision));
+        // While a password is staged, the revision and the time belong to that one.
+        stored.StagedPassword
+            is null
+        && (
+            credential.IsEdited
+            || (!IsGenerated(user) && user.Status?.Secret is null)
+            || IsPending(user, credential.Revision)
+        );
+
+    /// <summary>Returns whether a worker generated the password for a rotation that it did not finish.</summary>
+    public bool AwaitGenerated(KafkaUser user, UserCredential? stored) =>
+        IsGenerated(user)
+        && stored is UserCredential.WithPassword { IsEdited: false, Revision: var revision }
+        && IsPending(user, revision);
 
     /// <summary>Returns whether Kafka reports a password, but only one from before a revision.</summary>
     public bool AreBehind(int revision) => Iterations.Count > 0 && PasswordRevisions.IsNewer(revision, Revision);
@@ -64,7 +74,8 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
         KafkaUser user,
         UserCredential? stored,
         UserCredential desired,
-        bool isOutdated
+        bool isOutdated,
+        DateTimeOffset now
     )
     {
         if (desired is not UserCredential.WithPassword password)
@@ -79,7 +90,8 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
         // A new resource may provide the password that Kafka has, as after an adoption or the loss of the namespace.
         var replacesUnknown = Iterations.Count > 0 && (IsGenerated(user) || user.Status?.UserName is not null);
         var isReplacement = previous is null ? replacesUnknown : !isKept;
-        var chosen = isKept ? previous! : password;
+        DateTimeOffset? changedAt = isReplacement || Iterations.Count > 0 ? now : null;
+        var chosen = isKept ? previous! : password with { ChangedAt = changedAt };
         return chosen with { Revision = isReplacement ? PasswordRevisions.Next(newest) : newest };
     }
 

@@ -27,6 +27,11 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     /// <summary>Limits how long the logins of one pass delay renewals. A silent broker makes each one slow.</summary>
     private static readonly TimeSpan TimePerPass = TimeSpan.FromSeconds(20);
 
+    /// <summary>
+    /// How long a new password may be set without a login. An older one may be from a restored Secret, and revoked.
+    /// </summary>
+    private static readonly TimeSpan FirstWriteWindow = TimeSpan.FromMinutes(10);
+
     private readonly ConcurrentDictionary<ResourceKey, TimeSpan> _timeSpent = new();
     private readonly ConcurrentDictionary<ObjectKey, Entry> _entries = new();
     private readonly ConcurrentDictionary<ResourceKey, DateTimeOffset> _pausedUntil = new();
@@ -101,7 +106,7 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
         if (stored is not { Credential: UserCredential.WithPassword credential })
             return PasswordCheck.Writable;
         var count = inKafka.Iterations.GetValueOrDefault(stored.UserName);
-        if (inKafka.AwaitFirstWrite(user, stored, credential))
+        if (IsRecent(credential) && inKafka.AwaitFirstWrite(user, stored, credential))
             return PasswordCheck.Writable;
         // Only the user's other name has a password, and the Secret knows nothing of it.
         if (count == 0 && inKafka.Iterations.Count > 0 && stored is { Previous: null, StagedPassword: null })
@@ -136,8 +141,35 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
             return PasswordCheck.Outdated;
         if (result is null && !needsLogin)
             Pause(user.ClusterKey, failure);
-        if (result is not null || !needsLogin)
+        return result is not null || !needsLogin ? PasswordCheck.Writable : Unverified(user, failure);
+    }
+
+    /// <summary>Decides whether a rotation may continue with the password that an earlier attempt has staged.</summary>
+    /// <param name="next">The user, under the name that the staged password belongs to.</param>
+    public async Task<PasswordCheck> CheckStagedAsync(
+        KafkaUser next,
+        RotationState stored,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        if (stored.StagedPassword is not { } staged || IsRecent((UserCredential.WithPassword)stored.Credential))
             return PasswordCheck.Writable;
+        var (result, failure) = await LogInAsync(next, next.UserName, staged, access, cancellationToken);
+        return result switch
+        {
+            null => Unverified(next, failure),
+            LoginResult.Accepted => PasswordCheck.Writable,
+            LoginResult.NoPassword when next.Spec.Authentication!.Password is not null => PasswordCheck.Writable,
+            _ => PasswordCheck.Outdated,
+        };
+    }
+
+    private bool IsRecent(UserCredential.WithPassword credential) =>
+        credential.ChangedAt is { } changedAt && (time.GetUtcNow() - changedAt).Duration() < FirstWriteWindow;
+
+    private static PasswordCheck Unverified(KafkaUser user, string failure)
+    {
         var wait = new StepResult.Requeue(
             "PasswordUnverified",
             $"cannot check that Kafka still has the password in the Secret of user {user.UserName} ({failure}); let "
@@ -147,12 +179,12 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     }
 
     /// <summary>Returns whether Kafka may differ from the Secret only because a change has yet to update it.</summary>
-    private static bool AwaitsChange(KafkaUser user, RotationState stored, UserCredential.WithPassword credential)
+    private bool AwaitsChange(KafkaUser user, RotationState stored, UserCredential.WithPassword credential)
     {
         var confirmed = user.Status?.PasswordRevision ?? credential.Revision;
         return (stored.Previous is null && IsRotationRequested(user))
             || PasswordRevisions.IsNewer(credential.Revision, confirmed)
-            || (credential.IsEdited && credential.Revision == confirmed);
+            || (credential.IsEdited && IsRecent(credential) && credential.Revision == confirmed);
     }
 
     private static bool IsRotationRequested(KafkaUser user) =>

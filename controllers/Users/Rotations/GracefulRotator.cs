@@ -86,7 +86,9 @@ internal sealed class GracefulRotator(
             return wait;
 
         // The name of a successor derives from the certificate, so a renewal would hide it from the next attempt.
-        var desired = successor is null ? inKafka.AssignRevision(user, previous, resolved, isOutdated) : previous!;
+        var desired = successor is null
+            ? inKafka.AssignRevision(user, previous, resolved, isOutdated, time.GetUtcNow())
+            : previous!;
         var step = RotationStep.Of(user, stored, desired, successor, time.GetUtcNow());
         var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);
         // Revoking the newer password removes the evidence that the Secret is outdated.
@@ -186,7 +188,7 @@ internal sealed class GracefulRotator(
         var (credential, wait) =
             step.State.Credential is UserCredential.WithCertificate
                 ? await credentials.ResolveCredentialAsync(next, existing: null, access, cancellationToken)
-                : await StagePasswordAsync(next, step, secret, cancellationToken);
+                : await StagePasswordAsync(next, step, secret, access, cancellationToken);
         wait ??= await propagation.WaitUntilUsableAsync(next, cancellationToken);
         if (wait is not null)
             return wait;
@@ -202,21 +204,25 @@ internal sealed class GracefulRotator(
         KafkaUser next,
         RotationStep step,
         RotationSecretWriter secret,
+        ClientAccess access,
         CancellationToken cancellationToken
     )
     {
         var current = (UserCredential.WithPassword)step.State.Credential;
         var password = step.State.StagedPassword;
-        if (password is null)
+        var check = await verifier.CheckStagedAsync(next, step.State, access, cancellationToken);
+        if (!check.MaySet && step.Provided is not null)
+            return check.Wait ?? throw KafkaPasswords.Outdated(step.Access.User);
+        if (password is null || !check.MaySet)
         {
             // Kafka reports only whether a name has a password. Once no broker reports one, any password that a broker
             // reports later is the staged one.
-            if (await propagation.WaitUntilNoPasswordAsync(next, cancellationToken) is { } wait)
+            if (password is null && await propagation.WaitUntilNoPasswordAsync(next, cancellationToken) is { } wait)
                 return wait;
             password = step.Provided ?? Password.Create();
             // The Secret gets the revision first, so that the staged password does not make it look outdated.
             var revision = PasswordRevisions.OrDeclared(current.Revision, next.Spec.Authentication);
-            current = current with { Revision = PasswordRevisions.Next(revision) };
+            current = current with { Revision = PasswordRevisions.Next(revision), ChangedAt = time.GetUtcNow() };
             var staged = step.State with { Credential = current, StagedPassword = password };
             await secret.SaveAsync(staged, cancellationToken);
         }

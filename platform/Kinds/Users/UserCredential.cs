@@ -1,5 +1,7 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
@@ -28,6 +30,9 @@ public abstract record UserCredential
         /// <summary>Whether Kafka has received the edited password, which then counts like any other.</summary>
         public bool IsEditApplied { get; init; }
 
+        /// <summary>When the Secret got its newest password, which may be a staged one. Null if unknown.</summary>
+        public DateTimeOffset? ChangedAt { get; init; }
+
         public WithPassword AsApplied() => this with { IsEdited = false, IsEditApplied = true };
 
         internal string ComputeHash() =>
@@ -47,22 +52,36 @@ public abstract record UserCredential
 
     private static WithPassword ReadPassword(KubeObject secret, string text)
     {
-        var password = new WithPassword(new Password(text)) { Revision = PasswordRevisions.Read(secret) };
-        return SecretText.Read(secret, UserSecrets.AppliedEditFile) == password.ComputeHash()
-            ? password.AsApplied()
-            : password with
-            {
-                IsEdited = HasEditor(secret),
-            };
+        var password = new WithPassword(new Password(text))
+        {
+            Revision = PasswordRevisions.Read(secret),
+            ChangedAt = ParseTime(secret.Annotation(MetadataKeys.PasswordChangedAt)),
+        };
+        if (SecretText.Read(secret, UserSecrets.AppliedEditFile) == password.ComputeHash())
+            return password.AsApplied();
+        if (FindEditors(secret) is not [var editor, ..])
+            return password;
+        var changedAt = ParseTime(editor.Text("time"));
+        return password with { IsEdited = true, ChangedAt = changedAt };
     }
 
     /// <summary>An editor remains a manager of the field until a rotation changes its value.</summary>
-    private static bool HasEditor(KubeObject secret) =>
-        ManagedFields
-            .Of(secret)
-            .Where(entry => !ManagedFields.HasManager(entry, MetadataKeys.FieldManager))
-            .Select(entry => JsonFields.Find(ManagedFields.OwnedFields(entry), "f:data"u8))
-            .Any(data => !JsonFields.Find(data, "f:password"u8).IsMissing());
+    private static List<JsonElement> FindEditors(KubeObject secret) =>
+        [
+            .. secret
+                .At("metadata", "managedFields")
+                .Items()
+                .Where(entry =>
+                    !ManagedFields.HasManager(entry, MetadataKeys.FieldManager) && Owns(entry, UserSecrets.PasswordFile)
+                ),
+        ];
+
+    private static bool Owns(JsonElement entry, string file) => entry.At("fieldsV1", "f:data", $"f:{file}") is not null;
+
+    private static DateTimeOffset? ParseTime(string? text) =>
+        DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+            ? time
+            : null;
 
     private static WithCertificate? ReadCertificate(KubeObject? secret)
     {

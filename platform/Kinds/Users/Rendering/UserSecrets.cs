@@ -79,6 +79,9 @@ public static class UserSecrets
             : 0;
         if (revision > 0)
             annotations[MetadataKeys.PasswordRevision] = revision.ToString(CultureInfo.InvariantCulture);
+        annotations.Remove(MetadataKeys.PasswordChangedAt);
+        if (credential is UserCredential.WithPassword { ChangedAt.UtcDateTime: var changedAt })
+            annotations[MetadataKeys.PasswordChangedAt] = changedAt.ToString("s", CultureInfo.InvariantCulture) + "Z";
         return Rendered.Object(
             ResourceType.Secrets,
             new V1Secret

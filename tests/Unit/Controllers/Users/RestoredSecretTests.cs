@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -165,6 +166,47 @@ public sealed class RestoredSecretTests
 
             Assert.Equal(8192, (await Users.Kafka.DescribeUsersAsync("checkout", default))["checkout"].Iterations);
             Assert.True(await Users.CanAuthenticateAsync());
+        });
+
+    [Theory]
+    [InlineData(null, "checkout", 4096)]
+    [InlineData("5m", "checkout_alt", 4097)]
+    public void Old_unfinished_rotation_gets_a_fresh_password(string? gracePeriod, string name, int iterations) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            await Users.RotateAsync("2027-01");
+            await Assert.ThrowsAsync<SimulatedCrashException>(() => Users.ApplyAsync(_fixture.Desired, Crash));
+            var secret = await Users.FindAsync(UserFixture.Secret);
+            var leaked = SecretText.Read(secret, gracePeriod is null ? "password" : "next-password")!;
+            await Users.Kafka.SetPasswordAsync(name, new Password("second"), iterations, default);
+            await Users.WaitAsync(660);
+
+            await _fixture.ApplyAsync();
+
+            Assert.False(Users.Accepts(name, leaked));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+
+            void Crash(string write)
+            {
+                if (write == $"set-password {name}")
+                    throw new SimulatedCrashException(write);
+            }
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Old_edit_does_not_replace_another_password(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            await Users.PatchAsync(UserFixture.Secret, """{"data": {"password": "ZWRpdGVk"} }""");
+            await Users.WaitAsync(660);
+
+            await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "payments"));
+            await _fixture.RunLoopsAsync(seconds: 5);
+
+            Assert.False(Users.Accepts("edited"));
+            Assert.Equal("PasswordOutdated", await ReadStalledReasonAsync());
         });
 
     [Fact]
