@@ -61,8 +61,24 @@ public abstract record UserCredential
             return password.AsApplied();
         if (FindEditors(secret) is not [var editor, ..])
             return password;
-        var changedAt = ParseTime(editor.Text("time"));
+        var changedAt = IsKnownToWorker(secret, editor, text) ? password.ChangedAt : ParseTime(editor.Text("time"));
         return password with { IsEdited = true, ChangedAt = changedAt };
+    }
+
+    /// <summary>
+    /// Returns whether a worker has rendered the Secret with this password, so that a restore does not make it new.
+    /// Without client properties, the only sign is that a restore also writes the user name.
+    /// </summary>
+    private static bool IsKnownToWorker(KubeObject secret, JsonElement editor, string password)
+    {
+        var files = secret
+            .Json.GetProperty("data")
+            .EnumerateObject()
+            .Where(entry => entry.Name.EndsWith(".properties", StringComparison.Ordinal))
+            .ToList();
+        return files.Count == 0
+            ? Owns(editor, UserSecrets.UsernameFile)
+            : files.Exists(entry => ClientProperties.HasPassword(SecretText.Read(secret, entry.Name), password));
     }
 
     /// <summary>An editor remains a manager of the field until a rotation changes its value.</summary>

@@ -209,6 +209,30 @@ public sealed class RestoredSecretTests
             Assert.Equal("PasswordOutdated", await ReadStalledReasonAsync());
         });
 
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData(null, false)]
+    [InlineData("5m", true)]
+    [InlineData("5m", false)]
+    public void Password_that_a_tool_restored_is_set_only_if_Kafka_has_none(string? gracePeriod, bool isEmpty) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            var saved = await Users.GetPasswordAsync();
+            var backup = (await Users.FindAsync(UserFixture.Secret))!.Json.GetProperty("data").GetRawText();
+            await Users.PatchAsync(UserFixture.Secret, """{"data": {"password": "ZWRpdGVk"} }""");
+            await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "payments"));
+            await Users.WaitAsync(660);
+            if (isEmpty)
+                await Users.Kafka.RemovePasswordAsync("checkout", default);
+
+            await Users.PatchAsync(UserFixture.Secret, $$"""{"data": {{backup}} }""");
+            await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "refunds"));
+            await _fixture.RunLoopsAsync(seconds: 5);
+
+            Assert.Equal(isEmpty, Users.Accepts(saved));
+            Assert.Equal(isEmpty ? null : "PasswordOutdated", await ReadStalledReasonAsync());
+        });
+
     [Fact]
     public void First_generated_password_replaces_an_existing_one_after_a_crash() =>
         Users.Run(async () =>
