@@ -130,10 +130,9 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
         if (count == desired && !inKafka.IsLost && !isRequested && !wasRejected)
             return new PasswordCheck(MaySet: false);
 
-        // Where a login may never be possible, waiting would lock out the clients, so the revisions alone decide.
+        // Waiting would lock out the clients of a password that this worker has already confirmed.
         var isConfirmed = last == LoginResult.Accepted && (inKafka.IsLost || isRequested);
-        var admitsWorker = access.PasswordListeners.Any(listener => listener.AdmitsWorker);
-        var needsLogin = wasRejected || (admitsWorker && !isConfirmed);
+        var needsLogin = wasRejected || !isConfirmed;
         if (!needsLogin && IsPaused(user.ClusterKey))
             return PasswordCheck.Writable;
         var (result, failure) = await LogInAsync(user, stored.UserName, credential.Password, access, cancellationToken);
@@ -204,7 +203,7 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     )
     {
         var failure = "no SCRAM listener has a known address";
-        foreach (var (listener, _) in access.PasswordListeners)
+        foreach (var listener in access.PasswordListeners)
         {
             var response = await ProbeAsync(listener, name);
             if (response is Observed<LoginResult>.Unknown(var reason))

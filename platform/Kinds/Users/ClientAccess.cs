@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -25,8 +26,8 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
     public string Fingerprint { get; } =
         $"{string.Join(' ', Listeners)} {Trust} {SecretText.Read(ClientsCaSecret, CertificateSecrets.CertificateFile)}";
 
-    /// <summary>The listeners on which the worker checks passwords, with those that admit it first.</summary>
-    public ImmutableArray<PasswordListener> PasswordListeners { get; init; } = [];
+    /// <summary>The listeners on which the worker checks passwords.</summary>
+    public ImmutableArray<ResolvedConnection> PasswordListeners { get; init; } = [];
 
     /// <param name="trustSecret">The Secret that publishes the cluster CAs, or null if it does not exist.</param>
     /// <param name="clientsCaSecret">The Secret with the clients CA, or null if it does not exist.</param>
@@ -71,7 +72,7 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
             from client in access.Listeners
             where client.Type == ListenerAuthenticationType.ScramSha512
             select PasswordListener.Of(listeners.Find(view => view.Spec.Name == client.Name)!, client, access.Trust);
-        return access with { PasswordListeners = [.. logins.OrderByDescending(login => login.AdmitsWorker)] };
+        return access with { PasswordListeners = [.. logins] };
     }
 
     /// <summary>

@@ -25,13 +25,7 @@ public static class ExternalClientAccess
         {
             Trust = trust,
         };
-        var login = new PasswordListener(
-            connection with
-            {
-                Sasl = null,
-            },
-            AdmitsWorker: connection.Sasl.Mechanism == SaslSettings.ScramSha512
-        );
+        var login = connection with { Sasl = null };
         return new ClientAccess([listener], trust, ClientsCaSecret: null) { PasswordListeners = [login] };
     }
 

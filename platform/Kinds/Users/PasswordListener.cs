@@ -3,15 +3,14 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
 namespace GitOpsKafka.Platform.Kinds.Users;
 
-/// <summary>A listener on which the worker tries to log in with the password of a user. Immutable.</summary>
-/// <param name="AdmitsWorker">Whether the manifest guarantees that such a login is possible.</param>
-public sealed record PasswordListener(ResolvedConnection Connection, bool AdmitsWorker)
+/// <summary>Describes how the worker reaches a listener to log in with the password of a user. Pure.</summary>
+internal static class PasswordListener
 {
     /// <summary>
     /// Uses the Service of an external listener, because its published address may be unreachable or lead to another
-    /// server. The NetworkPolicy admits the worker to every TLS port.
+    /// server. The NetworkPolicy admits the worker to every SCRAM port.
     /// </summary>
-    internal static PasswordListener Of(ListenerView listener, ClientListener client, string clusterTrust)
+    public static ResolvedConnection Of(ListenerView listener, ClientListener client, string clusterTrust)
     {
         var address = listener.IsExternal
             ? $"{listener.BootstrapName}.{listener.Identity.Namespace}.svc:{listener.Spec.Port}"
@@ -19,10 +18,7 @@ public sealed record PasswordListener(ResolvedConnection Connection, bool Admits
         var tls = client.Trust is null
             ? new TlsSettings { CaPem = clusterTrust }
             : new TlsSettings { CaPem = client.Trust is "" ? null : client.Trust, ServerName = HostOf(client) };
-        return new PasswordListener(
-            new ResolvedConnection(address, listener.Spec.Tls ? tls : null),
-            AdmitsWorker: listener.Spec.Tls || !listener.HasNetworkPolicyPeers
-        );
+        return new ResolvedConnection(address, listener.Spec.Tls ? tls : null);
     }
 
     /// <summary>A user-provided certificate is valid only for the published names.</summary>

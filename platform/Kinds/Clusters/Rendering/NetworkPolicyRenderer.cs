@@ -10,8 +10,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// Renders the NetworkPolicy for the nodes of one role. Only nodes and GitOpsKafka may connect to the internal ports,
 /// and only brokers to ZooKeeper, which is unauthenticated. The metrics port is open to all sources. So are the client
 /// ports, where Kafka authenticates clients, unless a listener lists its peers. The worker may connect to every TLS
-/// port to check the served certificate, and to ZooKeeper during a migration. Egress is not
-/// restricted. Source:
+/// port to check the served certificate, to every SCRAM port to check passwords, and to ZooKeeper during a migration.
+/// Egress is not restricted. Source:
 /// https://kubernetes.io/docs/concepts/services-networking/network-policies/.
 /// </summary>
 internal static class NetworkPolicyRenderer
@@ -110,7 +110,7 @@ internal static class NetworkPolicyRenderer
         foreach (var listener in role.ClientListeners.Where(listener => listener.HasNetworkPolicyPeers))
             yield return Rule(
                 [listener.Spec.Port],
-                [.. listener.Spec.NetworkPolicyPeers.Select(Peer), .. CertificateProbePeers(listener.Spec.Tls)]
+                [.. listener.Spec.NetworkPolicyPeers.Select(Peer), .. ProbePeers(listener.Spec)]
             );
     }
 
@@ -179,8 +179,8 @@ internal static class NetworkPolicyRenderer
             },
         };
 
-    private static V1NetworkPolicyPeer[] CertificateProbePeers(bool hasCertificate) =>
-        hasCertificate ? [OperatorPeer()] : [];
+    private static V1NetworkPolicyPeer[] ProbePeers(Listener listener) =>
+        listener.Tls || listener.Authentication?.Type == ListenerAuthenticationType.ScramSha512 ? [OperatorPeer()] : [];
 
     /// <param name="peers">The allowed sources. An empty list allows all sources.</param>
     public static V1NetworkPolicyIngressRule Rule(IEnumerable<int> ports, params V1NetworkPolicyPeer[] peers) =>

@@ -149,7 +149,7 @@ public sealed class RestoredSecretTests
         });
 
     [Fact]
-    public void Listener_that_excludes_the_worker_does_not_block_a_new_iteration_count() =>
+    public void Unreachable_listener_with_peers_blocks_a_new_iteration_count() =>
         _fixture.Run(User(Scram, gracePeriod: null), async () =>
         {
             var cluster = ResourceKinds.ObjectOf(((KafkaUser)_fixture.Desired.Value).ClusterKey);
@@ -162,9 +162,10 @@ public sealed class RestoredSecretTests
             );
             Users.WorkerKafka = new UnreachableListener(Users.Kafka);
 
-            await _fixture.ApplyAsync(User(Scram, gracePeriod: null, extra: ""","iterations":8192"""));
+            var outcome = await Users.ApplyAsync(User(Scram, gracePeriod: null, extra: ""","iterations":8192"""));
 
-            Assert.Equal(8192, (await Users.Kafka.DescribeUsersAsync("checkout", default))["checkout"].Iterations);
+            Assert.Equal("PasswordUnverified", Assert.IsType<Outcome.Failed>(outcome).Reason);
+            Assert.Equal(4096, (await Users.Kafka.DescribeUsersAsync("checkout", default))["checkout"].Iterations);
             Assert.True(await Users.CanAuthenticateAsync());
         });
 

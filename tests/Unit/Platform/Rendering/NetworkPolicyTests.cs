@@ -78,6 +78,16 @@ public sealed class NetworkPolicyTests
             peer.PodSelector is { } pods && FormatLabels(pods) == "app.kubernetes.io/name=gitopskafka";
     }
 
+    [Fact]
+    public void Worker_can_reach_a_SCRAM_port_without_TLS()
+    {
+        var scram = Restricted with { Authentication = new() { Type = ListenerAuthenticationType.ScramSha512 } };
+
+        var peers = Policy("orders-brokers", WithListeners([scram])).Ingress[1].FromProperty;
+
+        Assert.Equal("app.kubernetes.io/name=gitopskafka", FormatLabels(peers[^1].PodSelector));
+    }
+
     /// <summary>A rule without ports would open all ports.</summary>
     [Fact]
     public void Every_rule_has_ports_even_if_all_listeners_have_peers() =>
