@@ -79,14 +79,28 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
     {
         // The configuration decides how much of the connector's explanation an error can show.
         var connector = (await DescribeConnectorsAsync(cancellationToken)).GetValueOrDefault(name);
-        await RequestAsync(
-            offsets is null ? HttpMethod.Delete : HttpMethod.Patch,
-            $"{PathOf(name)}/offsets",
-            offsets is null ? null : new { offsets },
-            _ => true,
-            cancellationToken,
-            connector?.Config
-        );
+        try
+        {
+            await RequestAsync(
+                offsets is null ? HttpMethod.Delete : HttpMethod.Patch,
+                $"{PathOf(name)}/offsets",
+                offsets is null ? null : new { offsets },
+                _ => true,
+                cancellationToken,
+                connector?.Config
+            );
+        }
+        catch (ServerApiException failure) when (failure.Code == (int)HttpStatusCode.InternalServerError)
+        {
+            // Connect uses this status both for offsets that the connector rejects and for tasks that are still
+            // stopping, so the request must be retried. Source: Worker.java of Apache Kafka.
+            var message = $"{failure.Message}; if this persists, correct or remove spec.offsets";
+            throw new ServerApiException(isRejection: false, message, failure)
+            {
+                Code = failure.Code,
+                Reason = ServerApiException.OffsetsReason,
+            };
+        }
     }
 
     public Task CreateConnectorAsync(

@@ -14,6 +14,9 @@ public sealed class ServerApiException(bool isRejection, string message, Excepti
     /// <summary>The <see cref="Reason"/> of a topic write that was not sent, because Kafka requested a delay.</summary>
     public const string QuotaReason = "MutationQuotaExceeded";
 
+    /// <summary>The <see cref="Reason"/> of an offset change to which Kafka Connect responded with an error.</summary>
+    public const string OffsetsReason = "OffsetChangeFailed";
+
     public bool IsRejection => isRejection;
 
     /// <summary>

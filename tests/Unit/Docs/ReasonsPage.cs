@@ -202,6 +202,12 @@ internal static class ReasonsPage
             "Store the password in the Secret and key that the message names.",
         ],
         [
+            "OffsetChangeFailed",
+            "Kafka Connect responded to `spec.offsets` with an error, usually because the connector rejects the "
+                + "offsets. The connector stays stopped, and the request is retried.",
+            "If the error persists, correct or remove the request.",
+        ],
+        [
             "PluginNotFound",
             "Kafka Connect cannot find a class that the connector uses. The worker waits 10 seconds, because "
                 + "the same commit may add the plugin.",
