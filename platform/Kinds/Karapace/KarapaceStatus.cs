@@ -20,7 +20,7 @@ public static class KarapaceStatus
             ? Of(live, identity, observed, work, now)
             : null;
 
-    private static StatelessPodsStatus Of(
+    private static HttpServiceStatus Of(
         KubeObject live,
         KarapaceIdentity identity,
         ObservedState observed,
@@ -39,7 +39,7 @@ public static class KarapaceStatus
         var arePodsReady = idleHealth is Health.Ready or Health.Retrying { IsRetryPending: true };
         var health = MissingParent.HealthOf(live, observed)
             ?? (work is null || (work.IsRetried && arePodsReady) ? idleHealth : HealthDuringWork(work));
-        StatelessPodsStatus status = identity.Resource is SchemaRegistry registry
+        HttpServiceStatus status = identity.Resource is SchemaRegistry registry
             ? new SchemaRegistryStatus { Subjects = CountSubjects(registry, observed) }
             : new RestProxyStatus();
         return status with
@@ -51,7 +51,22 @@ public static class KarapaceStatus
             ReadyReplicas = ready,
             Selector = KarapaceRenderer.SelectorOf(identity.Resource),
             Url = identity.Url,
+            LoadBalancerClass = FindDifferingClass(identity, observed),
         };
+    }
+
+    /// <summary>The webhook cannot read Services, so RP-133 needs the status to recognize a revert.</summary>
+    private static string? FindDifferingClass(KarapaceIdentity identity, ObservedState observed)
+    {
+        var key = new ObjectKey(ResourceType.Services, identity.Namespace, identity.Name);
+        if (
+            identity.Spec.Expose is not { Type: HttpExposureType.LoadBalancer } exposure
+            || observed.FindIfObserved(key)?.At("spec") is not { } service
+            || service.Text("type") != "LoadBalancer"
+        )
+            return null;
+        var current = service.Text("loadBalancerClass");
+        return current == exposure.Class ? null : current ?? "";
     }
 
     private static Resource? Read(KubeObject live) =>

@@ -40,7 +40,7 @@ public sealed record SchemaRegistrySpec : HttpService
     public SchemaMode Mode { get; init; }
 }
 
-public sealed record SchemaRegistryStatus : StatelessPodsStatus
+public sealed record SchemaRegistryStatus : HttpServiceStatus
 {
     [Description("Number of subjects that are registered by Schema resources.")]
     public int? Subjects { get; init; }

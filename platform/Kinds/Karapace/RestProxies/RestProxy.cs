@@ -126,4 +126,4 @@ public sealed record ProxyConsumer
     public string IdleTimeout { get; init; } = "5m";
 }
 
-public sealed record RestProxyStatus : StatelessPodsStatus;
+public sealed record RestProxyStatus : HttpServiceStatus;

@@ -30,7 +30,7 @@ internal static class HttpOptionRules
                 Severity.Deny,
                 "The load balancer class is immutable",
                 "Kubernetes cannot move a load balancer from one controller to another.",
-                (old, resource, _) => CheckClassUnchanged(SpecOf(old).Expose, SpecOf(resource).Expose)
+                (old, resource, _) => CheckClassUnchanged(old, SpecOf(resource).Expose)
             )
             .For(RestProxy.KindName, SchemaRegistry.KindName),
         Rule.State<Resource>(
@@ -68,8 +68,15 @@ internal static class HttpOptionRules
     private static bool IsIngressHost(string host) =>
         ServiceCheck.IsHostName(host.StartsWith("*.", StringComparison.Ordinal) ? host[2..] : host);
 
-    private static IEnumerable<Finding> CheckClassUnchanged(HttpExposure? old, HttpExposure? exposure)
+    private static IEnumerable<Finding> CheckClassUnchanged(Resource live, HttpExposure? exposure)
     {
+        // A change of the class that was admitted without this rule cannot complete, so its revert must be allowed.
+        var actualClass = (live as SchemaRegistry)?.Status?.LoadBalancerClass
+            ?? (live as RestProxy)?.Status?.LoadBalancerClass;
+        if (actualClass == (exposure?.Class ?? ""))
+            yield break;
+
+        var old = SpecOf(live).Expose;
         if (old?.Type == HttpExposureType.LoadBalancer && exposure?.Type == old.Type && exposure.Class != old.Class)
         {
             yield return Finding.Forbidden(

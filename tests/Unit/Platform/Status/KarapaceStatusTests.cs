@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Status;
@@ -66,6 +67,27 @@ public sealed class KarapaceStatusTests
             status.Conditions[0].Message,
             StringComparison.Ordinal
         );
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData(""" ,"class":"metallb" """)]
+    public void Stalled_change_of_the_load_balancer_class_can_only_be_reverted(string original)
+    {
+        var stalled = Exposed(""" ,"class":"cilium" """);
+        var status = StatusOf(WithLiveRegistry(stalled).HasServersOf(Exposed(original)));
+        var live = (SchemaRegistry)stalled.Value with { Status = (SchemaRegistryStatus)status };
+
+        Assert.False(IsDenied(Exposed(original)));
+        Assert.True(IsDenied(Exposed(""" ,"class":"kube-vip" """)));
+
+        bool IsDenied(DesiredResource desired) =>
+            RuleSet
+                .Validate(new RuleInput(live, desired.Value, NoRelatedResources.Instance))
+                .Violations.Any(violation => violation.RuleId == "RP-133");
+
+        static DesiredResource Exposed(string fields) =>
+            World.Registry($$""" "expose":{"type":"loadbalancer" {{fields}} } """);
     }
 
     private static World WithLiveRegistry(DesiredResource registry) => new World().Has(World.Cluster()).Has(registry);
