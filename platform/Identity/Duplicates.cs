@@ -15,6 +15,12 @@ public static class Duplicates
     /// <summary>The reason of the blocked change of the newer resource.</summary>
     public const string Code = "DeclaredTwice";
 
+    /// <summary>
+    /// Replaces <see cref="Code"/> if the newer resource may have the only manifest, as after a move. Removing it as a
+    /// duplicate would delete the object.
+    /// </summary>
+    private const string WaitingForOwner = nameof(WaitingForOwner);
+
     /// <summary>Returns why a worker must not write for the resource yet, or null if it may.</summary>
     /// <param name="observed">Must contain the kind of the resource and the kinds of its parent.</param>
     public static BlockReason? Check(Resource resource, ObservedState observed)
@@ -32,9 +38,9 @@ public static class Duplicates
         if (FindOlder(resource, others, observed) is not { } older)
             return null;
         if (older.TryParentKey() == parent || Declarations.ServerOf(parent, related) is not { IsIdPending: true })
-            return ToBlock(resource, older);
+            return CheckRemoved(resource, older) ?? ToBlock(resource, older);
         return new BlockReason(
-            Code,
+            WaitingForOwner,
             $"{Declarations.Describe(resource, older)} manages the same name; waiting for {parent} to report its "
                 + "cluster ID, which shows whether the cluster is the same; fix its connection if this persists; "
                 + RemovalWarning(resource)
@@ -118,25 +124,31 @@ public static class Duplicates
             .MinBy(other => AgeOf(other, observed));
     }
 
-    /// <summary>A worker does not read Git, so only a waiting deletion shows that the older manifest is gone.</summary>
-    private static BlockReason ToBlock(Resource resource, Resource older)
+    /// <summary>A worker does not read Git. Any block of the older resource may be that of its removal.</summary>
+    private static BlockReason? CheckRemoved(Resource resource, Resource older)
     {
-        var remedy = IsWaitingForDeletion(older)
-            ? $"that resource is no longer in Git, so fix the connection of {resource.TryParentKey()}, or whatever "
-                + "else blocks the handover in the status of that resource"
-            : "if both are still declared, remove one of the two, which deletes nothing on the server";
-        return new BlockReason(
-            Code,
-            $"{Declarations.Describe(resource, older)} also manages {NameOf(resource)} on the same server; "
-                + $"{remedy}; {RemovalWarning(resource)}"
-        );
+        if (
+            older is not IServerObject { Status.Conditions: { } conditions }
+            || conditions.FirstOrDefault(condition => condition.Type == ReportedBlock.ConditionType) is not { } block
+        )
+            return null;
+        var remedy =
+            block.Reason == Handovers.StillWanted
+                ? $"that resource is no longer in Git, so fix the connection of {resource.TryParentKey()}, or "
+                    + "whatever else blocks the handover in the status of that resource"
+                : "resolve the block in the status of that resource";
+        return new BlockReason(WaitingForOwner, Explain(resource, older, remedy));
     }
 
-    private static bool IsWaitingForDeletion(Resource resource) =>
-        resource is IServerObject { Status.Conditions: { } conditions }
-        && conditions.Any(condition =>
-            condition is { Type: ReportedBlock.ConditionType, Reason: Handovers.StillWanted }
-        );
+    private static BlockReason ToBlock(Resource resource, Resource older)
+    {
+        const string Remedy = "if both are still declared, remove one of the two, which deletes nothing on the server";
+        return new BlockReason(Code, Explain(resource, older, Remedy));
+    }
+
+    private static string Explain(Resource resource, Resource older, string remedy) =>
+        $"{Declarations.Describe(resource, older)} also manages {NameOf(resource)} on the same server; "
+        + $"{remedy}; {RemovalWarning(resource)}";
 
     private static string RemovalWarning(Resource resource) =>
         $"if this is the only manifest of {NameOf(resource)}, removing it deletes {NameOf(resource)} on the server";

@@ -48,6 +48,11 @@ internal static class ReasonsPage
             "Wait for the cluster, or see [TLS certificates](../guides/listeners.md#tls-certificates).",
         ],
         [
+            "WaitingForOwner",
+            "An older resource still holds the name of the topic, user, subject or connector, usually during a move.",
+            "Keep the manifest. Fix the connection of its server, or resolve the block of the older resource.",
+        ],
+        [
             "CertificateOutdated",
             "Several certificates of a KafkaUser have ACLs, and its Secret does not show which is the newest.",
             "Rotate the certificate, or remove the ACLs of the older names in Kafka, as the message describes.",
@@ -290,9 +295,7 @@ internal static class ReasonsPage
         [
             "DeclaredTwice",
             "An older resource manages the same topic, user, subject or connector on the same server.",
-            "If the message names a connection, fix it. Remove a manifest only if Git has both, "
-                + "because removing the only one deletes the topic or other object on the server. "
-                + "See [Duplicates](../guides/operations.md#duplicates).",
+            "Remove one of the two manifests. See [Duplicates](../guides/operations.md#duplicates).",
         ],
         [
             "DelayedDeletionPending",

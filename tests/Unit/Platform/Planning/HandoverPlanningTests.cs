@@ -230,19 +230,22 @@ public sealed class HandoverPlanningTests
         );
 
     [Theory]
-    [InlineData("", "fix its connection")]
-    [InlineData(""" ,"clusterId":"c1" """, "no longer in Git, so fix the connection")]
-    public void Moved_topic_whose_cluster_is_unreached_warns_against_its_removal(string spec, string remedy)
+    [InlineData("", "StillWanted", "fix its connection")]
+    [InlineData(""" ,"clusterId":"c1" """, "StillWanted", "no longer in Git, so fix the connection")]
+    [InlineData(""" ,"clusterId":"c1" """, "Paused", "resolve the block")]
+    public void Only_manifest_of_a_moved_topic_is_not_reported_as_a_duplicate(string spec, string block, string remedy)
     {
         _world
             .Has(Cluster("new", "127.0.0.1:1", spec))
             .Has(NewTopic, Newer)
             .Has(OldTopic, json =>
-                json["status"]!["conditions"] = new JsonArray(ExternalWorld.Condition("Blocked", "True", "StillWanted"))
+                json["status"]!["conditions"] = new JsonArray(ExternalWorld.Condition("Blocked", "True", block))
             );
 
-        var message = Duplicates.Check(NewTopic.Value, _world.Observed)?.Explanation;
+        var wait = Duplicates.Check(NewTopic.Value, _world.Observed)!;
+        var message = wait.Explanation;
 
+        Assert.Equal("WaitingForOwner", wait.Code);
         Assert.Contains(remedy, message);
         Assert.Contains("removing it deletes", message);
         Assert.DoesNotContain("deletes nothing", message);

@@ -64,7 +64,7 @@ internal static class RestOracle
         var isRefused =
             resource.HasCondition("Blocked")
             || PlannedWork.IsDenied(step.PlanAtRest, key)
-            || (step.IsRejected && ready.Text("reason") is "Invalid" or "DeclaredTwice")
+            || (step.IsRejected && ready.Text("reason") is "Invalid" or "DeclaredTwice" or "WaitingForOwner")
             || (step.IsRejected && state.Contains("denied the request", StringComparison.Ordinal));
         if (step.IsImpaired || isRefused || IsSuspended(resource) || LacksReferencedSchema(resource))
             yield break;
