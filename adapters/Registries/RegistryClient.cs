@@ -146,6 +146,8 @@ internal sealed class RegistryClient(RegistryCalls calls) : ISchemaRegistry
                     await GetCompatibilityAsync(subject, cancellationToken)
                 ),
                 Place = RegistrationOf(match),
+                // Only a new version of an existing subject can be incompatible.
+                Compatibility = exists && match is null ? await GetGlobalCompatibilityAsync(cancellationToken) : null,
             };
         });
 

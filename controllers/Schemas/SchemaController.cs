@@ -130,7 +130,11 @@ internal sealed class SchemaController(
         {
             await status.WriteAsync(
                 run.Resource,
-                live => SubjectStatus.Rejected(live, rejection.Message, state.LatestVersionOf(schema), status.Now),
+                live =>
+                    SubjectStatus.Rejected(live, rejection.Message, state.LatestVersionOf(schema), status.Now) with
+                    {
+                        RejectedAtLevel = state.List?.Compatibility,
+                    },
                 cancellationToken
             );
             return new StepResult.Failed($"RefusedBy{rejection.Server}", rejection.Message, IsRetried: false);

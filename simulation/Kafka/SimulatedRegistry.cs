@@ -81,7 +81,7 @@ internal sealed class SimulatedRegistry(ResourceKey key) : ISchemaRegistry
                     .LastOrDefault(version => version.Text == IdentityOf(schema));
                 return View([schema.SubjectName], [schema.SubjectName]) with
                 {
-                    Compatibility = null,
+                    Compatibility = match is null && ActiveVersions(schema.SubjectName).Any() ? _globalLevel : null,
                     Place = match is null
                         ? SchemaRegistration.None
                         : new SchemaRegistration(match.Version, 1 + _ids.IndexOf(match.Text)),

@@ -25,7 +25,9 @@ internal static class ListedSubjects
             && recordedVersion != latestVersion
                 ? recordedVersion
                 : (int?)null;
-        var blocked = registry.Place is null && versionBeforeDrift is null ? ReportedRejection(difference) : null;
+        var rejection = registry.Place is null && versionBeforeDrift is null ? ReportedRejection(difference) : null;
+        var isRetried = rejection is not null && HasLevelChanged(difference, schema, registry, rejection);
+        var blocked = isRetried ? null : rejection;
         var level = PlanCompatibility(difference, schema, registry);
         var effects = new Effect?[]
         {
@@ -36,13 +38,33 @@ internal static class ListedSubjects
         }
             .OfType<Effect>()
             .ToList();
-        return FindDrift(difference, schema, versionBeforeDrift, latestVersion, registry, level) with
+        var drift = FindDrift(difference, schema, versionBeforeDrift, latestVersion, registry, level);
+        // The reconciler does not repeat a recent request, so each level needs its own.
+        if (isRetried)
+            drift = drift with { Occurrences = [$"{registry.Compatibility}"] };
+        return drift with
         {
             Effects = [.. effects],
             Block = blocked,
             IsStatusOutdated =
                 difference.IsUnsettled || difference.ClusterMissingSince is not null || versionBeforeDrift is not null,
         };
+    }
+
+    /// <summary>Returns whether the subject inherits another level than the one that rejected the schema.</summary>
+    private static bool HasLevelChanged(
+        ResourceDifference difference,
+        Schema schema,
+        RegistryView registry,
+        BlockReason rejection
+    )
+    {
+        if (schema.Spec.Compatibility is not null || registry.Compatibility is not { } current)
+            return false;
+        // Earlier releases recorded no level. One retry records it.
+        return LiveRelatedResources.Read(difference.Live!) is Schema { Status.RejectedAtLevel: { } recorded }
+            ? recorded != current
+            : rejection.Explanation.Contains("Incompatible schema", StringComparison.Ordinal);
     }
 
     /// <summary>

@@ -134,6 +134,9 @@ public sealed record SchemaStatus : ResourceStatus
 
     [Description("True from the mode Observe until the subject is adopted in Manage. Such a subject is never deleted.")]
     public bool? OnlyObserved { get; init; }
+
+    [Description("Compatibility level of the registry when it rejected the schema. Another level causes a retry.")]
+    public SchemaCompatibility? RejectedAtLevel { get; init; }
 }
 
 public sealed record SchemaIdStatus

@@ -20,6 +20,7 @@ public static class SubjectStatus
             ObservedGeneration = live.Generation,
             Conditions = Conditions.Next(previous.Conditions, health, live.Generation, now),
             Commit = live.Annotation(MetadataKeys.Commit),
+            RejectedAtLevel = null,
         };
     }
 
@@ -38,8 +39,8 @@ public static class SubjectStatus
         };
 
     /// <summary>
-    /// Returns the status of a schema that the registry rejected. The rejection remains until the schema changes or
-    /// another client changes the subject.
+    /// Returns the status of a schema that the registry rejected. The rejection remains until the schema, the
+    /// subject or the compatibility level changes.
     /// </summary>
     /// <inheritdoc cref="Registered"/>
     public static SchemaStatus Rejected(KubeObject live, string message, int latestVersion, DateTimeOffset now) =>

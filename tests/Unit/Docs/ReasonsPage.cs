@@ -230,7 +230,7 @@ internal static class ReasonsPage
             "RefusedByRegistry",
             "The registry rejected the request, usually because the schema is incompatible. A rejected schema"
                 + " also blocks the change with this reason.",
-            "Commit a compatible schema, or change `spec.compatibility`.",
+            "Commit a compatible schema, or change `spec.compatibility` of the Schema or its registry.",
         ],
         ["RegistryBehind", "The schema is registered, but the queried registry pod has not read it yet.", "Wait."],
         [

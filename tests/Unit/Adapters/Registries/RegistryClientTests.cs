@@ -109,8 +109,12 @@ public sealed class RegistryClientTests : IDisposable
             """{"error_code":42201,"message":"Error while looking up schema under subject orders-value"}"""
         );
         SetResponse("GET /config/orders-value", 404, SubjectNotFound);
+        SetResponse("GET /config", 200, """{"compatibilityLevel":"FULL"}""");
 
-        Assert.Equal(SchemaRegistration.None, (await _registry.FindAsync(Subject, default)).Place);
+        var view = await _registry.FindAsync(Subject, default);
+
+        Assert.Equal(SchemaRegistration.None, view.Place);
+        Assert.Equal(SchemaCompatibility.Full, view.Compatibility);
     }
 
     [Fact]
@@ -174,6 +178,7 @@ public sealed class RegistryClientTests : IDisposable
     {
         SetVersions("[1]", all: "[1]");
         SetResponse("GET /config/orders-value", 404, SubjectNotFound);
+        SetResponse("GET /config", 200, """{"compatibilityLevel":"FULL"}""");
         SetResponse("GET /subjects/address-value/versions/2", 404, SubjectNotFound);
         var schema = Subject with
         {

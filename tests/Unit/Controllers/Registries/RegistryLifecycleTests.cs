@@ -59,6 +59,7 @@ public sealed class RegistryLifecycleTests
             var rejected = Assert.IsType<Outcome.Failed>(await _fixture.ApplyAsync(World.Subject(type: "bytes")));
             Assert.Equal(("RefusedByRegistry", false), (rejected.Reason, rejected.IsRetried));
             Assert.Contains("Incompatible schema", rejected.Message, StringComparison.Ordinal);
+            Assert.Equal("BACKWARD", (await _fixture.FindAsync(Subject))!.Status.Text("rejectedAtLevel"));
             Assert.True((await _fixture.FindAsync(Subject))!.IsConditionTrue("Stalled"));
 
             Assert.IsType<Outcome.Applied>(

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning.KafkaResources;
 
@@ -54,7 +55,7 @@ public sealed class SchemaPlanningTests
     public void Rejected_schema_is_blocked_with_the_registry_message_until_the_subject_changes()
     {
         var world = Registered(
-            """{"version":1,"conditions":[{"type":"Stalled","status":"True","reason":"RefusedByRegistry","message":"Incompatible schema"}]}"""
+            """{"version":1,"rejectedAtLevel":"BACKWARD","conditions":[{"type":"Stalled","status":"True","reason":"RefusedByRegistry","message":"Incompatible schema"}]}"""
         );
 
         Assert.Equal(
@@ -62,6 +63,25 @@ public sealed class SchemaPlanningTests
             Assert.Single(world.HasRegistry(subjects: [("orders-value", 1)]).Plan().Changes).Blocked
         );
         AssertEffects(world.HasRegistry(subjects: [("orders-value", 2)]), RegisterEffect);
+    }
+
+    [Theory]
+    [InlineData(""" "rejectedAtLevel":"BACKWARD", """)]
+    [InlineData("")]
+    public void Rejected_schema_is_retried_when_the_level_of_the_registry_changes(string recorded)
+    {
+        var world = Registered(
+            $$"""
+            {"version":1, {{recorded}} "conditions":[
+              {"type":"Stalled","status":"True","reason":"RefusedByRegistry","message":"Incompatible schema"}]}
+            """
+        );
+
+        var change = Assert.Single(world.HasRegistry(SchemaCompatibility.None, ("orders-value", 1)).Plan().Changes);
+
+        Assert.Null(change.Blocked);
+        Assert.Equal(ChangeOperation.Update, change.Operation);
+        AssertEffects(world, RegisterEffect);
     }
 
     [Fact]
