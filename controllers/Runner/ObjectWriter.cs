@@ -64,6 +64,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
             await acceptance.PrepareWriteAsync(owner, cancellationToken);
         try
         {
+            await ReleaseSharedFieldsAsync(effect, cancellationToken);
             var options = new ApplyOptions(effect.FieldManager) { Live = effect.Live };
             var response = await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
             if (owner is not null)
@@ -82,6 +83,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
     {
         try
         {
+            await ReleaseSharedFieldsAsync(effect, cancellationToken);
             var options = new ApplyOptions(effect.FieldManager, DryRun: true) { Live = effect.Live };
             await kubernetes.ApplyAsync(effect.Desired, options, cancellationToken);
             return true;
@@ -137,6 +139,21 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
         if (!isGenerated || AdmissionMutations.Record(effect.Desired, response) is not { } recorded)
             return response;
         return await kubernetes.ApplyAsync(recorded, Options, cancellationToken);
+    }
+
+    /// <summary>
+    /// Lets the next apply, or its dry run, remove the <see cref="SharedFields"/>. It changes no value. The resource is
+    /// read again, because a cached one lacks the managed fields of its status.
+    /// </summary>
+    private async Task ReleaseSharedFieldsAsync(Effect.ApplyObject effect, CancellationToken cancellationToken)
+    {
+        if (
+            effect.Live is { } known
+            && SharedFields.Release(known, effect.Desired) is not null
+            && await kubernetes.GetAsync(known.Key, cancellationToken) is { } live
+            && SharedFields.Release(live, effect.Desired) is { } managedFields
+        )
+            await kubernetes.SetManagedFieldsAsync(live, managedFields, cancellationToken);
     }
 
     /// <summary>

@@ -65,6 +65,23 @@ public sealed class FieldRemovalTests(BareApiServers servers, ITestOutputHelper 
             await AssertRejectionIsMergedAsync(api, Renamed(example, "rejected"));
     }
 
+    [SkippableTheory]
+    [MemberData(nameof(BareApiServers.Versions), MemberType = typeof(BareApiServers))]
+    public async Task Adopted_object_is_removed_although_kubectl_shares_it(bool isModern)
+    {
+        var (_, api) = await servers.GetAsync(isModern);
+        var full = Renamed(Parse(Owned).First(), "adopted");
+        await api.ApplyAsync(full, new ApplyOptions("kubectl"), default);
+        var adopted = await WriteAsync(api, full);
+        var reduced = Edit(full, json => json["spec"]!.AsObject().Remove("ownership"));
+
+        var effect = new Effect.ApplyObject(reduced, Exists: true, []) { Live = adopted };
+        var live = await new ObjectWriter(api).ApplyAsync(effect, default);
+
+        Assert.Null(live.At("spec", "ownership"));
+        Assert.NotNull(live.At("spec", "connection", "tls"));
+    }
+
     private static bool ReportsRejections(string kind) =>
         kind == "GitSource" || kind.StartsWith("External", StringComparison.Ordinal);
 

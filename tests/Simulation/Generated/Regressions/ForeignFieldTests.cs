@@ -47,6 +47,21 @@ public sealed class ForeignFieldTests
             Assert.Empty((await kafka.DescribeTopicsAsync(["orders.v1"], default))["orders.v1"].Config);
         });
 
+    [Fact]
+    public void Adopted_setting_is_removed_by_the_commit_that_omits_it() =>
+        _platform.Run(async () =>
+        {
+            await AddWithKubectlAsync("KafkaTopic", "orders.v1", "segment.ms");
+            var adopted = RetentionManifests.With("partitions: 1, config: {segment.ms: '60000'}");
+            await _platform.CommitAsync(RetentionManifests.File, adopted);
+
+            await _platform.CommitAsync(RetentionManifests.File, RetentionManifests.With());
+
+            var topic = (await _platform.FindAsync(ResourceKey.Of("KafkaTopic", "streaming", "orders.v1")))!;
+            Assert.Null(topic.At("spec", "config", "segment.ms"));
+            Assert.True(topic.IsConditionTrue("Ready"));
+        });
+
     private async Task AddWithKubectlAsync(string kind, string name, string setting)
     {
         await _platform.CommitAsync(RetentionManifests.File, RetentionManifests.With());
