@@ -20,6 +20,9 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     /// <summary>Whether the comparison with the server has shown a loss of data.</summary>
     public bool HasFoundLoss { get; set; }
 
+    /// <summary>Whether the first step has begun, so that any further step may follow a wait.</summary>
+    public bool HasTakenStep { get; set; }
+
     /// <summary>The parent with which the manifest has passed the rules and policies; null if it has not.</summary>
     public IRelatedResources? CheckedWith { get; set; }
 

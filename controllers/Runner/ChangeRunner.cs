@@ -17,6 +17,7 @@ internal sealed class ChangeRunner(
     KindControllers controllers,
     ProgressDeadlineFactory deadlines,
     CachedReader cache,
+    WaitingUpdateGuard waitingUpdates,
     TenantGuard tenants,
     PolicyGuard policies,
     AcceptanceGuard acceptance,
@@ -57,7 +58,8 @@ internal sealed class ChangeRunner(
                 run,
                 new RunWaiter(controller, run, parent, deadlines, cache, reporter, time),
                 async () =>
-                    await tenants.CheckAsync(run, stoppingToken)
+                    await waitingUpdates.CheckAsync(run, stoppingToken)
+                    ?? await tenants.CheckAsync(run, stoppingToken)
                     ?? await policies.CheckAsync(run, stoppingToken)
                     ?? await acceptance.CheckAsync(run, stoppingToken)
                     ?? policies.CheckReplacement(run)

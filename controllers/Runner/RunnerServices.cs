@@ -48,6 +48,7 @@ internal static class RunnerServices
             .AddSingleton<ReportingApplier>()
             .AddSingleton<HoldGuard>()
             .AddSingleton<TenantGuard>()
+            .AddSingleton<WaitingUpdateGuard>()
             .AddSingleton<PolicyGuard>()
             .AddSingleton<Acceptances>()
             .AddSingleton<AcceptanceGuard>()

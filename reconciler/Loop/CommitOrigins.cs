@@ -82,6 +82,13 @@ internal sealed class CommitOrigins
     public Commit? FindLastChange(DesiredResource desired) =>
         _changed.GetValueOrDefault(desired.Key) ?? FindLastEdit(desired, _first!.History);
 
+    /// <summary>Returns whether the file of a manifest has had two edits since the resource was applied.</summary>
+    public static bool MayBeReverted(DesiredResource desired, KubeObject live, Revision revision) =>
+        NewerThan(live.Annotation(MetadataKeys.Commit), revision)
+            .Where(past => FindLastEdit(desired, [past]) is not null)
+            .Skip(1)
+            .Any();
+
     /// <summary>
     /// Returns whether this process has read the commit, and has seen no change of a resource that the change refers
     /// to. The caller has ruled out a change of the resource itself.

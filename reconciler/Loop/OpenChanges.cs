@@ -26,6 +26,9 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
     private readonly CommitOrigins _origins = new();
     private ObservedState _observed = ObservedState.Unknown;
 
+    /// <summary>The resources for which a worker may have a reverted request of an earlier process.</summary>
+    private HashSet<ResourceKey>? _inherited;
+
     /// <summary>
     /// The changes that stop a worker whose manifest Git has reverted before it was applied. The plan does not have
     /// them, because the live resource matches Git.
@@ -77,6 +80,30 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
         {
             if (_changes.TryGetValue(block.Key, out var open))
                 open.IsBlockResolved = true;
+        }
+    }
+
+    /// <summary>
+    /// Adds the withdrawals of the updates that Git reverted before this process started. Call it after
+    /// <see cref="Update"/> if there is no leader election, because a worker then cannot notice the restart.
+    /// </summary>
+    public void WithdrawInherited(Plan plan, Revision revision)
+    {
+        _inherited ??= [.. revision.Resources.Keys];
+        _inherited.ExceptWith(plan.Changes.Select(change => change.Key));
+        foreach (var key in _inherited.Order().ToList())
+        {
+            if (
+                !_changes.ContainsKey(key)
+                && FindLive(key) is { } live
+                && ReportedProgress.Of(live).State == ProgressState.Applying
+                && revision.Resources.GetValueOrDefault(key) is { } desired
+                && CommitOrigins.MayBeReverted(desired, live, revision)
+                && Planner.PlanConfirmation(desired, revision.Commit, _observed, policy) is { } withdrawal
+            )
+                _withdrawals.Add(withdrawal);
+            else
+                _inherited.Remove(key);
         }
     }
 

@@ -99,6 +99,8 @@ internal sealed class Reconciler(
         var plan = Differences.Attribute(_plans.GetPlan(revision, observed), revision, observed);
         requests.Update(plan);
         _open.Update(plan, revision, observed);
+        if (leadership?.Term is null)
+            _open.WithdrawInherited(plan, revision);
         var due = plan.Changes.Where(IsDue).Concat(_open.Withdrawals).ToList();
         Unconfirmed = due.FindAll(_open.IsUnconfirmedDrift);
         due = [.. due.Except<Change>(Unconfirmed, ReferenceEqualityComparer.Instance)];

@@ -130,13 +130,17 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// <summary>
     /// A blocked change keeps its ID, and is due again when the block ends or has another reason. A requested change is
     /// not reported as blocked immediately, because its worker plans again and reports the block itself.
-    /// The exception is a deletion, which may still be waiting and must stop.
+    /// The exceptions are a deletion, which may still be waiting and must stop, and a suspended update, which its
+    /// worker drops and which is due again after the suspension.
     /// </summary>
     private bool IsDueAgain(Change change, long requestedAt, string? blockedBy)
     {
         if (blockedBy is not null && blockedBy != change.Blocked?.Code)
             return true;
         if (blockedBy is null && change is { Operation: ChangeOperation.Delete, Blocked: not null })
+            return true;
+        var isSuspended = change.Blocked?.Code == Suspension.BlockCode;
+        if (blockedBy is null && isSuspended && AdmissionPreview.IsUpdateFromGit(change))
             return true;
         if (change.Blocked is not null)
             return change.IsBlockUnreported && time.GetElapsedTime(requestedAt) >= repeatAfter;

@@ -1,0 +1,56 @@
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// Ends an update whose manifest still waits to be applied, once a revert could no longer withdraw it. A new leader
+/// does not know the request, and a suspension blocks the withdrawal. The reconciler requests the update again if Git
+/// still has it. Thread-safe.
+/// </summary>
+internal sealed class WaitingUpdateGuard(LeaderFence fence, CachedReader cache, IKubernetesApi kubernetes)
+{
+    /// <returns>The result of the step; null if the change may proceed.</returns>
+    public async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var isFirstStep = !run.HasTakenStep;
+        run.HasTakenStep = true;
+        if (isFirstStep || run.Desired.IsUnmanaged || run.IsAccepted || !run.CanBeSuperseded)
+            return null;
+        if (!HasOtherManifest(run.Resource.Live, run))
+            return null;
+        if (!IsSuspended(run) && !await fence.HasTermEndedAsync(run.Request, cancellationToken))
+            return null;
+
+        // A change that has started must continue, and not every controller tracks its write of the resource.
+        return HasOtherManifest(await kubernetes.GetAsync(run.Resource.Key, cancellationToken), run)
+            ? new StepResult.Done(new Outcome.Superseded(0))
+            : null;
+    }
+
+    private static bool HasOtherManifest(KubeObject? live, ChangeRun run) =>
+        live is not null && live.Annotation(MetadataKeys.DesiredHash) != run.Desired.Hash;
+
+    private bool IsSuspended(ChangeRun run)
+    {
+        // A suspended source can still be updated, and an update can remove an annotation that is from Git.
+        if (
+            ResourceKinds.Get(run.Desired.Key.Kind).Category != KindCategory.Source
+            && FindCached(run.Resource.Key) is { } live
+            && Suspension.IsAnnotated(live)
+            && !Suspension.IsAnnotatedInGit(live)
+        )
+            return true;
+        var source = run.Request.Cause.ActiveCommit.Source;
+        if (FindCached(ResourceKinds.ObjectOf(source)) is { } liveSource)
+            return Suspension.IsActive(liveSource);
+        return FindCached(RepositoryConfigMap.KeyIn(source.Namespace)) is { } configMap
+            && RepositoryConfigMap.SourceNameOf(configMap) == source.Name
+            && Suspension.IsAnnotated(configMap);
+    }
+
+    private KubeObject? FindCached(ObjectKey key) => cache.TryGet(key, out var cached) ? cached : null;
+}

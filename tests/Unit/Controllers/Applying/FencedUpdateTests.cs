@@ -1,0 +1,32 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Simulation.Nodes;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
+
+public sealed class FencedUpdateTests
+{
+    [Fact]
+    public void Update_of_a_former_leader_is_not_applied_when_its_denial_ends()
+    {
+        var platform = new SimulatedPlatform();
+        platform.Run(async () =>
+        {
+            await platform.ApplyAsync(World.Cluster().Manifest);
+            var live = await platform.ApplyAsync(World.Registry().Manifest);
+            var denials = 1;
+            platform.Api.UseAdmission(review => DeniedDeleteTests.Respond(review, isAllowed: denials-- <= 0));
+            await using var worker = TestWorkerServices
+                .Create(platform.Api, platform.Kafka, platform.Clock)
+                .BuildServiceProvider();
+            var scaled = World.Registry(""" "replicas":3 """);
+            var request = ChangeRequests.Of(scaled) with { Leader = new LeaderTerm("gitopskafka", "ended", "uid", 1) };
+
+            Assert.IsType<Outcome.Superseded>(await worker.ApplyAsync(request, scaled));
+
+            Assert.Equal(live.Generation, (await platform.Api.GetAsync(live.Key, default))!.Generation);
+        });
+    }
+}
