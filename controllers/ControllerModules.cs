@@ -1,8 +1,10 @@
 using GitOpsKafka.Controllers.Backups;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Lag;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalClusters;
@@ -55,7 +57,7 @@ public static class ControllerModules
 
     /// <summary>
     /// Registers the observers of the built-in kinds. The observers of one server run in this order and stop at the
-    /// first failure. The broker configuration therefore comes last, because it needs a response from every broker.
+    /// first failure. The broker configuration therefore comes late, because it needs a response from every broker.
     /// </summary>
     public static IServiceCollection AddKindObservers(this IServiceCollection services) =>
         services
@@ -63,9 +65,12 @@ public static class ControllerModules
             .AddKindObserver<UserObserver>()
             .AddKindObserver<GroupObserver>()
             .AddKindObserver<BrokerConfigObserver>()
+            .AddKindObserver<QuotaObserver>()
+            .AddKindObserver<LogLevelObserver>()
             .AddKindObserver<ExternalTopicObserver>()
             .AddKindObserver<ExternalUserObserver>()
             .AddKindObserver<ExternalGroupObserver>()
+            .AddKindObserver<ExternalQuotaObserver>()
             .AddKindObserver<SchemaObserver>()
             .AddKindObserver<ExternalSubjectObserver>()
             .AddKindObserver<ConnectorObserver>()

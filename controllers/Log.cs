@@ -302,11 +302,4 @@ internal static partial class Log
 
     [LoggerMessage(2099, LogLevel.Warning, "Deleted {ResourceKey} without changing Kafka, because {Reason}")]
     public static partial void UserLeftInKafka(this ILogger logger, ResourceKey resourceKey, string reason);
-
-    [LoggerMessage(
-        2201,
-        LogLevel.Warning,
-        "Failed to set the quotas of {ResourceKey}; retrying (a repeated error is logged once per hour)"
-    )]
-    public static partial void QuotasNotSet(this ILogger logger, Exception exception, ResourceKey resourceKey);
 }

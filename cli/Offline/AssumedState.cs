@@ -58,7 +58,9 @@ internal sealed class AssumedState
                 var runsPods = kind is IWorkloadKind;
                 assumed.AddResource(kind, desired, usesServer: runsPods || !unchanged.Contains(desired.Hash));
                 if (runsPods)
-                    assumed.AddGeneratedObjects(kind, desired);
+                    assumed.AddGeneratedObjects(desired);
+                foreach (var annotated in kind.AssumeAnnotations(desired.Value, assumed._state))
+                    assumed.Store(annotated);
             }
         }
 
@@ -80,7 +82,7 @@ internal sealed class AssumedState
         Add(applied, json);
     }
 
-    private void AddGeneratedObjects(KindDefinition kind, DesiredResource desired)
+    private void AddGeneratedObjects(DesiredResource desired)
     {
         var effects = Planner.PlanOne(desired, _revision.Commit, _state)?.Effects ?? [];
         foreach (var effect in effects.OfType<Effect.ApplyObject>().Where(apply => !apply.Exists))
@@ -91,9 +93,6 @@ internal sealed class AssumedState
             else
                 Store(applied);
         }
-
-        foreach (var pod in kind.AssumeAnnotatedPods(desired.Value, _state))
-            Store(pod);
     }
 
     private void AddStatefulSet(KubeObject statefulSet)

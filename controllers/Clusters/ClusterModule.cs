@@ -49,6 +49,11 @@ internal static class ClusterModule
             .AddSingleton<QuorumMembershipStep>()
             .AddSingleton<VolumeExpansionStep>()
             .AddSingleton<DynamicSettingsStep>()
+            .AddSingleton<QuotaStep>()
+            .AddSingleton<QuotaWriter>()
+            .AddSingleton<LogLevelMarkStep>()
+            .AddSingleton<LogLevelStep>()
+            .AddSingleton<LogLevelObserver>()
             .AddSingleton<BrokerDrainStep>()
             .AddSingleton<UrgentMoveStep>()
             .AddSingleton<VolumeRetirementStep>()
@@ -81,11 +86,9 @@ internal static class ClusterModule
             .AddLoop<ClusterStatusLoop>()
             .AddLoop<ClusterIdLoop>()
             .AddLoop<QuorumLoop>()
-            .AddLoop<QuotaLoop>()
             .AddLoop<TeardownLoop>()
             .AddLoop<ThrottleLoop>()
             .AddLoop<PodSupervisionLoop>()
             .AddLoop<RestoredClaimLoop>()
-            .AddLoop<NodeFactsLoop>()
-            .AddLoop<NodeLogLevelLoop>();
+            .AddLoop<NodeFactsLoop>();
 }

@@ -71,6 +71,12 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// <summary>Whether the run has found a setting with which the brokers delete records sooner.</summary>
     public bool DeletesRecordsSooner { get; set; }
 
+    /// <summary>Whether Kafka has confirmed the quotas, so that a rolling restart stops querying them.</summary>
+    public bool AreQuotasSet { get; set; }
+
+    /// <summary>Whether the nodes that had confirmed their log levels were compared and corrected.</summary>
+    public bool AreLogLevelsCompared { get; set; }
+
     /// <summary>The running brokers have reported the desired dynamic configuration.</summary>
     public bool AreSettingsApplied { get; set; }
 
@@ -101,7 +107,7 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
 
     public LogDirProgress LogDirs { get; } = new();
 
-    /// <summary>What the repairs of this pass wait for, as phrases that follow "waiting for".</summary>
+    /// <summary>What the repairs, quotas and log levels of this pass wait for, to follow "waiting for".</summary>
     public List<string> RepairWaits { get; } = [];
 
     /// <summary>The nodes that this run has replaced or restarted in a repair.</summary>

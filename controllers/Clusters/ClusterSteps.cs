@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Clusters.Listeners;
 using GitOpsKafka.Controllers.Clusters.Migration;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
@@ -25,8 +26,11 @@ internal sealed class ClusterSteps(
     AdmissionCheckStep checkAdmission,
     ScalingAnnotationStep recordScaling,
     BootstrapRestartStep recordBootstrapRestarts,
+    LogLevelMarkStep markLogLevels,
     ApplyObjectsStep applyObjects,
     MigrationRollbackStep rollBackMigration,
+    LogLevelStep setLogLevels,
+    QuotaStep setQuotas,
     QuorumMembershipStep changeVoters,
     VolumeExpansionStep expandVolumes,
     DynamicSettingsStep applyDynamicSettings,
@@ -59,10 +63,15 @@ internal sealed class ClusterSteps(
         recordScaling,
         // The controllers that the brokers know cannot be derived after the ConfigMaps have been updated.
         recordBootstrapRestarts,
+        // The levels with which a pod has started cannot be derived after the resource has been updated.
+        markLogLevels,
         // Every later step works toward the written objects. A write restarts no pod.
         applyObjects,
         // The nodes of a failed migration may never become ready, so its rollback waits for no later step.
         rollBackMigration,
+        // Both help in an incident, so they do not wait for the steps that need healthy nodes.
+        setLogLevels,
+        setQuotas,
         // A new controller must be running before it can vote, and restarts rely on the final quorum.
         changeVoters,
         // A node whose volume is full cannot restart or receive replicas.

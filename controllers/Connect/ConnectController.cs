@@ -1,7 +1,10 @@
+using GitOpsKafka.Controllers.LogLevels;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Connect;
@@ -10,8 +13,13 @@ namespace GitOpsKafka.Controllers.Connect;
 /// Reconciles a KafkaConnect. It writes the generated objects and waits until Kubernetes has rolled out the Connect
 /// workers. Each step observes the live state again, so the change can be killed and restarted at any point.
 /// </summary>
-internal sealed class ConnectController(ConnectObjectReader observer, ObjectWriter writer, OutcomeReporter reporter)
-    : IKindController
+internal sealed class ConnectController(
+    ConnectObjectReader observer,
+    ObjectWriter writer,
+    IConnectApiProvider connects,
+    LogLevelRecorder logLevels,
+    OutcomeReporter reporter
+) : IKindController
 {
     /// <summary>The maximum time without progress. Pulling an image and downloading plugins can take long.</summary>
     private static readonly RolloutDeadline Deadline = new(TimeSpan.FromMinutes(10));
@@ -21,7 +29,8 @@ internal sealed class ConnectController(ConnectObjectReader observer, ObjectWrit
     public async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var connect = (KafkaConnect)run.Desired.Value;
-        var observed = await observer.ObserveConnectAsync(connect, cancellationToken);
+        var includesPods = connect.Spec.Logging is not null || run.Requests<SetLogLevels>();
+        var observed = await observer.ObserveConnectAsync(connect, includesPods, cancellationToken);
         if (UnmanagedResources.IsSuperseded(run.Desired, observed))
             return new StepResult.Done(new Outcome.Superseded(0));
         var change = run.Plan(observed);
@@ -31,8 +40,16 @@ internal sealed class ConnectController(ConnectObjectReader observer, ObjectWrit
         if (writes.Count > 0)
         {
             await writer.Preflight.CheckAsync(run, writes, cancellationToken);
+            await logLevels.BeginAsync(change, cancellationToken);
             await WriteAsync(run, writes, cancellationToken);
             return run.DetectRevertedWrites(writes) is { } reverted ? WaitFor(reverted) : new StepResult.Replan();
+        }
+
+        if (change?.Effects.OfType<SetLogLevels>().SingleOrDefault() is { } levels)
+        {
+            await logLevels.BeginAsync(change, cancellationToken);
+            if (await SetLevelsAsync(run, levels, cancellationToken) is { } waitingFor)
+                return WaitFor(waitingFor);
         }
 
         var workers = observed.Find(ConnectRenderer.StatefulSetKeyOf(connect.Key));
@@ -59,6 +76,30 @@ internal sealed class ConnectController(ConnectObjectReader observer, ObjectWrit
 
     private static StepResult.Requeue WaitFor(string waitingFor) =>
         StepResult.Requeue.ForRollout(waitingFor, progress: waitingFor, Deadline);
+
+    /// <summary>One request reaches all workers. A new pod needs it too, because its file may be outdated.</summary>
+    /// <returns>A phrase that follows "waiting for"; null if the levels are set.</returns>
+    private async Task<string?> SetLevelsAsync(ChangeRun run, SetLogLevels effect, CancellationToken cancellationToken)
+    {
+        try
+        {
+            // The level of the root replaces all others.
+            foreach (
+                var (name, level) in effect.Pods[0].Levels.DefaultIfEmpty(new(Logging.RootLogger, LoggerLevel.Info))
+            )
+                await connects.For(run.Desired.Key).SetLoggerAsync(name, level, cancellationToken);
+        }
+        catch (ServerApiException failure) when (!failure.IsRejection)
+        {
+            await logLevels.ReportAsync(run.Resource.Live, failure, cancellationToken);
+            return $"Kafka Connect to accept the log levels ({failure.Message})";
+        }
+
+        run.RecordOnce(effect);
+        foreach (var pod in effect.Pods)
+            await logLevels.CompleteAsync(pod, cancellationToken);
+        return null;
+    }
 
     private async Task WriteAsync(
         ChangeRun run,

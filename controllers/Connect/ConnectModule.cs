@@ -1,6 +1,5 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Connect;
@@ -9,9 +8,5 @@ namespace GitOpsKafka.Controllers.Connect;
 internal static class ConnectModule
 {
     public static IServiceCollection AddConnectModule(this IServiceCollection services) =>
-        services
-            .AddKindController<ConnectController>()
-            .AddConnectApis()
-            .AddSingleton<ConnectObjectReader>()
-            .AddLoop<WorkerLogLevelLoop>();
+        services.AddKindController<ConnectController>().AddConnectApis().AddSingleton<ConnectObjectReader>();
 }

@@ -15,12 +15,17 @@ namespace GitOpsKafka.Controllers.Connect;
 internal sealed class ConnectObjectReader(IKubernetesApi kubernetes)
 {
     /// <summary>Observes a KafkaConnect, the inputs of its workers and its generated objects.</summary>
-    public async Task<ObservedState> ObserveConnectAsync(KafkaConnect connect, CancellationToken cancellationToken)
+    public async Task<ObservedState> ObserveConnectAsync(
+        KafkaConnect connect,
+        bool includesPods,
+        CancellationToken cancellationToken
+    )
     {
+        var types = includesPods ? ConnectRenderer.Types.Add(ResourceType.Pods) : ConnectRenderer.Types;
         var keys = ConnectReferences.KeysOf(connect).Append(ResourceKinds.ObjectOf(connect.Key)).ToList();
         var resourcesTask = Task.WhenAll(keys.Select(key => kubernetes.GetAsync(key, cancellationToken)));
         var generated = await Task.WhenAll(
-            ConnectRenderer.Types.Select(type =>
+            types.Select(type =>
                 kubernetes.ListAsync(
                     type,
                     connect.Metadata.Namespace,
@@ -31,7 +36,7 @@ internal sealed class ConnectObjectReader(IKubernetesApi kubernetes)
         );
         return UncachedObserver.ToObservedState(
             [.. (await resourcesTask).OfType<KubeObject>(), .. generated.SelectMany(list => list.Items)],
-            [.. keys.Select(key => key.Type), .. ConnectRenderer.Types]
+            [.. keys.Select(key => key.Type), .. types]
         );
     }
 }

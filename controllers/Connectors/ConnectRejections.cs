@@ -53,7 +53,7 @@ internal sealed class ConnectRejections(UncachedObserver observer, ConnectObject
             return false;
         }
 
-        var observed = await connects.ObserveConnectAsync(connect, cancellationToken);
+        var observed = await connects.ObserveConnectAsync(connect, includesPods: false, cancellationToken);
         var isStatusBehind = connect.Status is { } status && status.ObservedGeneration != live.Generation;
         return isStatusBehind
             || !ConnectStatus.AreRolledOut(connect, observed.Find(ConnectRenderer.StatefulSetKeyOf(key)));

@@ -4,15 +4,15 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Controllers.ExternalClusters;
 
 /// <summary>
-/// Applies and deletes the resource of an external server. It never contacts that server, so a wrong address can always
-/// be corrected.
+/// Applies and deletes the resource of an external server. That needs no response from the server, so a wrong address
+/// can always be corrected.
 /// </summary>
 internal abstract class ConnectionController(string kind, ReportingApplier resources, ObjectWriter writer)
     : IKindController
 {
     public string Kind => kind;
 
-    public Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken) =>
+    public virtual Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken) =>
         resources.ApplyAsync(run, cancellationToken);
 
     public async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)

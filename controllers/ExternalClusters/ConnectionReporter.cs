@@ -42,7 +42,7 @@ internal sealed class ConnectionReporter(
         if (previous.Find(IsReady)?.Reason == ready.Reason)
             return;
 
-        var isFailing = ready.Status != "True";
+        var isFailing = ready.Status == "False";
         var level = isFailing ? LogLevel.Warning : LogLevel.Information;
         var key = ResourceKinds.ResourceOf(live.Key);
         logger.ConnectionChanged(level, key, ready.Reason, ready.Message);

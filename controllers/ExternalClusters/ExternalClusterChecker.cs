@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -14,6 +15,7 @@ internal sealed class ExternalClusterChecker(
     IOptions<KafkaAdminOptions> options,
     IKafkaAdminProvider kafka,
     SlaEvaluator sla,
+    WorkTracker work,
     ConnectionReporter reporter
 )
 {
@@ -47,7 +49,7 @@ internal sealed class ExternalClusterChecker(
             );
             var view = await admin.DescribeClusterAsync(cancellationToken);
             var access = checksAccess ? await CheckAccessAsync(admin, cancellationToken) : null;
-            return ExternalClusterStatus.Connected(live, connection, view, access, reporter.Now);
+            return ExternalClusterStatus.Connected(live, connection, view, access, reporter.Now, work.Get(cluster.Key));
         }
         catch (ServerApiException failure)
         {

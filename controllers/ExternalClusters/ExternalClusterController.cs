@@ -1,8 +1,32 @@
+using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
 
-/// <summary>Applies and deletes an ExternalKafkaCluster.</summary>
-internal sealed class ExternalClusterController(ReportingApplier resources, ObjectWriter writer)
-    : ConnectionController(ExternalKafkaCluster.KindName, resources, writer);
+/// <summary>Applies and deletes an ExternalKafkaCluster. It sets the quotas once the resource is applied.</summary>
+internal sealed class ExternalClusterController(ReportingApplier resources, ObjectWriter writer, QuotaWriter quotas)
+    : ConnectionController(ExternalKafkaCluster.KindName, resources, writer)
+{
+    public override async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var result = await base.ApplyAsync(run, cancellationToken);
+        var observed = run.Resource.ToObservedState();
+        if (
+            result is StepResult.Done { Outcome: Outcome.Superseded }
+            || run.Resource.Live is not { } live
+            || !QuotaWriter.HasWork(run, run.Plan(observed))
+        )
+            return result;
+
+        // Only a current status has the ID of the cluster that the new spec reaches.
+        var waitingFor =
+            live.IsStatusCurrent && ExternalReasons.IsUsable(live)
+                ? await quotas.WriteAsync(run, observed, cancellationToken)
+                : "a connection to the cluster, to set spec.quotas";
+        return waitingFor is null
+            ? run.Complete(observed)
+            : new StepResult.Requeue(ExternalReasons.QuotasNotSet, $"waiting for {waitingFor}");
+    }
+}

@@ -1,9 +1,11 @@
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalClusters;
@@ -19,6 +21,10 @@ internal sealed class ExternalClusterLoop(
     /// <summary>Kafka logs every denied request, so permissions are checked less often than the connection.</summary>
     private static readonly TimeSpan AccessInterval = TimeSpan.FromMinutes(1);
 
+    public override bool IsTriggeredBy(KubeObject? previous, KubeObject live) =>
+        base.IsTriggeredBy(previous, live)
+        || previous?.Annotation(ManagedQuotas.Annotation) != live.Annotation(ManagedQuotas.Annotation);
+
     public override Task ReleaseAsync(WorkItem item)
     {
         sla.Remove(item.Live);
@@ -31,7 +37,7 @@ internal sealed class ExternalClusterLoop(
     private bool StartsAccessCheck(KubeObject live, LastAccessCheck last)
     {
         var isRecent = last.At is { } at && time.GetElapsedTime(at) < AccessInterval;
-        if (isRecent && live.IsStatusCurrent && live.IsConditionTrue("Ready"))
+        if (isRecent && live.IsStatusCurrent && ExternalReasons.IsUsable(live))
             return false;
         last.At = time.GetTimestamp();
         return true;

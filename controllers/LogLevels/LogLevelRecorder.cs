@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.LogLevels;
 
@@ -12,12 +12,7 @@ namespace GitOpsKafka.Controllers.LogLevels;
 /// Records on a pod that its log levels are managed, so that any worker resets them after their removal from the spec.
 /// It also reports failures. Thread-safe.
 /// </summary>
-internal sealed class LogLevelRecorder(
-    IKubernetesApi kubernetes,
-    KubernetesEventRecorder events,
-    TimeProvider time,
-    ILogger<LogLevelRecorder> logger
-)
+internal sealed class LogLevelRecorder(IKubernetesApi kubernetes, KubernetesEventRecorder events, TimeProvider time)
 {
     /// <summary>The value for a pod that may have any levels.</summary>
     private const string Pending = "pending";
@@ -25,22 +20,23 @@ internal sealed class LogLevelRecorder(
     private readonly MessageDeduplicator _failures = new(time);
 
     /// <summary>
-    /// Marks a pod before its levels are set. A pod that is starting gets the mark too, because it reads the levels
-    /// from its file.
+    /// Marks the pods of a change before its manifest is applied. A pod that is starting gets the mark too, because it
+    /// reads the previous levels from its file.
     /// </summary>
-    public Task BeginAsync(PodLogLevels pod, CancellationToken cancellationToken) =>
-        pod.IsRecorded || pod.RecordedHash == Pending
-            ? Task.CompletedTask
-            : WriteAsync(pod.Pod, Pending, cancellationToken);
+    public async Task BeginAsync(Change? change, CancellationToken cancellationToken)
+    {
+        var pods = (change?.Effects ?? []).OfType<SetLogLevels>().SelectMany(effect => effect.Pods);
+        foreach (var pod in pods.Where(pod => pod.RecordedHash != Pending))
+            await WriteAsync(pod.Pod, Pending, cancellationToken);
+    }
 
     public Task CompleteAsync(PodLogLevels pod, CancellationToken cancellationToken) =>
         pod.IsRecorded ? Task.CompletedTask : WriteAsync(pod.Pod, pod.Hash, cancellationToken);
 
-    public async Task ReportAsync(KubeObject owner, ServerApiException failure, CancellationToken cancellationToken)
+    public async Task ReportAsync(KubeObject? owner, ServerApiException failure, CancellationToken cancellationToken)
     {
-        if (!_failures.IsNew(owner, failure.Message))
+        if (owner is null || !_failures.IsNew(owner, failure.Message))
             return;
-        logger.LogLevelsNotSet(failure, ResourceKinds.ResourceOf(owner.Key));
         var message = $"failed to set the log levels; retrying: {failure.Message}";
         await events.RecordAsync(owner, "LogLevelsNotSet", message, isWarning: true, cancellationToken);
     }

@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.Mirrors;
@@ -75,7 +76,8 @@ internal sealed class MirrorConnectionReader(IKubernetesApi kubernetes, IOptions
 
         // MirrorMaker does not check the cluster id, so it gets only an address at which GitOpsKafka has checked it.
         var ready = source.Status?.Conditions.FirstOrDefault(condition => condition.Type == "Ready");
-        if (ready?.Status != "True" || source.Status?.ObservedGeneration != source.Metadata.Generation)
+        var isConnected = ready is { Status: "True" } or { Reason: ExternalReasons.QuotasNotSet };
+        if (!isConnected || source.Status?.ObservedGeneration != source.Metadata.Generation)
             throw Invalid($"{source.Key} is not ready" + (ready?.Status == "False" ? $": {ready.Message}" : " yet"));
         var connection = await _resolver.ResolveAsync(
             source.Metadata.Namespace,

@@ -83,6 +83,15 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
         && Plan(observed) is { Cause: Cause.FromDrift, Blocked: null } change
         && !IsRequested(change);
 
+    /// <summary>Returns whether the request has an effect of the given type.</summary>
+    public bool Requests<T>()
+        where T : Effect =>
+        Request.Effects.Any(effect => effect.Kind.Equals(typeof(T).Name, StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Drift that the reconciler has not seen is left to it, because it may only be reported.</summary>
+    public bool MayRevert(Effect drift) =>
+        Request.Operation == ChangeOperation.Restore || Request.Effects.Any(requested => requested.Describes(drift));
+
     /// <summary>Returns the result of a run that has reached the desired state.</summary>
     /// <param name="observed">Contains the live resource.</param>
     public virtual StepResult Complete(ObservedState observed) =>

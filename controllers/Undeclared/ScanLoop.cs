@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Servers;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.Undeclared;
@@ -26,7 +27,7 @@ internal abstract class ScanLoop(
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var (live, last) = (item.Live, item.State<LastScan>());
-        if (!live.IsStatusCurrent || !live.IsConditionTrue("Ready"))
+        if (!live.IsStatusCurrent || !ExternalReasons.IsUsable(live))
             return LoopResult.Done;
         if (last.Generation != live.Generation || time.GetElapsedTime(last.StartedAt) >= options.Value.ScanInterval)
         {

@@ -158,6 +158,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// </summary>
     internal virtual bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) => false;
 
+    /// <summary>Returns whether the resource of an external server declares state in that server itself.</summary>
+    internal virtual bool DeclaresServerState(Resource resource) => false;
+
     /// <summary>
     /// Returns whether the changes of the resource's dependents must wait until this change is applied. Default false.
     /// </summary>
@@ -224,8 +227,8 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// </summary>
     internal virtual object? AssumeStatus(AssumedResource assumed) => null;
 
-    /// <summary>Returns the pods to which a worker would have added annotations that a plan reads.</summary>
-    internal virtual IEnumerable<KubeObject> AssumeAnnotatedPods(Resource resource, ObservedState assumed) => [];
+    /// <summary>Returns the objects to which a worker would have added annotations that a plan reads.</summary>
+    internal virtual IEnumerable<KubeObject> AssumeAnnotations(Resource resource, ObservedState assumed) => [];
 
     /// <summary>
     /// Returns the facts that the result of a change depends on and that no manifest has, each as a phrase that

@@ -57,7 +57,8 @@ public sealed class ObserveMode(Revision revision, ObservedState observed)
         && !ResourceKinds.Get(parent.Kind).ReadOnlyReasons.IsEmpty
         && Dependencies.IsAppliedInParent(desired.Key.Kind)
             ? parent
-            : null;
+        : ResourceKinds.Get(desired.Key.Kind).DeclaresServerState(desired.Value) ? desired.Key
+        : null;
 
     private static bool IsReadOnly(Resource? server) => ServerPolicy.Of(server).IsReadOnly;
 }

@@ -36,7 +36,8 @@ internal static class ReconcileProgress
 
     /// <summary>
     /// The reason of Reconciling for Kafka Connect, registries and proxies while no worker is active: their
-    /// dependencies now exist, but the reconciler has not yet requested their generated objects.
+    /// dependencies now exist, but the reconciler has not yet requested their generated objects. A cluster
+    /// has this reason while only its quotas or log levels are left.
     /// </summary>
     public const string NotMadeYet = "NotMadeYet";
 

@@ -10,6 +10,9 @@ namespace GitOpsKafka.Platform.Servers;
 /// <summary>The reasons that an external cluster, its topics and its users report.</summary>
 public static class ExternalReasons
 {
+    /// <summary>The cluster is connected, but has not confirmed an entry of <c>spec.quotas</c>.</summary>
+    public const string QuotasNotSet = nameof(QuotasNotSet);
+
     public const string Connected = nameof(Connected);
     public const string Authorized = nameof(Authorized);
     public const string ClusterIdMismatch = nameof(ClusterIdMismatch);
@@ -39,6 +42,10 @@ public static class ExternalReasons
     /// <summary>Returns whether the reason reports what Kafka did, so that only another attempt can end it.</summary>
     public static bool IsRejection(string? reason) =>
         reason is PermissionDenied or RefusedByKafka or RefusedByRegistry or IgnoredByKafka;
+
+    /// <summary>Returns whether others can use a server. Missing quotas must not stop its dependents.</summary>
+    public static bool IsUsable(KubeObject server) =>
+        server.IsConditionTrue("Ready") || server.FindCondition("Ready")?.Reason == QuotasNotSet;
 
     /// <summary>Returns the reason of a request that failed.</summary>
     public static string Of(IRequestFailure failure) =>

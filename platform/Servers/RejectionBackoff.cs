@@ -25,7 +25,7 @@ public static class RejectionBackoff
             || live.ConditionSince("Stalled") is not { } rejectedAt
             || live.IsTerminating
             || Suspension.IsActive(live)
-            || !cluster.IsConditionTrue("Ready")
+            || !ExternalReasons.IsUsable(cluster)
         )
             return null;
 

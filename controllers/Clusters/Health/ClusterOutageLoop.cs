@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Clusters.Health;
@@ -53,6 +54,8 @@ internal sealed class ClusterOutageLoop(StatusWriter status) : ControlLoop
             ResourceKinds.ParentOf(live) is not { } key
             || observed.Find(ResourceKinds.ObjectOf(key)) is not { } cluster
         )
+            return null;
+        if (cluster.FindCondition("Ready")?.Reason == ExternalReasons.QuotasNotSet)
             return null;
         var (type, value) =
             cluster.Key.Type == ResourceKinds.Clusters ? (PartitionsCheck.Type, "Unknown") : ("Ready", "False");

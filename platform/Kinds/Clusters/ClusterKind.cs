@@ -249,7 +249,7 @@ public sealed class ClusterKind
         UpdateForecast.Of(live, updated, observed);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
-        observed.Settings.ContainsKey(ResourceKinds.ResourceOf(live.Key));
+        observed.Settings.ContainsKey(ResourceKinds.ResourceOf(live.Key)) && RuntimePlan.IsObserved(live, observed);
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         reason.Code == FinalizePlanning.NotApproved
@@ -264,13 +264,13 @@ public sealed class ClusterKind
     internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
         effect is ClusterEffect.Reconfigure reconfigure
             ? ClusterRisks.Of(reconfigure, (KafkaCluster)resource, context)
-            : [];
+            : QuotaRisks.Of(effect);
 
     internal override object AssumeStatus(AssumedResource assumed) =>
         AssumedCluster.StatusOf((KafkaCluster)assumed.Value, assumed.Uid);
 
-    internal override IEnumerable<KubeObject> AssumeAnnotatedPods(Resource resource, ObservedState assumed) =>
-        AssumedCluster.AdvertiseAddresses((KafkaCluster)resource, assumed);
+    internal override IEnumerable<KubeObject> AssumeAnnotations(Resource resource, ObservedState assumed) =>
+        AssumedCluster.Annotate((KafkaCluster)resource, assumed);
 
     internal override IEnumerable<string> FindLiveFacts(Change change, Resource? previous) =>
         previous is KafkaCluster before && change.Desired?.Value is KafkaCluster after

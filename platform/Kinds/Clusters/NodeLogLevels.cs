@@ -12,20 +12,33 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 /// <summary>The log levels of a broker or a controller, with the address at which they are set. Immutable.</summary>
 public sealed record NodeLogLevels(BrokerView Node, PodLogLevels Desired)
 {
-    /// <summary>Returns the nodes whose levels are managed.</summary>
+    /// <summary>Returns the brokers and controllers that have a pod.</summary>
     public static IEnumerable<NodeLogLevels> Of(KafkaCluster cluster, ObservedState observed) =>
         from role in new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").Roles
         where !role.IsZooKeeper
         let levels = Logging.LevelsOf(role.Spec.Logging)
         from ordinal in role.Ordinals
-        let pod = observed.Find(role.Identity.Key(ResourceType.Pods, role.PodName(ordinal)))
+        let pod = observed.FindIfObserved(role.Identity.Key(ResourceType.Pods, role.PodName(ordinal)))
         where pod is not null
-        let desired = new PodLogLevels(pod, levels)
-        where desired.IsManaged
         select new NodeLogLevels(
             new BrokerView(role.IdOffset + ordinal, role.Host(pod.Key.Name), role.ProbePort, null),
-            desired
+            new PodLogLevels(pod, levels)
         );
+
+    /// <summary>Returns the running nodes that have confirmed declared levels. Only those can drift.</summary>
+    public static IEnumerable<NodeLogLevels> FindConfirmed(KubeObject? live, ObservedState observed) =>
+        live is not null
+        && observed.Objects.ContainsKey(ResourceType.Pods)
+        && observed
+            .InNamespace(ResourceType.Pods, live.Key.Namespace)
+            .Any(pod =>
+                pod.Label(MetadataKeys.Cluster) == live.Key.Name
+                && pod.Annotation(NodeAnnotations.LogLevels) is not null
+            )
+        && ReadableClusters.TryRead(live) is { } cluster
+            ? Of(cluster, observed)
+                .Where(node => node.Desired is { Levels.IsEmpty: false, IsRecorded: true, IsRunning: true })
+            : [];
 
     /// <summary>
     /// Returns the new level of each logger that has a wrong one. Kafka accepts only loggers that exist, and a package

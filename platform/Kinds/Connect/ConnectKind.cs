@@ -81,6 +81,11 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
             .FirstOrDefault(hold => hold is not null);
     }
 
+    internal override IEnumerable<KubeObject> AssumeAnnotations(Resource resource, ObservedState assumed) =>
+        from pod in ConnectPlanning.LogLevelsOf((KafkaConnect)resource, assumed)
+        where !pod.IsRecorded
+        select pod.AssumeRecorded();
+
     private protected override Change? Plan(
         ResourceDifference difference,
         KafkaConnect resource,

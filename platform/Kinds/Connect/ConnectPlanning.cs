@@ -2,7 +2,10 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connect;
 
@@ -15,14 +18,36 @@ internal static class ConnectPlanning
             CheckListener(connect, observed),
             FindOutdated(connect, difference.Live?.Uid ?? "", observed)
         );
-        if (!difference.MustApply && objects.IsEmpty && blocked is null && !difference.WasRejected)
+        var isEdited =
+            difference.Previous is { } old
+            && ResourceJson.TryRead<KafkaConnect>(old.Json) is { } previous
+            && !Logging.LevelsOf(previous.Spec.Logging).SequenceEqual(Logging.LevelsOf(connect.Spec.Logging));
+        var pods = LogLevelsOf(connect, observed).Where(pod => isEdited || pod.IsDue).ToList();
+        if (!difference.MustApply && objects.IsEmpty && pods.Count == 0 && blocked is null && !difference.WasRejected)
             return null;
         return difference.ToChange(
-            [.. objects.Select(child => child.ToEffect()), .. StatelessRestarts.Plan(objects)],
-            difference.IsManifestApplied ? ExternalDifferences.Of(objects, observed) : ExternalDifferences.None,
+            [
+                .. objects.Select(child => child.ToEffect()),
+                .. SetLogLevels.For(pods),
+                .. StatelessRestarts.Plan(objects),
+            ],
+            difference.IsManifestApplied
+                ? ExternalDifferences
+                    .Of(objects, observed)
+                    .WithVersions(pods.Select(pod => pod.Pod.Uid).Order(StringComparer.Ordinal))
+                : ExternalDifferences.None,
             blocked
         );
     }
+
+    /// <summary>Returns the pods of the workers with their desired levels; empty if pods were not observed.</summary>
+    public static IEnumerable<PodLogLevels> LogLevelsOf(KafkaConnect connect, ObservedState observed) =>
+        observed.Objects.ContainsKey(ResourceType.Pods)
+            ? observed
+                .InNamespace(ResourceType.Pods, connect.Metadata.Namespace)
+                .Where(pod => pod.Label(MetadataKeys.Cluster) == ConnectRenderer.LabelOf(connect.Metadata.Name))
+                .Select(pod => new PodLogLevels(pod, Logging.LevelsOf(connect.Spec.Logging)))
+            : [];
 
     /// <summary>
     /// Returns the objects that are missing or differ, in apply order. The result is empty while a dependency is

@@ -79,6 +79,8 @@ public static class ConnectStatus
             )
         : !WereObjectsApplied(live) && !ConnectPlanning.FindOutdated(connect, live.Uid, observed).IsEmpty
             ? new Health.Progressing(ReconcileProgress.NotMadeYet, "the generated objects do not match the spec yet")
+        : !WereObjectsApplied(live) && ConnectPlanning.LogLevelsOf(connect, observed).Any(pod => pod.IsDue)
+            ? new Health.Progressing(ReconcileProgress.NotMadeYet, "the log levels are not set yet")
         : AreRolledOut(connect, workers)
             ? new Health.Ready("AllWorkersReady", $"{connect.Spec.Replicas} workers are ready")
         : new Health.Progressing(ReconcileProgress.NodesNotReady, Describe(connect, workers));

@@ -3,6 +3,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
@@ -87,6 +88,32 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
         QuotaRisks.Between(null, WrittenQuotasOf(desired));
+
+    internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
+        QuotaRisks.Of(effect);
+
+    internal override bool DeclaresServerState(Resource resource) =>
+        ((ExternalKafkaCluster)resource).Spec.Quotas is { Count: > 0 };
+
+    internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
+        QuotaPlanning.IsObserved(live, observed);
+
+    internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
+        reason.Code == ExternalReasons.NotOwned && !IsServerObserved(live, observed);
+
+    internal override IEnumerable<KubeObject> AssumeAnnotations(Resource resource, ObservedState assumed) =>
+        ServerPolicy.Of(resource).IsReadOnly
+            ? []
+            : ManagedQuotas.AssumeConfirmed(
+                (ExternalKafkaCluster)resource,
+                assumed.Find(ResourceKinds.ObjectOf(resource.Key))
+            );
+
+    private protected override Change? Plan(
+        ResourceDifference difference,
+        ExternalKafkaCluster resource,
+        ObservedState observed
+    ) => ExternalQuotas.Plan(difference, resource, observed) ?? base.Plan(difference, resource, observed);
 
     private static IReadOnlyList<ClientQuota>? WrittenQuotasOf(Resource cluster) =>
         ServerPolicy.Of(cluster).IsReadOnly ? null : ((ExternalKafkaCluster)cluster).Spec.Quotas;

@@ -19,16 +19,19 @@ public static class ExternalClusterStatus
 
     /// <summary>Returns the status of a cluster that responded with the expected ID, and pins that ID.</summary>
     /// <param name="access">Null to keep the results of the last access check.</param>
+    /// <param name="work">The last change of the resource, if it is running or has failed.</param>
     public static ExternalKafkaClusterStatus Connected(
         KubeObject live,
         ResolvedConnection connection,
         KafkaView view,
         AccessCheck? access,
-        DateTimeOffset now
+        DateTimeOffset now,
+        Work? work = null
     )
     {
         var cluster = ResourceJson.Read<ExternalKafkaCluster>(live.Json);
-        var health = new Health.Ready(ExternalReasons.Connected, $"connected to Kafka cluster {view.ClusterId}");
+        var health = ExternalQuotas.FindHealth(cluster, live, work?.Failure)
+            ?? new Health.Ready(ExternalReasons.Connected, $"connected to Kafka cluster {view.ClusterId}");
         ImmutableArray<CheckResult>? checks = access is null ? null : [CheckUsers(access.Users.Failures)];
         var status = WithHealth(live, cluster, health, checks, now);
         return status with

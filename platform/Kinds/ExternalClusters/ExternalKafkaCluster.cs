@@ -60,7 +60,9 @@ public sealed record ExternalKafkaCluster : Resource, IClusterWithQuotas, IServe
         var isReady =
             Status is { ClusterId: not null }
             && Status.ObservedGeneration == Metadata.Generation
-            && Status.Conditions.Any(condition => condition is { Type: "Ready", Status: "True" });
+            && Status.Conditions.Any(condition =>
+                condition is { Type: "Ready" } and ({ Status: "True" } or { Reason: ExternalReasons.QuotasNotSet })
+            );
         return new ExternalPolicy(Spec.Mode, Spec.AllowDeletion)
         {
             Precondition = isReady ? null : "be Ready",
@@ -97,7 +99,7 @@ public sealed record ExternalKafkaCluster : Resource, IClusterWithQuotas, IServe
         new(Status?.Brokers ?? 0, MinInSyncReplicas: 1)
         {
             HasStarted = WasReached,
-            HasReadyBroker = live.IsConditionTrue("Ready"),
+            HasReadyBroker = ExternalReasons.IsUsable(live),
             IsSuspended = Suspension.IsAnnotated(live),
             ExternalClusterId = this.PinnedId() ?? "",
         };

@@ -16,7 +16,7 @@ public sealed record OwnedNames
     [Description(
         "Name prefixes of the users that can be managed, without \"User:\". Omit it for all users, or use [] for "
             + "none. It limits whose ACLs are managed, but not the resources that those ACLs name. If it is set, "
-            + "undeclared quotas without a user name are not reported."
+            + "quotas without a user name are not written, and undeclared ones are not reported."
     )]
     public IReadOnlyList<string>? UserPrefixes { get; init; }
 

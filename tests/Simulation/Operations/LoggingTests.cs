@@ -1,6 +1,9 @@
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -20,9 +23,10 @@ public sealed class LoggingTests
         {
             var pods = cluster.UidsOf(ResourceType.Pods);
 
+            var preview = await cluster.PlanAsync(Verbose);
             await cluster.ApplyAsync(Verbose);
-            await cluster.WaitAsync(1);
 
+            Assert.Equal(2, Assert.Single(preview.Plan.Changes).Effects.OfType<SetLogLevels>().Count());
             Assert.Equal(["WARN", "ERROR", "DEBUG", "WARN", "WARN"], await LevelsAsync(cluster, 2));
             Assert.Equal(["INFO", "INFO", "INFO", "TRACE", "INFO"], await LevelsAsync(cluster, 1001));
             Assert.Contains(
@@ -54,6 +58,23 @@ public sealed class LoggingTests
             await cluster.WaitAsync(2);
 
             Assert.Equal("WARN", (await LevelsAsync(cluster, 0))[0]);
+        });
+
+    [Fact]
+    public void Suspension_keeps_a_manual_level_until_it_is_reverted_as_drift() =>
+        OperatedCluster.Run(Verbose, async cluster =>
+        {
+            var manual = new Dictionary<string, string> { ["kafka.request.logger"] = "TRACE" };
+            await cluster.AnnotateAsync(MetadataKeys.Suspend, "true");
+            await cluster.Admin.SetLoggersAsync(Node(0), manual, default);
+            await cluster.WaitAsync(3);
+            Assert.Equal("TRACE", (await LevelsAsync(cluster, 0))[0]);
+
+            await cluster.AnnotateAsync(MetadataKeys.Suspend, "false");
+            await cluster.WaitAsync(3);
+
+            Assert.Equal("WARN", (await LevelsAsync(cluster, 0))[0]);
+            Assert.NotEmpty(cluster.Platform.Events.OfType<PlatformEvent.DriftDetected>());
         });
 
     [Fact]

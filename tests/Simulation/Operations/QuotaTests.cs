@@ -1,6 +1,10 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -27,14 +31,48 @@ public sealed class QuotaTests
                 var quotas = await cluster.Admin.DescribeQuotasAsync(default);
                 Assert.Equal(3, quotas.Count);
                 Assert.Equal(new QuotaLimits { ProducerByteRate = 1 << 20 }, quotas[DefaultUser]);
+                Assert.NotEmpty(cluster.Platform.Events.OfType<PlatformEvent.DriftDetected>());
 
                 cluster.Platform.Kill("worker");
-                await cluster.ApplyAsync(Brokers);
-                await cluster.WaitAsync(1);
+                await cluster.PushAsync(Brokers);
+                await cluster.WaitUntilAsync(() => cluster.Live.Annotation(ManagedQuotas.Annotation) is null);
 
                 Assert.Equal(Foreign, Assert.Single(await cluster.Admin.DescribeQuotasAsync(default)).Key);
-                Assert.Null(cluster.Live.Annotation(ManagedQuotas.Annotation));
                 Assert.Equal(pods, cluster.UidsOf(ResourceType.Pods));
             }
         );
+
+    [Fact]
+    public void Suspension_keeps_a_manual_quota_and_reports_it() =>
+        OperatedCluster.Run($"{Brokers}, quotas: [{{user: <default>, producerByteRate: 1Mi}}]", async cluster =>
+        {
+            await cluster.AnnotateAsync(MetadataKeys.Suspend, "true");
+            await cluster.Admin.SetQuotaAsync(DefaultUser, Manual, default);
+            await cluster.WaitAsync(3);
+
+            Assert.Equal(Manual, (await cluster.Admin.DescribeQuotasAsync(default))[DefaultUser]);
+            Assert.Equal("Paused", cluster.Live.FindTrueCondition("Blocked")?.Reason);
+
+            await cluster.AnnotateAsync(MetadataKeys.Suspend, "false");
+            await cluster.WaitAsync(3);
+
+            Assert.NotEqual(Manual, (await cluster.Admin.DescribeQuotasAsync(default))[DefaultUser]);
+        });
+
+    [Fact]
+    public void Quotas_of_an_external_cluster_are_planned_and_audited()
+    {
+        const string Quotas = """[{"clientId": "etl", "requestPercentage": 25}]""";
+
+        var steps = new WrittenHistory("external-manage")
+            .Edit("ExternalKafkaCluster", cluster => cluster["spec"]!["quotas"] = JsonNode.Parse(Quotas))
+            .Edit("ExternalKafkaCluster", cluster => cluster["spec"]!.AsObject().Remove("quotas"))
+            .Run();
+
+        Assert.All([steps[1], steps[2]], step =>
+            Assert.Contains(step.Writes, write =>
+                write.Target.EndsWith("/quota/client-id=etl", StringComparison.Ordinal)
+            )
+        );
+    }
 }

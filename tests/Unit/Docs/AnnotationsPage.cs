@@ -241,7 +241,7 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/quotas",
             "KafkaCluster, ExternalKafkaCluster",
-            "The entities of `spec.quotas` whose quotas the worker has set.",
+            "The entities of `spec.quotas` whose quotas the worker has set, each with a hash of its limits.",
         ],
         ["gitopskafka.io/commit", "Resource", "The SHA of the last applied commit."],
         [

@@ -55,7 +55,12 @@ internal static class ExternalReasonRows
         [
             "NotOwned",
             "The name matches no prefix in `spec.ownership` of the cluster.",
-            "Add a prefix, or remove the resource.",
+            "Add a prefix, or remove the resource or the quota.",
+        ],
+        [
+            "QuotasNotSet",
+            "Kafka has not confirmed an entry of `spec.quotas`. Topics and users are still reconciled.",
+            "If it persists, correct the quota, or grant `DescribeConfigs` and `AlterConfigs` on the cluster.",
         ],
         [
             "ObserveOnly",

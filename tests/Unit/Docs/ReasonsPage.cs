@@ -20,7 +20,7 @@ internal static class ReasonsPage
         ],
         ["Migrating", "The cluster is migrating to KRaft, or returning to ZooKeeper."],
         ["NodesOutdated", "Some nodes have not restarted with the current spec yet."],
-        ["NotMadeYet", "The dependencies exist, but the generated objects have not been requested yet."],
+        ["NotMadeYet", "The generated objects, quotas or log levels have not been requested yet."],
         ["ObjectsOutdated", "The generated objects do not match the spec yet."],
         [
             "PartitionsMoving",
@@ -853,11 +853,6 @@ internal static class ReasonsPage
             "NodeHasNoRack",
             "A broker cannot start, because its Kubernetes node has no rack label.",
             "Label the node, or remove `spec.rack`. See [Rack awareness](../guides/clusters.md#rack-awareness).",
-        ],
-        [
-            "QuotasNotSet",
-            "Kafka did not accept an entry of `spec.quotas`. The worker keeps trying.",
-            "Correct the quota, or grant `AlterConfigs` on an external cluster.",
         ],
         [
             "NoteLostKey",

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -48,8 +49,25 @@ internal static class AssumedCluster
         };
     }
 
+    /// <summary>Returns the pods and the resource with the annotations that a worker adds.</summary>
+    public static IEnumerable<KubeObject> Annotate(KafkaCluster cluster, ObservedState assumed)
+    {
+        var pods = AdvertiseAddresses(cluster, assumed).ToDictionary(pod => pod.Key);
+        foreach (
+            var levels in NodeLogLevels.Of(cluster, assumed).Select(node => node.Desired).Where(pod => !pod.IsRecorded)
+        )
+        {
+            var key = levels.Pod.Key;
+            pods[key] = (levels with { Pod = pods.GetValueOrDefault(key) ?? levels.Pod }).AssumeRecorded();
+        }
+
+        return pods.Values.Concat(
+            ManagedQuotas.AssumeConfirmed(cluster, assumed.Find(ResourceKinds.ObjectOf(cluster.Key)))
+        );
+    }
+
     /// <summary>Returns the broker pods with their advertised addresses, if the manifest determines those.</summary>
-    public static IEnumerable<KubeObject> AdvertiseAddresses(KafkaCluster cluster, ObservedState assumed)
+    private static IEnumerable<KubeObject> AdvertiseAddresses(KafkaCluster cluster, ObservedState assumed)
     {
         if (HasAssignedAddresses(cluster))
             yield break;

@@ -32,7 +32,7 @@ internal static class ClusterPlanning
         var voters = VoterChange.Plan(cluster, difference.Live);
         var repairs = RepairPlanning.EffectsOf(difference.Live, observed);
         var migration = MigrationPlanning.Plan(cluster);
-        var isPending = PendingSettings.Exist(cluster, observed);
+        var runtime = RuntimePlan.Of(difference, cluster, observed);
         if (
             !difference.MustApply
             && objects.AreUpToDate
@@ -42,25 +42,11 @@ internal static class ClusterPlanning
             && voters is null
             && migration is null
         )
-        {
-            if (RepairPlanning.ToChange(difference, repairs) is { } repair)
-                return repair with
-                {
-                    Effects = [.. repairs, .. RebalancePlanning.ConcurrentEffects(difference.Live, cluster, observed)],
-                };
-            // Only a worker can confirm the configuration and remove the record.
-            if (isPending && ClusterNodes.Of(cluster, observed).IsSettled)
-                return difference.ToChange([], ExternalDifferences.None, null);
-            var next = PlanFollowUp(difference, cluster, observed);
-            // A finalization can wait weeks for approval, so it must not delay the status reset.
-            return next is null or { Blocked.Code: FinalizePlanning.NotApproved }
-                ? PlanStatusReset(difference, cluster, observed) ?? next
-                : next;
-        }
+            return PlanForCurrentNodes(difference, cluster, repairs, runtime, observed);
 
         var volumes = VolumeRetirement.Plan(scale.EffectiveCluster, uid, restarts, observed).ToList();
         // A pending configuration differs because its change is not complete, which is not drift.
-        var settingDrift = SettingPlanning.Deltas(isPending ? null : settings);
+        var settingDrift = SettingPlanning.Deltas(PendingSettings.Exist(cluster, observed) ? null : settings);
         var deletions = objects.Obsolete.ToLookup(
             live => OptionalTypes.All.Contains(live.Key.Type),
             live => new Effect.DeleteObject(live.Key, live.Uid)
@@ -78,6 +64,7 @@ internal static class ClusterPlanning
                     : Array.Empty<Effect>(),
                 .. children.Where(child => child.RequiresReplacement).Select(child => child.ToEffect()),
                 .. deletions[false],
+                .. runtime.Effects,
                 .. settings is null ? Array.Empty<Effect>() : [settings],
                 .. MoveEffects(difference, cluster, scale, observed),
                 .. new Effect?[] { restarts, voters }.OfType<Effect>(),
@@ -89,6 +76,7 @@ internal static class ClusterPlanning
                     ? ExternalDifferences
                         .Of(scale.IsNew ? ClusterObjects.Of(cluster, uid, observed).Outdated : children, observed)
                         .With([.. VolumeExpansion.Deltas(objects.Pvcs), .. settingDrift])
+                        .With(runtime.Differences.Deltas)
                         .WithVersions(restarts is null ? [] : NodeRestarts.IdentifyRequest(cluster, observed))
                     : ExternalDifferences.None
             )
@@ -108,6 +96,33 @@ internal static class ClusterPlanning
         return change.Blocked is null
             ? MissedRemovals.MarkAsDue(change, objects)
             : PlanUrgentWork(difference, repairs, observed) ?? change;
+    }
+
+    /// <summary>Plans what is left when the resource, its objects and its nodes are up to date.</summary>
+    private static Change? PlanForCurrentNodes(
+        ResourceDifference difference,
+        KafkaCluster cluster,
+        ImmutableArray<ClusterEffect.Repair> repairs,
+        RuntimePlan runtime,
+        ObservedState observed
+    )
+    {
+        if (RepairPlanning.ToChange(difference, repairs) is { } repair)
+        {
+            var moves = RebalancePlanning.ConcurrentEffects(difference.Live, cluster, observed);
+            return runtime.AddTo(repair with { Effects = [.. repairs, .. moves] }, difference);
+        }
+
+        // Only a worker can confirm the configuration and remove the record.
+        if (PendingSettings.Exist(cluster, observed) && ClusterNodes.Of(cluster, observed).IsSettled)
+            return runtime.ToChange(difference);
+        var next = PlanFollowUp(difference, cluster, observed);
+        if (!runtime.Effects.IsEmpty)
+            return next is { Blocked: null } ? runtime.AddTo(next, difference) : runtime.ToChange(difference);
+        // A finalization can wait weeks for approval, so it must not delay the status reset.
+        return next is null or { Blocked.Code: FinalizePlanning.NotApproved }
+            ? PlanStatusReset(difference, cluster, observed) ?? next
+            : next;
     }
 
     /// <summary>Plans the repairs and the drain that a blocked commit must not delay; null if there are none.</summary>

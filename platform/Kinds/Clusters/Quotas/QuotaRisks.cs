@@ -26,6 +26,10 @@ internal static class QuotaRisks
         return isLowered || fallsBack ? [LowerQuota] : [];
     }
 
+    /// <summary>Rates a write by the limits that it replaces in Kafka, which no manifest may have had.</summary>
+    public static IEnumerable<Hazard> Of(Effect effect) =>
+        effect is SetClientQuota { Actual: { } actual } quota && IsStricter(actual, quota.Limits) ? [LowerQuota] : [];
+
     /// <summary>A missing quota counts as unlimited.</summary>
     public static bool IsStricter(QuotaLimits before, QuotaLimits after) =>
         after.ProducerByteRate < (before.ProducerByteRate ?? long.MaxValue)

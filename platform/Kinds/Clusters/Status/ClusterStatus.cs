@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
@@ -160,6 +161,7 @@ public static class ClusterStatus
             && ClusterNodes.Of(cluster, observed).IsSettled
             && !HasOutdatedObjects(cluster, live, observed)
             && NodeRestarts.Plan(cluster, live.Uid, [], observed) is null
+            && !AwaitsRuntimeSettings(cluster, live, observed)
             && VoterChange.Plan(cluster, live) is null
             && FindMigration(cluster, observed) is null;
     }
@@ -235,6 +237,13 @@ public static class ClusterStatus
                 : new Health.Progressing("Migrating", $"the migration is in the phase {migration.Record.Phase}");
         }
 
+        if (areReady && live.Annotation(MetadataKeys.Scaling) is null && AwaitsRuntimeSettings(cluster, live, observed))
+        {
+            return FindTrueCondition(cluster, live, "Stalled") is { } failed
+                ? new Health.Stalled(failed.Reason, failed.Message)
+                : new Health.Progressing(ReconcileProgress.NotMadeYet, "the quotas or log levels are not set yet");
+        }
+
         return areReady && live.Annotation(MetadataKeys.Scaling) is null
                 ? new Health.Ready(
                     "AllNodesReady",
@@ -285,6 +294,19 @@ public static class ClusterStatus
     private static bool HasOutdatedObjects(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
         (UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live))
         && !ClusterObjects.Of(cluster, live.Uid, observed).AreUpToDate;
+
+    /// <summary>
+    /// Returns whether Kafka has yet to confirm the quotas or log levels of the active spec. A pod that starts after
+    /// the change does not count, because it reads the levels from its file.
+    /// </summary>
+    private static bool AwaitsRuntimeSettings(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
+        (
+            QuotaPlanning.FindUnconfirmed(cluster, live).Count > 0
+            || (
+                !WereObjectsApplied(cluster, live)
+                && NodeLogLevels.Of(cluster, observed).Any(node => node.Desired.IsDue)
+            )
+        ) && (UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live));
 
     private static bool HasOtherSpecManagers(KubeObject live) =>
         live.At("metadata", "managedFields") is { } entries

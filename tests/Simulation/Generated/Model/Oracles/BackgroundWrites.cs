@@ -23,7 +23,6 @@ internal static class BackgroundWrites
                 "Removing a finalizer only completes the deletion that an administrator requested.",
             ("PodDisruptionBudget", "update") when IsOwnedBy("KafkaCluster") =>
                 "The eviction guard follows the health of the partitions.",
-            ("quota", _) => "A loop applies spec.quotas, whose changes the plan shows as fields.",
             ("topic", _) when IsCanaryTopic(write.Target) => "The canary manages its own topic.",
             _ => null,
         };

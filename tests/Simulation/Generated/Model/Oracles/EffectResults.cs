@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
@@ -10,6 +11,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 
@@ -20,7 +22,7 @@ internal static class EffectResults
     public static string? FindMissing(StepRecord step, ResourceKey key, Effect effect)
     {
         var resources = step.Active.Contains(key) ? step.Active : ResourceSet.Of(step.Before);
-        var server = resources.ServerOf(effect is ClusterEffect ? key : resources.ParentOf(key));
+        var server = resources.ServerOf(effect is ClusterEffect or SetClientQuota ? key : resources.ParentOf(key));
         return effect switch
         {
             Effect.ApplyObject apply => FindUnwritten(step, ObjectName.Of(apply.Desired.Key)),
@@ -30,6 +32,10 @@ internal static class EffectResults
                 ? "the object still exists"
                 : null,
             ClusterEffect cluster => FindMissing(step, key, server, cluster),
+            SetClientQuota quota => FindOtherLimit(
+                step.After.Get(ServerObjects.NameOf(server!["kafka/".Length..], quota.Entity)),
+                quota
+            ),
             TopicEffect topic => FindMissing(name => step.After.Get($"{server}/topic/{name}"), topic),
             UserEffect user => FindMissing(name => step.After.Get($"{server}/principal/{name}"), user),
             GroupEffect.ConfigureGroup configure => FindOtherValue(
@@ -82,6 +88,21 @@ internal static class EffectResults
         step.Before.Get(name).Text("metadata", "uid") is { } before
         && step.After.Get(name).Text("metadata", "uid") is { } after
         && before != after;
+
+    private static string? FindOtherLimit(JsonElement entity, SetClientQuota quota)
+    {
+        (string Name, double? Value)[] limits =
+        [
+            ("producer_byte_rate", quota.Limits.ProducerByteRate),
+            ("consumer_byte_rate", quota.Limits.ConsumerByteRate),
+            ("request_percentage", quota.Limits.RequestPercentage),
+            ("controller_mutation_rate", quota.Limits.ControllerMutationRate),
+            ("connection_creation_rate", quota.Limits.ConnectionCreationRate),
+        ];
+        return limits
+            .Select(limit => Compare(limit.Name, limit.Value, entity.Text("quotas", limit.Name)))
+            .FirstOrDefault(found => found is not null);
+    }
 
     private static string? FindUnwritten(StepRecord step, string name) =>
         step.Writes.Any(write => write.Target == name && write.HadEffect && write.Verb != "status")

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Planning;
@@ -101,6 +102,7 @@ internal static class PlanOracle
             Effect.ReplaceObject replace => ObjectName.Of(replace.Desired.Key) == write.Target,
             Effect.DeleteObject delete => ObjectName.Of(delete.Key) == write.Target,
             GroupEffect.ResetGroupOffsets => write.Verb != "delete" && WorkerRecords.IsResetLedger(write.Target),
+            SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("-quotas", StringComparison.Ordinal),
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
             ClusterEffect.EndBrokers end => (
                 write.Verb == "update" && ObjectName.Of(end.StatefulSet.Key) == write.Target

@@ -57,6 +57,9 @@ internal static class WriteMatching
     /// <summary>Returns whether the one-line description of an effect accounts for a write to a server.</summary>
     public static bool IsDescribedBy(PlatformWrite write, string effect)
     {
+        if (ObjectName.Parse(write.Target) is { Sort: "quota" } quota)
+            return Regex.IsMatch(effect, $"(set|remove) the quotas of {Regex.Escape(ClientsOf(quota.Name))}(?! with)");
+
         // The manual counts a replication throttle as a part of the moves.
         var pattern =
             write.Detail.Contains("replication.throttled", StringComparison.Ordinal)
@@ -66,6 +69,21 @@ internal static class WriteMatching
         var name = Regex.Escape(ObjectName.Parse(write.Target).Name) + @"(?![\w.-])";
         return pattern is not null && Regex.IsMatch(effect, pattern.Replace("NAME", name, StringComparison.Ordinal));
     }
+
+    /// <summary>Puts an entity such as <c>user=anna,client-id=etl</c> into words.</summary>
+    private static string ClientsOf(string entity) =>
+        string.Join(
+            " with ",
+            from part in Regex.Split(entity, ",(?=client-id=)")
+            let pair = part.Split('=', 2)
+            let noun = pair[0] switch
+            {
+                "client-id" => "client ID",
+                "ip" => "IP",
+                _ => "user",
+            }
+            select pair[1] == "<default>" ? $"the default {noun}" : $"{noun} \"{pair[1]}\""
+        );
 
     /// <summary>Returns the resources that declare or own an object, before or after a step.</summary>
     public static HashSet<ResourceKey> OwnersOf(StepRecord step, string target)

@@ -1,0 +1,27 @@
+namespace GitOpsKafka.Controllers.Clusters.Configuration;
+
+/// <summary>Sets <c>spec.quotas</c>. It delays no later step, which may be what makes Kafka respond.</summary>
+internal sealed class QuotaStep(QuotaWriter writer) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (run.AreQuotasSet || !QuotaWriter.HasWork(run, snapshot.Change))
+            return new ClusterStepResult.Continue(snapshot);
+        var waitingFor =
+            snapshot.Nodes.Roles[^1].Ready == 0
+                ? "a broker to accept the quotas"
+                : await writer.WriteAsync(run, snapshot.Observed, cancellationToken);
+        if (waitingFor is null)
+        {
+            run.AreQuotasSet = true;
+            return new ClusterStepResult.Replan();
+        }
+
+        run.RepairWaits.Add(waitingFor);
+        return new ClusterStepResult.Continue(snapshot);
+    }
+}

@@ -1,0 +1,79 @@
+using GitOpsKafka.Controllers.LogLevels;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rendering;
+
+namespace GitOpsKafka.Controllers.Clusters.Nodes;
+
+/// <summary>Sets the log levels of running nodes. A node that fails delays only the end of the change.</summary>
+internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver observer, LogLevelRecorder recorder)
+    : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var change = snapshot.Change;
+        if (!run.AreLogLevelsCompared && run.Requests<SetLogLevels>())
+        {
+            var view = await observer.PreviewAsync(run.Cluster.Key, snapshot.Observed, cancellationToken);
+            change = run.Plan(snapshot.Observed.WithView(run.Cluster.Key, view));
+        }
+
+        var effects = (change?.Effects ?? []).OfType<SetLogLevels>().ToList();
+        var waits = run.RepairWaits.Count;
+        foreach (var effect in effects)
+            await ApplyAsync(run, effect, snapshot.Observed, cancellationToken);
+        if (run.RepairWaits.Count > waits)
+            return new ClusterStepResult.Continue(snapshot);
+        run.AreLogLevelsCompared = true;
+        if (effects.Count == 0)
+            return new ClusterStepResult.Continue(snapshot);
+        return run.DetectRevertedWrites(effects) is { } reverted
+            ? new ClusterStepResult.Wait(reverted)
+            : new ClusterStepResult.Replan();
+    }
+
+    private async Task ApplyAsync(
+        ClusterRun run,
+        SetLogLevels effect,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var nodes = NodeLogLevels.Of(run.Cluster, observed).ToDictionary(node => node.Desired.Pod.Key);
+        var done = new List<PodLogLevels>();
+        foreach (var pod in effect.Pods.Where(pod => pod.IsDue || run.MayRevert(effect)))
+        {
+            try
+            {
+                await SetLevelsAsync(kafka.For(run.Cluster.Key), nodes[pod.Pod.Key], cancellationToken);
+                await recorder.CompleteAsync(pod, cancellationToken);
+                done.Add(pod);
+            }
+            catch (ServerApiException failure)
+            {
+                await recorder.ReportAsync(observed.Find(run.Resource.Key), failure, cancellationToken);
+                run.RepairWaits.Add($"{pod.Pod.Key.Name} to accept its log levels ({failure.Message})");
+            }
+        }
+
+        if (done.Count > 0)
+            run.RecordOnce(effect with { Pods = [.. done] });
+    }
+
+    private static async Task SetLevelsAsync(IKafkaAdmin admin, NodeLogLevels node, CancellationToken cancellationToken)
+    {
+        // The first round may set only the root.
+        for (var round = 0; round < 2; round++)
+        {
+            var changes = node.NextChanges(await admin.DescribeLoggersAsync(node.Node, cancellationToken));
+            if (changes.Count == 0)
+                return;
+            await admin.SetLoggersAsync(node.Node, changes, cancellationToken);
+        }
+    }
+}

@@ -1,0 +1,16 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Platform.Observation;
+
+/// <summary>The effective log levels of the nodes of a cluster. Immutable.</summary>
+/// <param name="Pods">The levels by <see cref="KeyOf"/> and logger. Those of a missing pod are unknown.</param>
+public sealed record LoggersView(ImmutableDictionary<string, ImmutableSortedDictionary<string, string>> Pods)
+{
+    /// <summary>Includes the version, so that levels from before a restart or a change are not drift.</summary>
+    public static string KeyOf(KubeObject pod) => $"{pod.Uid}@{pod.ResourceVersion}";
+
+    public bool Equals(LoggersView? other) => ViewEquality.AreEqual(Pods, other?.Pods);
+
+    public override int GetHashCode() => Pods.Count;
+}

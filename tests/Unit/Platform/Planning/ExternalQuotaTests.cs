@@ -1,0 +1,65 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Tests.Unit.Platform.Planning;
+
+public sealed class ExternalQuotaTests
+{
+    private const string Quotas = """, "quotas":[{"user":"shop-a","clientId":"etl","producerByteRate":"1Ki"}] """;
+
+    private static readonly QuotaEntity Entity = new() { User = new("shop-a"), ClientId = new("etl") };
+
+    [Theory]
+    [InlineData("", null)]
+    [InlineData(""", "mode":"Observe" """, "DriftReportOnly")]
+    [InlineData(""", "ownership":{"userPrefixes":["shop-"]} """, null)]
+    [InlineData(""", "ownership":{"userPrefixes":["billing-"]} """, "NotOwned")]
+    public void Mode_and_ownership_decide_whether_a_quota_is_written(string spec, string? block)
+    {
+        var change = Assert.Single(Plan(new ExternalWorld(Quotas + spec), actual: 4096));
+
+        Assert.Equal((block, RiskClass.Availability), (change.Blocked?.Code, change.Risk));
+    }
+
+    [Fact]
+    public void Record_of_an_earlier_release_needs_no_change_until_Kafka_differs()
+    {
+        var world = new ExternalWorld(Quotas);
+        world.World.Edit(
+            key => key.Name == ExternalWorld.Key.Name,
+            json =>
+                json["metadata"]!["annotations"]![ManagedQuotas.Annotation] = """[{"user":"shop-a","clientId":"etl"}]"""
+        );
+
+        Assert.Empty(Plan(world, actual: 1024));
+        Assert.Equal(ChangeOperation.Restore, Assert.Single(Plan(world, actual: 4096)).Operation);
+        Assert.Equal("Paused", Assert.Single(Plan(world, actual: 4096, isPaused: true)).Blocked?.Code);
+    }
+
+    [Theory]
+    [InlineData("", "QuotasNotSet")]
+    [InlineData(""", "mode":"Observe" """, null)]
+    public void Cluster_is_not_ready_before_its_quotas_are_set(string spec, string? reason)
+    {
+        var world = new ExternalWorld(Quotas + spec);
+        var cluster = world.Observed.FindExternalCluster(ExternalWorld.Key)!;
+
+        Assert.Equal(reason, ExternalQuotas.FindHealth(cluster, world.World.GetLive(cluster.Key), null)?.Reason);
+    }
+
+    private static List<Change> Plan(ExternalWorld world, long actual, bool isPaused = false)
+    {
+        var quotas = ImmutableDictionary<QuotaEntity, QuotaLimits>.Empty.Add(
+            Entity,
+            new() { ProducerByteRate = actual }
+        );
+        var observed = world.Observed.WithView(ExternalWorld.Key, new QuotasView("c1", quotas));
+        return
+        [
+            .. Planner.Plan(world.World.Revision, observed, PlanPolicy.Default with { IsPaused = isPaused }).Changes,
+        ];
+    }
+}
