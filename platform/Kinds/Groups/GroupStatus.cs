@@ -45,10 +45,10 @@ public static class GroupStatus
             ),
             ResetState.Applied => new Health.Ready(
                 "GroupReady",
-                $"group {group.GroupId} is up to date; reset {reset.Id} was applied at "
+                $"group {group.GroupId} was configured; reset {reset.Id} was applied at "
                     + $"{reset.Time.UtcDateTime:s}Z, and runs again only with a new id"
             ),
-            _ => new Health.Ready("GroupReady", $"group {group.GroupId} is up to date"),
+            _ => new Health.Ready("GroupReady", $"the last accepted change of group {group.GroupId} was applied"),
         };
         return Of(live, health, now) with
         {

@@ -48,7 +48,9 @@ public static class TopicStatus
     /// <param name="factor">The replication factor, if a more reliable source than the view confirms it.</param>
     public static KafkaTopicStatus UpToDate(KubeObject live, TopicView view, int? factor, DateTimeOffset now)
     {
-        var status = Of(live, view, new Health.Ready("TopicReady", $"topic {view.Name} is up to date"), now);
+        // The message stays in the status while a newer change is blocked.
+        var health = new Health.Ready("TopicReady", $"the last accepted change of topic {view.Name} was applied");
+        var status = Of(live, view, health, now);
         return status with { ReplicationFactor = factor ?? status.ReplicationFactor };
     }
 

@@ -33,7 +33,7 @@ public static class UserStatus
         CredentialInfo? credential,
         DateTimeOffset now
     ) =>
-        Of(live, new Health.Ready("UserReady", $"user {userName} is up to date"), now) with
+        Of(live, new Health.Ready("UserReady", $"the last accepted change of user {userName} was applied"), now) with
         {
             UserName = userName,
             Secret = credential?.Secret,

@@ -22,7 +22,7 @@ public sealed class ReasonsCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("topicready", "TopicReady  Ready and in progress\n  The topic is up to date.\n")]
+    [InlineData("topicready", "TopicReady  Ready and in progress\n  The last accepted change was applied.\n")]
     [InlineData(
         "ConnectorFailed",
         "ConnectorFailed  Failures and waits\n  The connector or one of its tasks failed.\n"

@@ -34,8 +34,8 @@ internal static class ReasonsPage
             "The connector or its tasks have not reached the desired state yet, or they failed and are "
                 + "restarted automatically.",
         ],
-        ["TopicReady", "The topic is up to date."],
-        ["UserReady", "The user is up to date."],
+        ["TopicReady", "The last accepted change was applied."],
+        ["UserReady", "The last accepted change was applied."],
         ["VolumesGrowing", "Volumes are being expanded."],
         ["WaitingForKafka", "Kafka accepted a change of the topic and does not report it yet."],
     ];
