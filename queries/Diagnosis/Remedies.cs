@@ -17,6 +17,8 @@ internal static partial class Remedies
     /// <summary>The reasons in this section are unique, and occur both as blocks and as failures.</summary>
     private const string PoliciesAndGroups = "Policies and groups";
 
+    private const string Mirrors = "Mirrors";
+
     private static readonly Lazy<Dictionary<(string Section, string Reason), string>> Table = new(Load);
 
     /// <summary>Returns the remedy in the first section that lists the reason, or null if there is none.</summary>
@@ -28,7 +30,8 @@ internal static partial class Remedies
                 return remedy;
         }
 
-        return Table.Value.GetValueOrDefault((PoliciesAndGroups, reason));
+        return Table.Value.GetValueOrDefault((PoliciesAndGroups, reason))
+            ?? Table.Value.GetValueOrDefault((Mirrors, reason));
     }
 
     private static Dictionary<(string Section, string Reason), string> Load()

@@ -61,7 +61,10 @@ public static class ResourceFindings
                     Remedies.Sources
                 )
             );
-        foreach (var finding in failedChecks.Prepend(readiness).OfType<StatusFinding>())
+        var decisions = conditions
+            .Where(condition => ReasonClasses.NeedsUserDespiteReady(condition.Reason, live))
+            .Select(condition => Describe(key, condition, StatusLevel.Error));
+        foreach (var finding in failedChecks.Concat(decisions).Prepend(readiness).OfType<StatusFinding>())
         {
             if (!findings.Exists(earlier => IsSameProblem(earlier, finding)))
                 findings.Add(finding);
@@ -145,7 +148,8 @@ public static class ResourceFindings
             ?? conditions.Find(condition => condition is { Type: Ready, Status: not "True" });
         if (cause is null)
             return null;
-        var level = cause.Status == "Unknown" ? StatusLevel.Warning : StatusLevel.Error;
+        var mayEndByItself = cause.Status == "Unknown" && ReasonClasses.Of(cause.Reason) != ReasonClass.UserAction;
+        var level = mayEndByItself ? StatusLevel.Warning : StatusLevel.Error;
         var finding =
             ResourceKinds.Get(key.Kind).Category == KindCategory.Source
                 ? Describe(key, cause, level, Remedies.Sources, Remedies.Blocks)

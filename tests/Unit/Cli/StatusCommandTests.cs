@@ -36,6 +36,22 @@ public sealed class StatusCommandTests : IDisposable
             await _cli.RunAsync("status", "kafkatopic/orders")
         );
 
+    [Theory]
+    [InlineData("CaughtUp", "False", "RecordsSkipped", 1)]
+    [InlineData("CaughtUp", "False", "MirrorStalled", 1)]
+    [InlineData("OffsetsSynced", "False", "GroupAheadInTarget", 1)]
+    [InlineData("CaughtUp", "False", "MirrorBehind", 0)]
+    [InlineData("CaughtUp", "Unknown", "RecordsUnverified", 0)]
+    public async Task Mirror_that_waits_for_a_user_is_a_finding(string type, string status, string reason, int code)
+    {
+        Add("KafkaMirror/streaming/legacy", Ready, Condition(type, status, reason, "the details"));
+
+        var result = await _cli.RunAsync("status", "-A");
+
+        Assert.Equal(code, result.Code);
+        Assert.Equal(code == 1, result.Output.Contains($"{reason} in KafkaMirror", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Cluster_with_a_canary_shows_its_service_levels()
     {

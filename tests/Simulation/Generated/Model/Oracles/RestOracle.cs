@@ -25,6 +25,16 @@ internal static class RestOracle
         "ConnectionNotReady",
     ];
 
+    /// <summary>The reasons with which a ready mirror waits for a user.</summary>
+    private static readonly string[] MirrorFaults =
+    [
+        "GroupAccessDenied",
+        "GroupAheadInTarget",
+        "GroupTypeUnsupported",
+        "MirrorStalled",
+        "NoTopicsSelected",
+    ];
+
     public static IEnumerable<Failure> Check(StepRecord step)
     {
         if (!step.IsSettled)
@@ -225,6 +235,8 @@ internal static class RestOracle
         || resource.HasCondition("Blocked")
         || resource.Field("metadata", "deletionTimestamp").Exists()
         || IsSuspended(resource)
+        || (resource.Text("kind") == "KafkaMirror" && resource.Items("status", "gaps").Count > 0)
+        || resource.Items("status", "conditions").Exists(condition => MirrorFaults.Contains(condition.Text("reason")))
         || resource
             .Items("status", "conditions")
             .Exists(condition =>
