@@ -103,7 +103,7 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
         ResourceDifference difference,
         KafkaGroup resource,
         ObservedState observed
-    ) => GroupPlanning.Plan(difference, resource, observed);
+    ) => ReusedResetId.Check(GroupPlanning.Plan(difference, resource, observed), difference, resource);
 
     protected override IEnumerable<Effect> PlanDeletion(KafkaGroup resource, ObservedState observed) =>
         [GroupPlanning.PlanDeletion(resource, observed)];

@@ -33,6 +33,11 @@ internal static class TeamReasonRows
             "Remove it, or give it a new ID and a later date.",
         ],
         [
+            "ResetIdReused",
+            "The commit changes the target of an applied offset reset, but keeps its ID.",
+            "Give the reset a new ID, or revert the edit.",
+        ],
+        [
             "ResetLedgerUnreadable",
             "The ConfigMap that records the resets of a group was edited.",
             "Restore it, or delete it to apply the reset.",
