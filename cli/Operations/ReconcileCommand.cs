@@ -18,8 +18,8 @@ internal static class ReconcileCommand
         gitopskafka reconcile kafkatopic/orders -n streaming
         """,
         """
-        0  The newest commit is active, no change is blocked, and no resource is missing
-        1  The source was not found, is not ready or is suspended, a change is blocked, or a resource is missing
+        0  The newest commit is active, and nothing is blocked or missing; with --wait, the servers match it
+        1  The source was not found, is not ready or is suspended, or a resource is blocked, failing or missing
         2  Invalid usage, the timeout expired, or the request to the cluster failed
         """
     );
@@ -31,7 +31,7 @@ internal static class ReconcileCommand
                 + "of the installation.",
             $", or to {ResourceLocator.InstallationNamespace} without RESOURCE"
         );
-        var wait = CommonOptions.Flag("--wait", "Also wait until the workers have applied the requested changes.");
+        var wait = CommonOptions.Flag("--wait", "Also wait until the servers match the commit or a change is stuck.");
         var timeout = new Option<string>("--timeout")
         {
             Description = "The maximum time to wait.",

@@ -35,7 +35,7 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
 
     private CliConsole Console => services.Console;
 
-    /// <param name="waitsForChanges">Whether to wait until no change is pending.</param>
+    /// <param name="waitsForChanges">Whether to wait for the final result.</param>
     /// <exception cref="CommandException">The timeout expired, or the source was deleted.</exception>
     public async Task<int> RunAsync(
         LiveResource source,
@@ -54,12 +54,21 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            var awaited = _lastResult is { PendingChanges: var pending }
-                ? $"{Print.Count(pending, "change")} to be applied; run 'gitopskafka status -A' to see why"
+            var awaited = _lastResult is { } last
+                ? $"{DescribeWait(last)}; run 'gitopskafka status -A' to see why"
                 : $"the reconciler to fetch {source.Key}; the request stays pending; check that the reconciler runs";
             var missing = _missing is null ? "" : $"; {_missing}";
             throw new CommandException($"timed out after {Durations.Format(timeout)} waiting for {awaited}{missing}");
         }
+    }
+
+    private static string DescribeWait(ReconcileResult result)
+    {
+        var count = result.PendingChanges + result.BlockedChanges;
+        if (count == 0)
+            return "the reconciler to compare the servers with the commit";
+        var names = string.Join(", ", result.DescribeUnapplied().Take(MaxListedNames));
+        return $"{Print.Count(count, "change")} to be applied{(names.Length > 0 ? $", including {names}" : "")}";
     }
 
     private async Task RequestAsync(LiveResource source, CancellationToken cancellationToken)
@@ -89,10 +98,10 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
                 await CheckMissingAsync(live, result, cancellationToken);
                 // The request has repeated the creation of the missing resources, which can now succeed.
                 var mayComplete = result.Ready || result.Reason == MissingResources.ConditionReason;
-                if (!waitsForChanges || !mayComplete || _isNamespaceUnusable || result.PendingChanges == 0)
+                if (!waitsForChanges || !mayComplete || _isNamespaceUnusable || result.Final)
                     return result;
                 if (_lastResult is null)
-                    Console.Note($"waiting for {Print.Count(result.PendingChanges, "change")} to be applied");
+                    Console.Note($"waiting for {DescribeWait(result)}");
                 _lastResult = result;
             }
 
@@ -141,8 +150,13 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
             yield return StyledLine.Plain($"{Print.Count(result.PendingChanges, "change")} in progress");
         if (result.BlockedChanges > 0)
         {
-            var blocked = $"{Print.Count(result.BlockedChanges, "change")} blocked";
-            yield return StyledLine.Of((blocked, Tone.Error), ("; 'gitopskafka plan' shows the reasons", Tone.Plain));
+            var blocked = $"{Print.Count(result.BlockedChanges, "change")} blocked or failed";
+            yield return StyledLine.Of((blocked, Tone.Error));
+            var lines = result.DescribeBlocked().ToList();
+            foreach (var line in lines)
+                yield return StyledLine.Plain($"  {line}");
+            if (lines.Count < result.BlockedChanges)
+                yield return StyledLine.Plain("run 'gitopskafka status -A' to list all of them");
         }
 
         if (_missing is not null)

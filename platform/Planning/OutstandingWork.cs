@@ -46,11 +46,6 @@ public sealed record OutstandingWork(
         return outstanding.ToImmutable();
     }
 
-    /// <summary>Returns whether the status reports work that continues without a user's action.</summary>
-    public static bool IsInProgress(KubeObject live) =>
-        ResourceKinds.Get(live.Key.Type.Kind).Category != KindCategory.Source
-        && StateOf(live) is not (null or OutstandingState.Stalled);
-
     private static bool IsCovered(KubeObject live, Revision revision, PlanPolicy policy)
     {
         if (revision.Resources.ContainsKey(ResourceKinds.ResourceOf(live.Key)))

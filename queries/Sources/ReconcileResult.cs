@@ -26,6 +26,21 @@ public sealed record ReconcileResult(
     /// <summary>The number of resources that the active commit declares and that are missing.</summary>
     public int MissingResources { get; init; }
 
+    /// <summary>Whether the reconciler has stopped updating this result.</summary>
+    public bool Final { get; init; }
+
+    /// <summary>The first of the pending and blocked resources, with the blocked ones first.</summary>
+    public IReadOnlyList<UnappliedResource> Unapplied { get; init; } = [];
+
+    /// <summary>Returns each listed resource with its reason.</summary>
+    public IEnumerable<string> DescribeUnapplied() => Unapplied.Select(entry => $"{entry.Resource} [{entry.Reason}]");
+
+    /// <summary>Returns one line for each listed resource that is blocked or has failed.</summary>
+    public IEnumerable<string> DescribeBlocked() =>
+        Unapplied
+            .Where(entry => entry.Message is not null)
+            .Select(entry => $"{entry.Resource} [{entry.Reason}]: {entry.Message}".ReplaceLineEndings(" "));
+
     /// <summary>
     /// Returns the result of the request in the annotation, or null if it has not been handled. A later request of
     /// another user replaces the annotation, and its result also answers the earlier request.
@@ -52,6 +67,8 @@ public sealed record ReconcileResult(
         )
         {
             MissingResources = status.MissingCount ?? 0,
+            Final = !handled.IsOpen(),
+            Unapplied = handled.Unapplied ?? [],
         };
     }
 }

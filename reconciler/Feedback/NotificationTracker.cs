@@ -197,7 +197,7 @@ internal sealed class NotificationTracker(
             ReportedBlock.Of(live)?.Reason is { } block
             && block.Code is not (ObserveMode.BlockCode or ReportedProgress.SuspendedReason)
             && !DeletionDelays.IsCauseOf(block.Code)
-            && !OrderingBlocks.Contain(block)
+            && ReasonClasses.Of(block.Code) != ReasonClass.Ordering
             ? block
             : null;
     }

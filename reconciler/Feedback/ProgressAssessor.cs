@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Reconciler.Sources;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 
@@ -13,6 +14,7 @@ namespace GitOpsKafka.Reconciler.Feedback;
 internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions options)
 {
     private readonly ProgressDeadlines _deadlines = new(time, options.ApplyTimeout, options.ProgressTimeout);
+    private readonly StallDetector _stalls = new(time);
 
     public RevisionProgress Assess(PlannedRevision planned, ObservedState observed)
     {
@@ -27,6 +29,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
 
         AssessStatuses(planned.Revision, findings, observed);
         AssessOrdered(findings);
+        AssessStall(planned, findings, observed);
         var unapplied = planned
             .Unapplied.Where(entry => !findings.Problems.ContainsKey(entry.Key))
             .Select(entry => Problem.Of(ProblemType.Blocked, entry.Key, entry.Value));
@@ -77,7 +80,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
             AssessUnwritten(change, findings, observed);
         else if (block.Code == ReportedProgress.SuspendedReason)
             findings.Suspended.Add(key);
-        else if (OrderingBlocks.Contain(block))
+        else if (ReasonClasses.Of(block.Code) == ReasonClass.Ordering)
             findings.Ordered[key] = block;
         else
             findings.Problems[key] = Problem.Of(ProblemType.Blocked, key, block);
@@ -155,6 +158,30 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
         var isOtherWorkLeft = findings.Unfinished.Count > findings.Ordered.Count;
         foreach (var (key, block) in findings.Ordered)
             findings.AddFailure(key, _deadlines.CheckOrdered(key, block, isOtherWorkLeft));
+    }
+
+    /// <summary>A change that needs a user fails before its deadline, as it does for <c>reconcile</c>.</summary>
+    private void AssessStall(PlannedRevision planned, Findings findings, ObservedState observed)
+    {
+        if (findings.Unfinished.Count == 0)
+        {
+            _stalls.Reset();
+            return;
+        }
+
+        var remaining = new RevisionComparison(planned, observed, declared: null).FindRemaining();
+        if (!_stalls.IsStalled(planned.Revision.Commit.Sha, remaining.Values))
+            return;
+        foreach (var key in findings.Unfinished)
+        {
+            // A rejection is already a problem, unless it is intentional, as a suspension is.
+            if (
+                remaining.GetValueOrDefault(key) is { Class: ReasonClass.UserAction, IsRejected: false } work
+                && work.Reason.Code is not (ReportedProgress.SuspendedReason or ReportedProgress.DeadlineReason)
+                && findings.Problems.GetValueOrDefault(key)?.Reason is null or ReportedProgress.DeadlineReason
+            )
+                findings.Problems[key] = Problem.Of(ProblemType.Failed, key, work.Reason);
+        }
     }
 
     /// <summary>An unready pod or a long restore delays only the commit that changed its resource.</summary>

@@ -17,7 +17,29 @@ internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<S
     private readonly HashSet<ResourceKey> _unreachable = [];
     private List<(KindObserver Observer, ResourceKey Server, object View)> _current = [];
     private ObservedState _views = ObservedState.Unknown;
+    private List<(ViewCache Cache, ResourceKey Server, bool IsUnreachable)> _lastQueried = [];
     private int _round;
+    private int _completedRound;
+
+    public int StartedRounds => Volatile.Read(ref _round);
+
+    public int CompletedRounds => Volatile.Read(ref _completedRound);
+
+    /// <summary>Returns the views that the last refresh has queried, and that are not valid now.</summary>
+    /// <param name="onlyUnreachable">Whether to omit the views that a change has discarded.</param>
+    public HashSet<(string Kind, ResourceKey Server)> FindUnknown(bool onlyUnreachable)
+    {
+        lock (_gate)
+        {
+            return
+            [
+                .. _lastQueried
+                    .Where(query => query.IsUnreachable || !onlyUnreachable)
+                    .Where(query => !query.Cache.Views.ContainsKey(query.Server))
+                    .Select(query => (query.Cache.Observer.Type.Kind, query.Server)),
+            ];
+        }
+    }
 
     /// <summary>
     /// Returns the live objects with the views that are valid for them. The views keep their instances until one of
@@ -69,7 +91,7 @@ internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<S
     /// </summary>
     public async Task RefreshAsync(ObservedState live, CancellationToken cancellationToken)
     {
-        _round++;
+        Interlocked.Increment(ref _round);
         var targets = _caches.Select(cache => (Cache: cache, Servers: FindServers(cache.Observer, live))).ToList();
         var queries = new List<Query>();
         lock (_gate)
@@ -88,6 +110,14 @@ internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<S
 
         _unreachable.IntersectWith(queries.Select(query => query.Refresh.Server));
         await RunAsync(queries, cancellationToken);
+        lock (_gate)
+        {
+            _lastQueried = queries.ConvertAll(query =>
+                (query.Cache, query.Refresh.Server, _unreachable.Contains(query.Refresh.Server))
+            );
+        }
+
+        Volatile.Write(ref _completedRound, _round);
     }
 
     private static HashSet<ResourceKey> FindServers(KindObserver observer, ObservedState live) =>

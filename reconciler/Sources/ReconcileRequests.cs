@@ -1,9 +1,7 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Loop;
 
 namespace GitOpsKafka.Reconciler.Sources;
@@ -17,9 +15,13 @@ internal sealed class ReconcileRequests(
     RevisionTracker tracker,
     PassLoop passes,
     DependencyMonitor dependencies,
-    WatchCaches caches
+    WatchCaches caches,
+    ServerViews views,
+    TimeProvider time
 )
 {
+    private readonly StallDetector _stalls = new(time);
+    private readonly DriftCheck _drift = new(tracker, passes, views, dependencies, time);
     private string? _request;
     private long _requiredPolls;
     private long? _requiredPass;
@@ -33,8 +35,8 @@ internal sealed class ReconcileRequests(
         if (request is null || request == handled?.RequestedAt)
         {
             _request = null;
-            var isCountingDown = handled?.PendingChanges > 0 && passes.LastPlanned is not null;
-            return isCountingDown ? CountChanges(handled!.RequestedAt) : handled;
+            var isCountingDown = handled?.IsOpen() == true && passes.LastPlanned is not null;
+            return isCountingDown ? Assess(handled!.RequestedAt, handled) : handled;
         }
 
         if (request != _request)
@@ -48,7 +50,7 @@ internal sealed class ReconcileRequests(
             tracker.Changed.Raise();
         }
 
-        return passes.CompletedVersion < _requiredPass ? handled : CountChanges(request);
+        return passes.CompletedVersion < _requiredPass ? handled : Assess(request, handled);
     }
 
     private void Start(string request)
@@ -56,57 +58,48 @@ internal sealed class ReconcileRequests(
         _request = request;
         _requiredPolls = tracker.StartedPolls + 1;
         _requiredPass = null;
+        _stalls.Reset();
+        _drift.Reset();
         tracker.Trigger.Signal();
-        // The request does not wait for the servers, because one unreachable cluster would delay it.
+        // Only the final result waits for the servers, because one unreachable cluster delays the refresh.
         dependencies.RefreshViews.Signal();
     }
 
-    private HandledRequest CountChanges(string? request)
+    private HandledRequest Assess(string? request, HandledRequest? previous)
     {
-        if (passes.LastPlanned is not { Revision: var revision, Plan: var plan })
+        var completedPass = passes.CompletedVersion;
+        if (passes.LastPlanned is not { Revision: var revision } planned)
             return new HandledRequest { RequestedAt = request };
-        var changes = plan.Changes.Where(change => !change.IsUnmanaged && !change.IsScheduled).ToList();
-        var blocked = changes
-            .Where(change => change.Blocked is { } block && !OrderingBlocks.Contain(block))
-            .Select(change => change.Key)
-            .Concat(revision.Resources.Values.Where(IsBlockedByWorker).Select(desired => desired.Key))
-            .ToHashSet();
-        var mode = new ObserveMode(revision, new ObservedState(caches.Observe()));
-        // A change that only waits for its pods has no effects left, so only its status shows that it is not complete.
-        var running = revision
-            .Resources.Values.Where(desired => IsInProgress(desired.Manifest.Key, mode, blocked))
-            .Select(desired => desired.Key)
-            .Union(changes.Where(change => change.Blocked is null).Select(change => change.Key))
-            .Except(blocked)
-            .ToList();
-        var waiting = changes.Select(change => change.Key).Except(blocked).Except(running).Count();
 
-        // If only blocked changes are left, the changes that are ordered after them cannot complete either.
-        var isStuck = running.Count == 0 && blocked.Count > 0;
+        var observed = new ObservedState(caches.Observe());
+        var remaining = new RevisionComparison(planned, observed, tracker.Declared).FindRemaining();
+        foreach (var (key, server) in _drift.FindUnreachable(revision))
+        {
+            var message = $"the reconciler cannot read {server}, so the state is unknown; see the reconciler's log";
+            remaining.TryAdd(key, RemainingWork.Of(new BlockReason(UnconfirmedStatus.Reason, message)));
+        }
+
+        if (remaining.Count > 0)
+            _drift.Reset();
+        var isStalled = _stalls.IsStalled(revision.Commit.Sha, remaining.Values);
+        IReadOnlyList<UnappliedResource> listed =
+        [
+            .. remaining
+                .OrderByDescending(entry => (entry.Value.IsRejected, entry.Value.Class))
+                .ThenBy(entry => entry.Key)
+                .Take(UnappliedResource.MaxListed)
+                .Select(entry => UnappliedResource.Of(entry.Key, entry.Value, isStalled)),
+        ];
+        // A status compares lists by reference, and is written only if it differs.
+        if (previous?.Unapplied is { } earlier && earlier.SequenceEqual(listed))
+            listed = earlier;
         return new HandledRequest
         {
             RequestedAt = request,
-            PendingChanges = isStuck ? 0 : running.Count + waiting,
-            BlockedChanges = blocked.Count + (isStuck ? waiting : 0),
+            PendingChanges = isStalled ? 0 : remaining.Values.Count(work => !work.IsRejected),
+            BlockedChanges = remaining.Values.Count(work => isStalled || work.IsRejected),
+            Final = remaining.Count == 0 ? _drift.Advance(revision, completedPass) : isStalled,
+            Unapplied = listed.Count == 0 ? null : listed,
         };
     }
-
-    /// <summary>A worker finds that an adoption loses data before the reconciler has observed the object.</summary>
-    private bool IsBlockedByWorker(DesiredResource desired) =>
-        caches.Of(desired.Manifest.Key.Type).Snapshot.GetValueOrDefault(desired.Manifest.Key) is { } live
-        && live.FindTrueCondition("Stalled")?.Reason == DataLossGuard.DataLossNotAcknowledged
-        && !PolicyChecks.IsNewManifest(desired, live)
-        && live.IsStatusCurrent
-        && live.Status.Commit == live.Annotation(MetadataKeys.Commit);
-
-    /// <summary>
-    /// Returns whether the status reports work in progress, or is from the mode Observe although a switch to Manage is
-    /// not blocked. Such a resource has no planned change until its server has been read again.
-    /// </summary>
-    private bool IsInProgress(ObjectKey key, ObserveMode mode, HashSet<ResourceKey> blocked) =>
-        caches.Of(key.Type).Snapshot.GetValueOrDefault(key) is { } live
-        && (
-            OutstandingWork.IsInProgress(live)
-            || (mode.HasOutdatedStatus(live) && !blocked.Contains(ObserveMode.FindObservedServer(live)!))
-        );
 }

@@ -124,6 +124,7 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
 
         Assert.Equal(1, result.Code);
         Assert.Contains("2 changes blocked", result.Output, StringComparison.Ordinal);
+        Assert.Contains("/shop.baskets [DataLossNotAcknowledged]: ", result.Output, StringComparison.Ordinal);
 
         static string Carts(string name, string retention) =>
             PolicyManifests.Topic(name, 1, $"topicName: shop.carts, config: {{retention.ms: {retention}}}");

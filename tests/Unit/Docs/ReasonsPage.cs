@@ -436,7 +436,7 @@ internal static class ReasonsPage
         ],
         [
             "RulesBroken",
-            "A resource that is not managed by Git violates [rules](rules.md).",
+            "A denied change, or a resource that is not managed by Git, violates [rules](rules.md).",
             "Fix the violations in the message.",
         ],
         [

@@ -61,6 +61,18 @@ public sealed class ProgressAssessorTests
         Assert.Equal("Failed ClusterNotFound", Assess());
     }
 
+    [Theory]
+    [InlineData("PasswordNotFound", "Failed PasswordNotFound")]
+    [InlineData("KafkaUnreachable", "pending")]
+    public void Only_a_wait_for_a_user_fails_before_its_deadline(string reason, string expected)
+    {
+        HasTopic("Reconciling", reason);
+
+        Assert.Equal("pending", Assess());
+        _time.Advance(TimeSpan.FromMinutes(2));
+        Assert.Equal(expected, Assess());
+    }
+
     [Fact]
     public void Earlier_failure_does_not_fail_its_fix_but_a_new_one_does()
     {

@@ -1,0 +1,50 @@
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Reconciler.Sources;
+
+/// <summary>
+/// Decides when waiting longer will not complete a commit. Any change in progress may remove an obstacle, as a new
+/// topic does for an offset reset, and the status shows that only after the next retry. Not thread-safe.
+/// </summary>
+internal sealed class StallDetector(TimeProvider time)
+{
+    private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(15);
+
+    private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(1);
+
+    /// <summary>The kubelet updates a mounted Secret only with its periodic sync.</summary>
+    private static readonly TimeSpan SecretPropagationTime = TimeSpan.FromMinutes(2.5);
+
+    private (string Sha, int Count)? _idleState;
+    private long _idleSince;
+
+    public void Reset() => _idleState = null;
+
+    /// <summary>Returns whether an obstacle has lasted while nothing was in progress.</summary>
+    public bool IsStalled(string sha, IReadOnlyCollection<RemainingWork> remaining)
+    {
+        if (remaining.Any(work => work.Class == ReasonClass.Progress) || !remaining.Any(work => work.IsObstacle))
+        {
+            Reset();
+            return false;
+        }
+
+        if (_idleState != (sha, remaining.Count))
+        {
+            _idleState = (sha, remaining.Count);
+            _idleSince = time.GetTimestamp();
+        }
+
+        var idleTime = time.GetElapsedTime(_idleSince);
+        return remaining.All(work => !work.IsObstacle || idleTime >= GracePeriodOf(work));
+    }
+
+    private static TimeSpan GracePeriodOf(RemainingWork work) =>
+        work switch
+        {
+            { IsFinal: true } => TimeSpan.Zero,
+            { Class: ReasonClass.UserAction } => RetryTime,
+            { Reason.Code: "WaitingForSecret" } => SecretPropagationTime,
+            _ => RecoveryTime,
+        };
+}
