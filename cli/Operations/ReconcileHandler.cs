@@ -21,8 +21,6 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
 {
     private const int MaxListedNames = 5;
 
-    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
-
     private readonly ResourceLocator _locator = new(api);
     private ReconcileResult? _lastResult;
     private string? _checkedVersion;
@@ -32,6 +30,8 @@ internal sealed class ReconcileHandler(CliServices services, IKubernetesApi api,
 
     /// <summary>Whether a missing resource cannot be created because of its namespace.</summary>
     private bool _isNamespaceUnusable;
+
+    public TimeSpan PollInterval { get; init; } = TimeSpan.FromMilliseconds(250);
 
     private CliConsole Console => services.Console;
 

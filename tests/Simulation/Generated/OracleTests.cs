@@ -30,6 +30,16 @@ public sealed class OracleTests
     public void Correct_history_satisfies_all_oracles() => Assert.Empty(Steps.Value.SelectMany(HistoryRunner.Check));
 
     [Fact]
+    public void Wrong_exit_code_of_reconcile_is_reported()
+    {
+        var stale = Alter(Edit, Topic, json => json["config"]!["retention.ms"] = "-1").After;
+
+        Assert.Empty(ReconcileOracle.Check(Edit with { Reconcile = new(0, "", Edit.After) }));
+        AssertReports("the servers differ", ReconcileOracle.Check(Edit with { Reconcile = new(0, "", stale) }));
+        AssertReports("the servers match", ReconcileOracle.Check(Edit with { Reconcile = new(1, "", null) }));
+    }
+
+    [Fact]
     public void Edit_without_an_effect_is_reported()
     {
         var ignored = Edit with { After = new(Edit.After.Objects.SetItem(Topic, Edit.Before.Objects[Topic])) };

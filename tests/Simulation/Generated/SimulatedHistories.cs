@@ -22,7 +22,7 @@ internal static class SimulatedHistories
     public static HistoryResult Run(GeneratedHistory history, int seed = 1)
     {
         var (result, trace) = SimulatedPlatform.Run(seed, async platform =>
-            (await HistoryRunner.RunAsync(history, platform), platform.Environment.Trace)
+            (await HistoryRunner.RunAsync(history, platform, platform.ReconcileAsync), platform.Environment.Trace)
         );
         if (ConvergenceOracle.SelectForFreshInstallation(result.Steps) is { } step)
         {

@@ -90,6 +90,9 @@ internal sealed class ActivityMonitor
             && live.Key.Name.EndsWith("-certs", StringComparison.Ordinal)
         )
             CertificatesChangedAt = _environment.Clock.Elapsed;
+        // The result of a request only follows other activity, including each retry.
+        if (live.Key.Name == RepositoryConfigMap.Name && live.Annotation(MetadataKeys.ReconcileRequestedAt) is not null)
+            return;
         var isProgress = IsOnlyStatus(change)
             ? _seenStatuses.Add((live.Key, ConditionsOf(live)))
             : live.Key.Type != ResourceType.Events && !RoutineWrites.IsMeasurementStore(ServerObjects.NameOf(live.Key));

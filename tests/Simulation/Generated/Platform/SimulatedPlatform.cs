@@ -233,6 +233,10 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     public Task<ImmutableArray<string>> FindProblemsAsync() =>
         CliReports.FindProblemsAsync(Environment.Kubernetes, Environment.Clock);
 
+    /// <summary>Runs <c>reconcile --wait</c> until it exits or is canceled.</summary>
+    public Task<ReconcileRun> ReconcileAsync(CancellationToken cancellationToken) =>
+        ReconcileRun.RunAsync(this, Environment.Kubernetes, Environment.Clock, cancellationToken);
+
     /// <summary>Kubernetes deletes Events after an hour, and the product writes no cluster-scoped object.</summary>
     private static bool IsInSnapshot(KubeObject live) =>
         live.Key.Type != ResourceType.Events && live.Key.Namespace.Length > 0;

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -80,6 +81,8 @@ internal sealed partial class VolatileValues
                 leaves.Remove(path);
             else if (field.StartsWith("ConfigMap data.formed-", StringComparison.Ordinal) && leaves.Remove(path))
                 leaves[MaskText(path)] = value;
+            else if (path == "data.status" && name.EndsWith("/gitopskafka-repository", StringComparison.Ordinal))
+                leaves[path] = MaskText(WithoutRequest(value));
             else if (field == "Pod metadata.labels.controller-revision-hash")
                 leaves[path] = IsNewestRevision(value, json) ? "<current>" : "<outdated>";
             else if (path == "metadata.annotations.gitopskafka.io/file")
@@ -91,6 +94,14 @@ internal sealed partial class VolatileValues
         }
 
         return leaves;
+    }
+
+    /// <summary>Only some installations have been requested to reconcile.</summary>
+    private static string WithoutRequest(string sourceStatus)
+    {
+        var status = JsonNode.Parse(sourceStatus)!.AsObject();
+        status.Remove("lastHandledRequest");
+        return status.ToJsonString();
     }
 
     /// <summary>The configuration of the pods of a backup or a restore includes a generated token.</summary>
@@ -136,6 +147,7 @@ internal sealed partial class VolatileValues
     [GeneratedRegex(
         """
             ^(\w+\ metadata\.annotations\.gitopskafka\.io/(commit|changed-in|sequence|change|acknowledged)
+            |ConfigMap\ metadata\.annotations\.gitopskafka\.io/reconcile-requested-at
             |KafkaBackup\ status\.lastRecoverablePoint\.(checkpoint|commit|hash)
             |Secret\ data\.revision-\w+
             |StatefulSet\ status\.(currentRevision|currentReplicas|collisionCount)

@@ -14,9 +14,14 @@ internal static class HistoryRunner
     /// Runs all steps, even after a failure, unless the platform does not come to rest. The comparison with a fresh
     /// installation needs a second platform, so the caller adds it with <see cref="ConvergenceOracle"/>.
     /// </summary>
-    public static async Task<HistoryResult> RunAsync(GeneratedHistory history, IGeneratedPlatform platform)
+    /// <param name="reconcile">Runs <c>reconcile --wait</c> after each push; null to omit the command.</param>
+    public static async Task<HistoryResult> RunAsync(
+        GeneratedHistory history,
+        IGeneratedPlatform platform,
+        Func<CancellationToken, Task<ReconcileRun>>? reconcile = null
+    )
     {
-        var records = await RecordAsync(history, platform);
+        var records = await RecordAsync(history, platform, reconcile);
         var violations = platform.Violations.Select(violation => new Failure("an unexpected exception", violation));
         return new HistoryResult(records, [.. records.SelectMany(Check), .. violations]);
     }
@@ -24,7 +29,8 @@ internal static class HistoryRunner
     /// <summary>Runs the steps without checking them.</summary>
     public static async Task<ImmutableArray<StepRecord>> RecordAsync(
         GeneratedHistory history,
-        IGeneratedPlatform platform
+        IGeneratedPlatform platform,
+        Func<CancellationToken, Task<ReconcileRun>>? reconcile = null
     )
     {
         await platform.CreateAsync(history.Prerequisites);
@@ -40,7 +46,11 @@ internal static class HistoryRunner
 
             var preview = await platform.PlanAsync(step.Files);
             var commit = await platform.PushAsync(step);
-            records.Add(await ObserveAsync(platform, records, index, step, commit, preview));
+            using var atRest = new CancellationTokenSource();
+            var command = reconcile?.Invoke(atRest.Token);
+            var record = await ObserveAsync(platform, records, index, step, commit, preview);
+            Stop(atRest);
+            records.Add(record with { Reconcile = command is null ? null : await command });
             if (!records[^1].IsSettled)
                 break;
         }
@@ -59,12 +69,16 @@ internal static class HistoryRunner
                 .. ConvergenceOracle.CheckRevert(record),
                 .. AuditOracle.Check(record),
                 .. RestOracle.Check(record),
+                .. ReconcileOracle.Check(record),
             ]
         );
 
     /// <summary>Adds the step to the details of failures.</summary>
     public static IEnumerable<Failure> Locate(StepRecord record, IEnumerable<Failure> failures) =>
         failures.Distinct().Select(failure => failure with { Detail = $"{record.Title}: {failure.Detail}" });
+
+    /// <summary>Cancels synchronously, because the asynchronous method would leave the simulation's thread.</summary>
+    private static void Stop(CancellationTokenSource source) => source.Cancel();
 
     private static async Task<StepRecord> ObserveAsync(
         IGeneratedPlatform platform,

@@ -18,15 +18,21 @@ internal static class StatusClaims
         if (!resource.HasCondition("Blocked") && !live.IsOnlyObserved(key))
             claims = claims.Concat(OfSpec(step.After, live, key));
         return claims
-            .Where(claim =>
-                claim.Claimed is not null
-                && !string.Equals(claim.Claimed, claim.Actual, StringComparison.OrdinalIgnoreCase)
-            )
+            .Where(IsFalse)
             .Select(claim => new Failure(
                 $"rest: a ready {key.Kind} is wrong about {claim.What.Split(' ')[0]}",
                 $"{key} claims that {claim.What} is {claim.Claimed}, but it is {claim.Actual ?? "absent"}"
             ));
     }
+
+    /// <summary>Returns how the servers differ from the spec of a resource, whatever its status reports.</summary>
+    public static IEnumerable<string> FindDifferences(PlatformSnapshot snapshot, ResourceSet live, ResourceKey key) =>
+        OfSpec(snapshot, live, key)
+            .Where(IsFalse)
+            .Select(claim => $"{claim.What} is {claim.Actual ?? "absent"} instead of {claim.Claimed}");
+
+    private static bool IsFalse(Claim claim) =>
+        claim.Claimed is not null && !string.Equals(claim.Claimed, claim.Actual, StringComparison.OrdinalIgnoreCase);
 
     private static IEnumerable<Claim> OfStatus(StepRecord step, ResourceSet live, ResourceKey key)
     {

@@ -55,6 +55,9 @@ internal sealed record StepRecord
     /// <summary>What <c>plan</c> reported for the newest commit at rest.</summary>
     public required PlanPreview PlanAtRest { get; init; }
 
+    /// <summary>Null if <c>reconcile --wait</c> was not run.</summary>
+    public ReconcileRun? Reconcile { get; init; }
+
     /// <summary>The files of the newest commit.</summary>
     public ImmutableSortedDictionary<string, string> Files =>
         Commit is null && Previous is not null ? Previous.Files : Step.Files;
