@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -24,7 +25,8 @@ internal sealed class HoldGuard(WatchCaches caches, IKubernetesApi kubernetes, R
         CancellationToken cancellationToken
     )
     {
-        if ((run.Request.Hold ?? await FindLiveHoldAsync(run.Desired.Value, cancellationToken)) is not { } hold)
+        var hold = run.Request.Hold ?? await FindLiveHoldAsync(run.Desired.Value, cancellationToken);
+        if (hold is null || EffectGate.Decide(EffectClass.Update, new() { Restore = hold }) is null)
             return null;
         if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
             return obsolete;

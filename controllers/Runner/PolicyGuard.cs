@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
@@ -90,7 +91,11 @@ internal sealed class PolicyGuard(WatchCaches caches, TenantGuard tenants, TimeP
             return null;
 
         run.HasFoundLoss = true;
-        return DataLossGuard.CheckWrite(run.Desired, live, loss, run.RevertsDrift, related);
+        return DataLossGuard.CheckWrite(run.Desired, live, loss, run.RevertsDrift, related) is { } block
+            ? EffectGate
+                .Decide(EffectClass.Update, new() { UnacknowledgedLoss = block.Explanation })
+                ?.ToBlock(block.Code)
+            : null;
     }
 
     /// <summary>A cache that lacks the parent does not show that the parent has no policies.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -60,14 +61,25 @@ public static class Suspension
         return isInSpec || CheckSource(source, observed) is not null ? source : null;
     }
 
+    /// <summary>Returns the suspensions that apply to a write of a loop. The resource's label names its source.</summary>
+    /// <param name="observed">The watch caches.</param>
+    public static GateFacts FactsOf(KubeObject live, ObservedState observed) =>
+        FactsOf(live) with
+        {
+            SuspendedSource = SourcesIn(observed)
+                .Where(source => MetadataKeys.SourceLabelOf(source) == live.Label(MetadataKeys.Source))
+                .FirstOrDefault(source => IsSuspended(source, observed)),
+        };
+
+    /// <summary>Returns only the suspension of the resource itself.</summary>
+    internal static GateFacts FactsOf(KubeObject live) =>
+        new() { SuspendedResource = IsAnnotated(live) ? ResourceKinds.ResourceOf(live.Key) : null };
+
     /// <summary>Returns the block for all changes of a source, or null if the source has no annotation.</summary>
-    internal static BlockReason? CheckSource(ResourceKey source, ObservedState observed)
-    {
-        var live = observed.Find(ResourceKinds.ObjectOf(source));
-        if (live is null && observed.Find(RepositoryConfigMap.KeyIn(source.Namespace)) is { } configMap)
-            live = RepositoryConfigMap.SourceNameOf(configMap) == source.Name ? configMap : null;
-        return live is not null && IsAnnotated(live) ? Block(source, $"{source} is suspended") : null;
-    }
+    internal static BlockReason? CheckSource(ResourceKey source, ObservedState observed) =>
+        FindSource(source, observed) is { } live && IsAnnotated(live)
+            ? Block(new() { SuspendedSource = source })
+            : null;
 
     /// <summary>Returns the block for a change of a suspended resource, or null if the change may proceed.</summary>
     internal static BlockReason? CheckResource(Change change, ObservedState observed)
@@ -87,7 +99,7 @@ public static class Suspension
             && IsAnnotatedInGit(live)
         )
             return null;
-        return Block(change.Key, "this resource is suspended");
+        return Block(new() { SuspendedResource = change.Key });
     }
 
     /// <summary>Blocks a change that is not blocked yet if its resource or its source is suspended.</summary>
@@ -100,8 +112,35 @@ public static class Suspension
         return block is null ? change : change with { Blocked = block };
     }
 
-    private static BlockReason Block(ResourceKey suspended, string problem) =>
-        new(PolicyGate.Paused, $"{problem}; to apply this change, run: {ResumeCommand(suspended)}");
+    internal static BlockReason? Block(GateFacts facts) =>
+        EffectGate.Decide(EffectClass.NewChange, facts)?.ToBlock(BlockCode);
+
+    private static bool IsSuspended(ResourceKey source, ObservedState observed) =>
+        FindSource(source, observed) is { } live && IsActive(live);
+
+    private static KubeObject? FindSource(ResourceKey source, ObservedState observed)
+    {
+        if (observed.Find(ResourceKinds.ObjectOf(source)) is { } live)
+            return live;
+        var configMap = observed.Find(RepositoryConfigMap.KeyIn(source.Namespace));
+        return configMap is not null && RepositoryConfigMap.SourceNameOf(configMap) == source.Name ? configMap : null;
+    }
+
+    private static IEnumerable<ResourceKey> SourcesIn(ObservedState observed)
+    {
+        var kind = ResourceKinds.All.First(candidate => IsSource(candidate.Name));
+        var configured =
+            from configMap in observed.OfType(ResourceType.ConfigMaps).Values
+            where configMap.Key.Name == RepositoryConfigMap.Name
+            select ResourceKey.TryOf(
+                kind.Name,
+                configMap.Key.Namespace,
+                RepositoryConfigMap.SourceNameOf(configMap) ?? ""
+            );
+        return configured
+            .OfType<ResourceKey>()
+            .Concat(observed.OfType(kind.Type).Keys.Select(ResourceKinds.ResourceOf));
+    }
 
     private static bool IsSource(string kind) => ResourceKinds.Find(kind)?.Category == KindCategory.Source;
 

@@ -275,6 +275,12 @@ public static class MetadataKeys
     /// <summary>The annotation that blocks the changes of a resource or, on a source, of all its resources.</summary>
     public const string Suspend = Prefix + "suspend";
 
+    /// <summary>The annotation that pauses the restarts of a cluster.</summary>
+    public const string Paused = Prefix + "paused";
+
+    /// <summary>The annotation with the pods of a cluster that must not restart.</summary>
+    public const string Hold = Prefix + "hold";
+
     /// <summary>The annotation on a source whose each new value requests an immediate fetch and pass.</summary>
     public const string ReconcileRequestedAt = Prefix + "reconcile-requested-at";
 

@@ -133,6 +133,7 @@ public sealed class ReferenceTests
             "Certificates",
             "Servers",
             "Planning",
+            "Gating",
             "Rendering",
             "Rules",
             "Manifests",

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
@@ -27,14 +28,15 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
                 await context.Requests.TryWithdrawAsync(item.Live, request, cancellationToken);
         }
 
-        var advice = await FindNextAsync(item, cancellationToken);
+        var cached = item.Observed;
+        var advice = await FindNextAsync(item, cached, cancellationToken);
         if (advice is { State: ActionState.Requested })
         {
             // The caches may not show the result of the last action yet.
             item.Observed = await context.Reader.ObserveClusterAsync(item.Live.Key, cancellationToken);
             if (item.Observed.Find(item.Live.Key)?.ResourceVersion != item.Live.ResourceVersion)
                 return LoopResult.Retry;
-            advice = await FindNextAsync(item, cancellationToken);
+            advice = await FindNextAsync(item, cached, cancellationToken);
         }
 
         var action = advice?.ToAction(feature, context.Time.GetUtcNow());
@@ -70,7 +72,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
     /// <summary>Returns whether the advice includes an unfinished request, and so may overwrite it.</summary>
     protected virtual bool ExtendsRequests => false;
 
-    private async Task<Advice?> FindNextAsync(WorkItem item, CancellationToken cancellationToken)
+    private async Task<Advice?> FindNextAsync(WorkItem item, ObservedState cached, CancellationToken cancellationToken)
     {
         var live = item.Live;
         if (
@@ -78,8 +80,8 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             || await AdviseAsync(item, cancellationToken) is not { } advice
         )
             return null;
-        if (Suspension.IsActive(live))
-            return advice with { Obstacle = "the cluster to be resumed" };
+        if (EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(live, cached)) is { } denial)
+            return advice with { Obstacle = denial.WaitingFor };
         if (advice.Request.ValueIn(live) is not { } pending)
             return advice;
         if (pending == advice.Value)

@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Sla;
@@ -69,7 +70,8 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         if (burn is null && step.Since is not null && IsCanaryStarting(run, probes))
             return new ClusterStepResult.Wait("the canary to measure the cluster") { IsPaused = true };
 
-        var resumeReason = burn is null ? "the burn rate is below its limit" : await TryRepairAsync(run, step, burn);
+        var denial = EffectGate.Decide(step.Effect, new() { BudgetWait = burn?.DescribeWait() });
+        var resumeReason = denial is null ? "the burn rate is below its limit" : await TryRepairAsync(run, step, burn!);
         if (resumeReason is not null)
         {
             await ResumeAsync(run, live, step, resumeReason, cancellationToken);
@@ -88,7 +90,7 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
         }
 
         // A changing number of bad probes ends the backoff of the wait, so the change resumes without a delay.
-        return new ClusterStepResult.Wait(burn!.DescribeWait()) { IsPaused = true, Progress = $"{burn.BadProbes}" };
+        return new ClusterStepResult.Wait(denial!.WaitingFor) { IsPaused = true, Progress = $"{burn!.BadProbes}" };
     }
 
     private async Task ResumeAsync(

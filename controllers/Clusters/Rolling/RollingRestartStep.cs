@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -77,8 +78,8 @@ internal sealed class RollingRestartStep(
         CancellationToken cancellationToken
     )
     {
-        // A node that is down serves no client, so its restart is never paused.
-        if (!pods[0].IsDownOrNeverStarted && snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live)
+        var effect = pods[0].IsDownOrNeverStarted ? EffectClass.DownRestart : EffectClass.Restart;
+        if (effect.IsStoppedBy(Blocker.ErrorBudget) && snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live)
         {
             var since = ChangeStart.OfRestart(live, snapshot.Nodes, restart.Pods, snapshot.Observed, run.ChangeStart);
             // The restart may renew certificates, and an expired certificate would stop the cluster.
@@ -86,7 +87,7 @@ internal sealed class RollingRestartStep(
                 since = null;
             var restarted = CountRestarted(run, restart, snapshot);
             var step = new PausableStep("rolling restart", since, restarted, run.RestartTotal, TargetBrokerAsync);
-            if (await pauses.CheckAsync(run, snapshot, step, cancellationToken) is { } pause)
+            if (await pauses.CheckAsync(run, snapshot, step with { Effect = effect }, cancellationToken) is { } pause)
                 return pause;
             if (await passwords.CheckAsync(run, cancellationToken) is { } repair)
                 return repair;
@@ -231,19 +232,8 @@ internal sealed class RollingRestartStep(
         ClusterEffect.RestartNodes? restart,
         ClusterSnapshot snapshot
     ) =>
-        new(restart?.Pods ?? [], [.. snapshot.Nodes.Nodes.Where(node => !node.IsBeingRemoved)])
+        RollingRestartState.Of(run.Cluster, snapshot.Nodes, snapshot.Observed, time.GetUtcNow()) with
         {
-            // The rules reject an invalid value. If one gets past them, the smallest batch is safe.
-            Batch = BatchSize.TryParse(run.Cluster.Spec.Rolling.MaxUnavailable) ?? BatchSize.One,
-            IsPaused = RollingRestartPause.IsSetOn(snapshot.Observed.Find(run.Desired.Manifest.Key)),
-            IsOutsideWindow = !RollingRestartWindows.IsOpen(run.Cluster.Spec.Rolling.Windows, time.GetUtcNow()),
-            Held = RollingRestartHold.Of(snapshot.Observed.Find(run.Desired.Manifest.Key)),
-            Shutdown = NodeShutdown.Of(snapshot.Observed.Find(run.Desired.Manifest.Key), snapshot.Observed),
-            Missing =
-            [
-                .. snapshot
-                    .Nodes.Roles.SelectMany(role => role.Unready)
-                    .Except(snapshot.Nodes.Nodes.Select(node => node.Pod.Name)),
-            ],
+            Order = restart?.Pods ?? [],
         };
 }

@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -53,8 +54,9 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
     protected override bool MustWithdraw(WorkItem item, AutomaticRequest request)
     {
         var cluster = ReadableClusters.Read(item.Live);
+        var facts = GateFacts.None.WithWindows(cluster, Context.Time.GetUtcNow());
         return cluster.Spec.Rebalance.Automatic is not { Mode: AutomationMode.Apply }
-            || !RollingRestartWindows.IsOpen(cluster.Spec.Rolling.Windows, Context.Time.GetUtcNow())
+            || EffectGate.Decide(EffectClass.AutomaticRebalance, facts) is not null
             || NodeObjects.Of(cluster, item.Observed).Any(node => !node.IsUp);
     }
 

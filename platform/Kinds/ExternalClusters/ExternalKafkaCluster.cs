@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
@@ -100,7 +101,7 @@ public sealed record ExternalKafkaCluster : Resource, IClusterWithQuotas, IServe
         {
             HasStarted = WasReached,
             HasReadyBroker = ExternalReasons.IsUsable(live),
-            IsSuspended = Suspension.IsAnnotated(live),
+            IsSuspended = EffectGate.Decide(EffectClass.CanaryUpdate, Suspension.FactsOf(live)) is not null,
             ExternalClusterId = this.PinnedId() ?? "",
         };
 }

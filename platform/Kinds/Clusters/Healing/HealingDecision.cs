@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -37,7 +38,7 @@ public sealed class HealingDecision(
     /// <summary>Returns what the automatic replacement of a node must wait for, or null.</summary>
     public string? FindReplacementObstacle(NodeFailure failure) =>
         NodeFailure.FindCommonOutage(failures)
-        ?? FindHold(failure)
+        ?? FindDenial(EffectClass.SelfHealing, failure)
         ?? failure.Doubt
         ?? NodeShutdown.Replacing(failure.Node, live, observed).FindObstacle(failure.Node.Name, health)
         ?? FindOtherRecovery();
@@ -47,7 +48,8 @@ public sealed class HealingDecision(
     /// it does not wait for the other nodes, which the same outage may have stopped.
     /// </summary>
     public string? FindRemountObstacle(NodeFailure failure) =>
-        failure.Node.IsUp ? FindReplacementObstacle(failure) : FindHold(failure) ?? failure.Doubt;
+        FindDenial(EffectClass.RepairRestart, failure)
+        ?? (failure.Node.IsUp ? FindReplacementObstacle(failure) : failure.Doubt);
 
     private Advice Remount(NodeFailure failure) =>
         Replace(failure) with
@@ -78,7 +80,7 @@ public sealed class HealingDecision(
         {
             Delay = Advice.DescribeDelay(failure.DownFor, Policy.DrainAfter),
             Obstacle = NodeFailure.FindCommonOutage(failures)
-                ?? FindHold(failure)
+                ?? FindDenial(EffectClass.SelfHealing, failure)
                 ?? FindDrainObstacle(failure.Node, request),
         };
     }
@@ -128,10 +130,8 @@ public sealed class HealingDecision(
             );
     }
 
-    private string? FindHold(NodeFailure failure) =>
-        RollingRestartHold.Of(live).Contains(failure.Node.Name)
-            ? $"annotation {RollingRestartHold.Annotation} to be removed"
-            : null;
+    private string? FindDenial(EffectClass effect, NodeFailure failure) =>
+        EffectGate.Decide(effect, GateFacts.None.WithAnnotations(live), failure.Node.Name)?.WaitingFor;
 
     /// <summary>One node is repaired at a time, and a repair lasts until the node has its replicas again.</summary>
     private string? FindOtherRecovery()

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -98,17 +99,19 @@ public static class MigrationPlanning
             .Roles.Where(isSelected)
             .SelectMany(role => role.DesiredOrdinals.Select(role.PodName));
 
-    private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live) =>
-        cluster.Spec.Upgrade.MigrationSoak is not null || live.Annotation(MetadataKeys.Finalize) == Approval
-            ? null
-            : new BlockReason(
-                FinalizePlanning.NotApproved,
-                "all nodes run in KRaft mode, and the controllers still write to ZooKeeper: until the migration is "
-                    + "finalized, you can revert it in Git. "
-                    + $"To finalize it, set the annotation {MetadataKeys.Finalize}: {Approval} in Git, or run: "
-                    + $"kubectl annotate --overwrite kafkacluster {cluster.Metadata.Name} -n "
-                    + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={Approval}"
-            );
+    private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live)
+    {
+        if (cluster.Spec.Upgrade.MigrationSoak is not null || live.Annotation(MetadataKeys.Finalize) == Approval)
+            return null;
+        var missing =
+            "all nodes run in KRaft mode, and the controllers still write to ZooKeeper: until the migration is "
+            + "finalized, you can revert it in Git. "
+            + $"To finalize it, set the annotation {MetadataKeys.Finalize}: {Approval} in Git, or run: "
+            + $"kubectl annotate --overwrite kafkacluster {cluster.Metadata.Name} -n "
+            + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={Approval}";
+        var denial = EffectGate.Decide(EffectClass.MigrationFinalization, new() { MissingApproval = missing });
+        return denial?.ToBlock(FinalizePlanning.NotApproved);
+    }
 
     private static JsonElement ToJson(MigrationPhase phase) => JsonSerializer.SerializeToElement($"{phase}");
 }

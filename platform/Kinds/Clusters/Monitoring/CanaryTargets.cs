@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Objects;
@@ -27,7 +28,7 @@ internal static class CanaryTargets
             IsScaling =
                 live.Annotation(MetadataKeys.Scaling) is not null || nodes.Roles[^1].Existing > cluster.BrokerCount(),
             IsRebalancing = RebalancePlanning.RequestOf(live) is not null,
-            IsSuspended = Suspension.IsAnnotated(live),
+            IsSuspended = EffectGate.Decide(EffectClass.CanaryUpdate, Suspension.FactsOf(live)) is not null,
         };
     }
 }

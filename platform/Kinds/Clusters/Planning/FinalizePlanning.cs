@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -101,15 +102,19 @@ public static class FinalizePlanning
             : null;
     }
 
-    private static BlockReason? CheckApproval(KafkaCluster cluster, KafkaVersion version, KubeObject live) =>
-        cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto || live.Annotation(MetadataKeys.Finalize) == version.Text
-            ? null
-            : new BlockReason(
-                NotApproved,
-                $"all nodes run Kafka {version.Text}, and spec.upgrade.finalize is Manual: "
-                    + "until the upgrade is finalized, you can revert it in Git. "
-                    + $"To finalize it, set the annotation {MetadataKeys.Finalize}: "
-                    + $"\"{version.Text}\" in Git, or run: kubectl annotate kafkacluster {cluster.Metadata.Name} -n "
-                    + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={version.Text}"
-            );
+    private static BlockReason? CheckApproval(KafkaCluster cluster, KafkaVersion version, KubeObject live)
+    {
+        if (
+            cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto
+            || live.Annotation(MetadataKeys.Finalize) == version.Text
+        )
+            return null;
+        var missing =
+            $"all nodes run Kafka {version.Text}, and spec.upgrade.finalize is Manual: "
+            + "until the upgrade is finalized, you can revert it in Git. "
+            + $"To finalize it, set the annotation {MetadataKeys.Finalize}: "
+            + $"\"{version.Text}\" in Git, or run: kubectl annotate kafkacluster {cluster.Metadata.Name} -n "
+            + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={version.Text}";
+        return EffectGate.Decide(EffectClass.Finalization, new() { MissingApproval = missing })?.ToBlock(NotApproved);
+    }
 }

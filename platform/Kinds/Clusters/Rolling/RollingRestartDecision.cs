@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
@@ -17,9 +18,10 @@ public static class RollingRestartDecision
     public static RollingRestartAction Next(RollingRestartState state)
     {
         var outdated = state.Outdated;
-        if (state.IsPaused && !outdated.IsEmpty)
-            return IntentionalWait($"annotation {RollingRestartPause.Annotation} to be removed", outdated);
-        ImmutableArray<ClusterNode> held = [.. outdated.Where(node => state.Held.Contains(node.Pod.Name))];
+        if (!outdated.IsEmpty && EffectGate.Decide(EffectClass.DownRestart, state.Facts) is { } forAll)
+            return IntentionalWait(forAll, outdated);
+        Denial? DenialOf(ClusterNode node) => EffectGate.Decide(EffectClass.DownRestart, state.Facts, node.Pod.Name);
+        ImmutableArray<ClusterNode> held = [.. outdated.Where(node => DenialOf(node) is not null)];
         outdated = outdated.RemoveRange(held);
         // If other nodes are still starting, wait for them first, because that wait has a deadline.
         if (
@@ -27,15 +29,15 @@ public static class RollingRestartDecision
             && !held.IsEmpty
             && (state with { Nodes = state.Nodes.RemoveRange(held) }).UnreadyWaitReason is null
         )
-            return IntentionalWait($"annotation {RollingRestartHold.Annotation} to be removed", held);
+            return IntentionalWait(DenialOf(held[0])!, held);
         if (NextOfDownNodes(outdated, state) is { } repair)
             return repair;
         if (state.UnreadyWaitReason is { } unready)
             return NextWithoutLostMachines(state) ?? new RollingRestartAction.Wait(unready);
         if (outdated.IsEmpty)
             return new RollingRestartAction.Done();
-        if (state.IsOutsideWindow)
-            return IntentionalWait("a window in spec.rolling.windows to open", outdated);
+        if (EffectGate.Decide(EffectClass.Restart, state.Facts) is { } forRunning)
+            return IntentionalWait(forRunning, outdated);
         // A ZooKeeper server is ready only while it is part of a quorum, so no query is needed.
         if (outdated[0] is { IsBroker: false, IsVoter: false } server)
             return new RollingRestartAction.Restart([server.Pod]);
@@ -108,8 +110,8 @@ public static class RollingRestartDecision
 
     private static bool IsQuorumMember(ClusterNode node) => node.IsVoter || !node.IsBroker;
 
-    private static RollingRestartAction.Wait IntentionalWait(string reason, ImmutableArray<ClusterNode> nodes) =>
-        new($"{reason}: {string.Join(", ", nodes.Select(node => node.Pod.Name))} must restart")
+    private static RollingRestartAction.Wait IntentionalWait(Denial denial, ImmutableArray<ClusterNode> nodes) =>
+        new($"{denial.WaitingFor}: {string.Join(", ", nodes.Select(node => node.Pod.Name))} must restart")
         {
             IsIntentional = true,
         };

@@ -13,7 +13,7 @@ public static class RollingRestartHold
     /// An annotation on the KafkaCluster, from Git or set with kubectl. Its value is a comma-separated list of pod
     /// names.
     /// </summary>
-    public const string Annotation = MetadataKeys.Prefix + "hold";
+    public const string Annotation = MetadataKeys.Hold;
 
     /// <param name="cluster">The live cluster; null if it does not exist.</param>
     public static ImmutableArray<string> Of(KubeObject? cluster) =>

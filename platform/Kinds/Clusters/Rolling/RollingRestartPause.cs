@@ -9,7 +9,7 @@ public static class RollingRestartPause
     /// <summary>
     /// An annotation on the KafkaCluster, from Git or set with kubectl. The value <c>true</c> pauses all restarts.
     /// </summary>
-    public const string Annotation = MetadataKeys.Prefix + "paused";
+    public const string Annotation = MetadataKeys.Paused;
 
     /// <param name="cluster">The live cluster; null if it does not exist.</param>
     public static bool IsSetOn(KubeObject? cluster) => cluster?.Annotation(Annotation) == "true";

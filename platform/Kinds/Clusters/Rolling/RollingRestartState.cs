@@ -1,5 +1,8 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 
@@ -16,14 +19,7 @@ public sealed record RollingRestartState(ImmutableArray<string> Order, Immutable
     /// <summary>The number of brokers that can restart concurrently.</summary>
     public BatchSize Batch { get; init; } = BatchSize.One;
 
-    /// <summary>Whether an annotation pauses all restarts.</summary>
-    public bool IsPaused { get; init; }
-
-    /// <summary>The pods that an annotation excludes from the restart.</summary>
-    public ImmutableArray<string> Held { get; init; } = [];
-
-    /// <summary>Whether no restart window is open, so that ready nodes must not restart.</summary>
-    public bool IsOutsideWindow { get; init; }
+    public GateFacts Facts { get; init; } = GateFacts.None;
 
     public NodeShutdown Shutdown { get; init; } = NodeShutdown.KeepingVolumes;
 
@@ -50,5 +46,27 @@ public sealed record RollingRestartState(ImmutableArray<string> Order, Immutable
                 ? null
                 : $"{string.Join(", ", [.. Missing, .. unready])} to be ready";
         }
+    }
+
+    /// <summary>Returns the state of a cluster with an empty <see cref="Order"/>.</summary>
+    public static RollingRestartState Of(
+        KafkaCluster cluster,
+        ClusterNodes nodes,
+        ObservedState observed,
+        DateTimeOffset now
+    )
+    {
+        var live = observed.Find(ResourceKinds.ObjectOf(cluster.Key));
+        return new([], [.. nodes.Nodes.Where(node => !node.IsBeingRemoved)])
+        {
+            // The rules reject an invalid value. If one gets past them, the smallest batch is safe.
+            Batch = BatchSize.TryParse(cluster.Spec.Rolling.MaxUnavailable) ?? BatchSize.One,
+            Facts = GateFacts.None.WithAnnotations(live).WithWindows(cluster, now),
+            Shutdown = NodeShutdown.Of(live, observed),
+            Missing =
+            [
+                .. nodes.Roles.SelectMany(role => role.Unready).Except(nodes.Nodes.Select(node => node.Pod.Name)),
+            ],
+        };
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -90,13 +91,11 @@ public static class AutoRebalance
         var interval = cluster.Spec.Rebalance.Automatic!.MinInterval;
         if (!live.IsConditionTrue("Ready") || live.IsCondition("PartitionsHealthy", "False"))
             return "the cluster to be ready, with all replicas in sync";
-        if (cluster.Objectives() is { Pause: not null } && live.IsCondition(SlaCheck.Type, "False"))
-            return "the error budget to recover";
         if (now - lastRequest < DurationText.Parse(interval))
             return $"{interval} to pass since the last rebalance";
-        return RollingRestartWindows.IsOpen(cluster.Spec.Rolling.Windows, now)
-            ? null
-            : "a window in spec.rolling.windows to open";
+        var isBurning = cluster.Objectives() is { Pause: not null } && live.IsCondition(SlaCheck.Type, "False");
+        var facts = new GateFacts { BudgetWait = isBurning ? "the error budget to recover" : null };
+        return EffectGate.Decide(EffectClass.AutomaticRebalance, facts.WithWindows(cluster, now))?.WaitingFor;
     }
 
     /// <summary>A rebalance tolerates only half of the threshold, so that its result does not cause the next one.</summary>

@@ -118,7 +118,7 @@ public sealed class RollingRestartDecisionTests
                     .BrokersOnly.WithUpdatedPod("orders-brokers-2")
                     .WithFailedPod("orders-brokers-1") with
                 {
-                    IsPaused = true,
+                    Facts = new() { IsPaused = true },
                 }
             )
         );
@@ -129,14 +129,20 @@ public sealed class RollingRestartDecisionTests
         );
         Assert.True(wait.IsIntentional);
         Assert.IsType<RollingRestartAction.Done>(
-            RollingRestartDecision.Next(RollingRestartSamples.BrokersOnly with { Order = [], IsPaused = true })
+            RollingRestartDecision.Next(
+                RollingRestartSamples.BrokersOnly with
+                {
+                    Order = [],
+                    Facts = new() { IsPaused = true },
+                }
+            )
         );
     }
 
     [Fact]
     public void Held_nodes_are_skipped_and_then_reported_when_no_others_are_left()
     {
-        var state = RollingRestartSamples.BrokersOnly with { Held = ["orders-brokers-0"] };
+        var state = RollingRestartSamples.BrokersOnly with { Facts = new() { HeldPods = ["orders-brokers-0"] } };
         Assert.Equal("orders-brokers-1", RollingRestartSamples.NextPod(state));
 
         var onlyHeldLeft = state.WithUpdatedPod("orders-brokers-1").WithUpdatedPod("orders-brokers-2");
@@ -161,7 +167,7 @@ public sealed class RollingRestartDecisionTests
     [Fact]
     public void Only_failed_nodes_restart_outside_the_restart_windows()
     {
-        var state = RollingRestartSamples.BrokersOnly with { IsOutsideWindow = true };
+        var state = RollingRestartSamples.BrokersOnly with { Facts = new() { IsOutsideWindow = true } };
         var wait = Assert.IsType<RollingRestartAction.Wait>(RollingRestartDecision.Next(state));
 
         Assert.Equal(

@@ -1,0 +1,50 @@
+namespace GitOpsKafka.Platform.Gating;
+
+/// <summary>
+/// The effects that wait for the same blockers. The static properties are the rows of the table in the manual, so their
+/// descriptions are for users. Immutable.
+/// </summary>
+public sealed record EffectClass(string Description, Blocker StoppedBy)
+{
+    private const Blocker Suspensions = Blocker.ResourceSuspension | Blocker.SourceSuspension;
+    private const Blocker Consent = Blocker.Cancellation | Blocker.Approval;
+
+    public static EffectClass NewChange { get; } =
+        new("Request a change, or revert drift", Suspensions | Blocker.ReconcilerPause);
+
+    /// <summary>It ignores suspensions, which would otherwise leave a change half applied.</summary>
+    public static EffectClass Update { get; } = new("Apply a requested update", Blocker.Restore | Blocker.Guard);
+
+    public static EffectClass Finalization { get; } = new("Finalize an upgrade", Consent);
+
+    public static EffectClass MigrationFinalization { get; } = new("Finalize a migration to KRaft", Consent);
+
+    public static EffectClass Restart { get; } =
+        new(
+            "Restart a running node",
+            Blocker.NewerRequest | Blocker.Pause | Blocker.Hold | Blocker.ErrorBudget | Blocker.Window
+        );
+
+    /// <summary>A node that is down serves no client, so nothing that protects clients delays it.</summary>
+    public static EffectClass DownRestart { get; } =
+        new("Restart an outdated node that is down", Blocker.NewerRequest | Blocker.Pause | Blocker.Hold);
+
+    public static EffectClass RepairRestart { get; } =
+        new("Restart a node whose volume has failed or was full", Suspensions | Blocker.Pause | Blocker.Hold);
+
+    public static EffectClass Move { get; } =
+        new("Start the next batch of a rebalance, a drain or a scaling", Consent | Blocker.ErrorBudget);
+
+    public static EffectClass AutomaticAction { get; } = new("Request any automatic action", Suspensions);
+
+    public static EffectClass SelfHealing { get; } =
+        new("Request an automatic drain, or begin an automatic replacement", Suspensions | Blocker.Hold);
+
+    public static EffectClass AutomaticRebalance { get; } =
+        new("Request an automatic rebalance", Suspensions | Blocker.ErrorBudget | Blocker.Window);
+
+    public static EffectClass CanaryUpdate { get; } = new("Change the canary's topic", Blocker.ResourceSuspension);
+
+    /// <summary>Lets a caller skip a fact that is expensive to observe.</summary>
+    public bool IsStoppedBy(Blocker blocker) => (StoppedBy & blocker) != Blocker.None;
+}
