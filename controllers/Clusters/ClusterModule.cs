@@ -83,6 +83,7 @@ internal static class ClusterModule
             .AddSingleton<TeardownReporter>()
             .AddSingleton<NodeFactsWriter>()
             .AddSingleton<PodOwnerWriter>()
+            .AddSingleton<PodGate>()
             .AddLoop<ClusterStatusLoop>()
             .AddLoop<ClusterIdLoop>()
             .AddLoop<QuorumLoop>()

@@ -6,8 +6,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Deletions;
 
 /// <summary>
-/// Passes the deletion of a PVC, a Secret or a GitOpsKafka resource through the <see cref="DeletionGate"/>. All other
-/// objects can be generated again. Thread-safe.
+/// Passes the deletion of a PVC, a Secret or a GitOpsKafka resource through the <see cref="DeletionGate"/>. A pod
+/// needs a <see cref="PodPermit"/>. All other objects can be generated again. Thread-safe.
 /// </summary>
 /// <param name="getGate">Resolves the gate, which itself reads through this client.</param>
 internal sealed class GatedKubernetes(IKubernetesApi inner, Func<DeletionGate> getGate) : DelegatingKubernetesApi(inner)
@@ -30,6 +30,8 @@ internal sealed class GatedKubernetes(IKubernetesApi inner, Func<DeletionGate> g
 
     private Task RequireAsync(ObjectKey key, CancellationToken cancellationToken)
     {
+        if (key.Type == ResourceType.Pods && !PodPermit.Covers(key))
+            throw new DeletionDeniedException($"{key}", "the pod gate has not allowed it");
         if (key.Type == ResourceType.PersistentVolumeClaims)
             return getGate().RequireAsync(new Destruction(DestructibleType.Volume, key.Name), cancellationToken);
         if (key.Type == ResourceType.Secrets)

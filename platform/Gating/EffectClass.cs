@@ -32,6 +32,14 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
     public static EffectClass RepairRestart { get; } =
         new("Restart a node whose volume has failed or was full", Suspensions | Blocker.Pause | Blocker.Hold);
 
+    public static EffectClass Replacement { get; } = new("Begin the replacement of a node", Consent | Suspensions);
+
+    public static EffectClass ReplacementCompletion { get; } =
+        new("Complete a replacement that has begun", Blocker.None);
+
+    public static EffectClass ForcedRollback { get; } =
+        new("Stop the KRaft brokers in a forced rollback to ZooKeeper", Blocker.None);
+
     public static EffectClass Move { get; } =
         new("Start the next batch of a rebalance, a drain or a scaling", Consent | Blocker.ErrorBudget);
 

@@ -61,6 +61,17 @@ public static class Suspension
         return isInSpec || CheckSource(source, observed) is not null ? source : null;
     }
 
+    /// <summary>
+    /// Returns the suspensions that would block a revert of a requested change. An annotation from Git does not count,
+    /// because the change itself may have applied it.
+    /// </summary>
+    /// <param name="source">Null if the resource is not managed by Git.</param>
+    public static GateFacts FactsOfRequest(KubeObject? live, ResourceKey? source, ObservedState observed) =>
+        (live is null || IsSource(live.Key.Type.Kind) || IsAnnotatedInGit(live) ? GateFacts.None : FactsOf(live)) with
+        {
+            SuspendedSource = source is not null && IsSuspended(source, observed) ? source : null,
+        };
+
     /// <summary>Returns the suspensions that apply to a write of a loop. The resource's label names its source.</summary>
     /// <param name="observed">The watch caches.</param>
     public static GateFacts FactsOf(KubeObject live, ObservedState observed) =>

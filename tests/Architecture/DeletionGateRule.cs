@@ -56,15 +56,18 @@ internal static partial class DeletionGateRule
         return [.. module.Types.Where(select).SelectMany(FindViolations).Distinct().Order(StringComparer.Ordinal)];
     }
 
-    private static IEnumerable<string> FindViolations(TypeDefinition type)
-    {
-        var calls = WithNestedTypes(type)
+    public static List<MethodReference> CallsOf(TypeDefinition type) =>
+        WithNestedTypes(type)
             .SelectMany(part => part.Methods)
             .Where(method => method.HasBody)
             .SelectMany(method => method.Body.Instructions)
             .Select(instruction => instruction.Operand)
             .OfType<MethodReference>()
             .ToList();
+
+    private static IEnumerable<string> FindViolations(TypeDefinition type)
+    {
+        var calls = CallsOf(type);
         var held = WithNestedTypes(type)
             .SelectMany(part => part.Fields.Select(field => field.FieldType))
             .Concat(type.Methods.SelectMany(method => method.Parameters).Select(parameter => parameter.ParameterType))

@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Clusters.Automation;
-using GitOpsKafka.Controllers.Clusters.Healing;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -26,7 +26,7 @@ internal sealed class VolumeGrowthStep(
     DiskHistory disks,
     ClusterRequestWriter requests,
     RestartRequester restarts,
-    VolumeRetainer retainer,
+    PodGate pods,
     OutcomeReporter reporter
 ) : IClusterStep
 {
@@ -53,7 +53,7 @@ internal sealed class VolumeGrowthStep(
             {
                 { Pvc: null } => $"PVC {volume.Name} to be bound",
                 _ when volume.Requested < size => await ResizeAsync(live, volume, size, cancellationToken),
-                _ => await RecoverAsync(run, snapshot.Observed, volume, cancellationToken),
+                _ => await RecoverAsync(run, snapshot, volume, cancellationToken),
             };
             hasWritten |= wait is null && volume.Requested < size;
             if (wait is not null)
@@ -108,12 +108,12 @@ internal sealed class VolumeGrowthStep(
     /// <returns>What the restart waits for, or null.</returns>
     private async Task<string?> RecoverAsync(
         ClusterRun run,
-        ObservedState observed,
+        ClusterSnapshot snapshot,
         GrowingVolume volume,
         CancellationToken cancellationToken
     )
     {
-        var (live, node) = (observed.Find(run.Desired.Manifest.Key)!, volume.Node);
+        var (live, node) = (snapshot.Observed.Find(run.Desired.Manifest.Key)!, volume.Node);
         var mayBeOffline =
             node is { IsUp: true, IsBroker: true, Pod.RestartFor: null } && !run.RepairedPods.Contains(node.Name);
         var trend = disks.Find(live.Uid, node.Name, volume.LogDir);
@@ -122,9 +122,6 @@ internal sealed class VolumeGrowthStep(
         var isOffline = mayBeOffline && trend!.IsOffline;
         if (!isOffline && !volume.HasStoppedNode)
             return null;
-        // The request stays open, because the pod would otherwise keep causing new ones with its last message.
-        if (!isOffline && RollingRestartHold.Of(live).Contains(node.Name))
-            return $"annotation {RollingRestartHold.Annotation} to be removed";
         if (!isOffline && node.HoldsDeletedPvc)
             return $"{node.Name} to be replaced with gitopskafka replace, because a restart would lose its deleted PVC";
         if (volume.IsExpanding && !volume.Pvc!.IsConditionTrue("FileSystemResizePending"))
@@ -133,21 +130,18 @@ internal sealed class VolumeGrowthStep(
         var key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, node.Name);
         if (!isOffline)
         {
-            if (await retainer.FindUnobservedLossAsync(run, node.Name, observed, cancellationToken) is { } unlabeled)
-                return unlabeled;
-            await reporter.ReportProgressAsync(
-                run.Request,
-                live,
-                $"restart {node.Name} because of its expanded volume",
-                1,
-                1,
-                cancellationToken
-            );
-            await kubernetes.DeleteAsync(key, node.Pod!.Uid, cancellationToken);
-            run.RecordOnce(new Effect.DeleteObject(key, node.Pod.Uid));
+            var step = $"restart {node.Name} because of its expanded volume";
+            var deletion = new PodDeletion(EffectClass.RepairRestart, [node.Pod!])
+            {
+                BeforeAsync = () => reporter.ReportProgressAsync(run.Request, live, step, 1, 1, cancellationToken),
+                OnDeleted = pod => run.RecordOnce(new Effect.DeleteObject(key, pod.Uid)),
+            };
+            // The request stays open, because the pod would otherwise keep causing new ones with its last message.
+            if (await pods.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle)
+                return obstacle;
         }
         else
-            await restarts.RequestAsync(observed.Find(key)!, GrowthRequest.RestartReason, cancellationToken);
+            await restarts.RequestAsync(snapshot.Observed.Find(key)!, GrowthRequest.RestartReason, cancellationToken);
         run.RepairedPods.Add(node.Name);
         return null;
     }

@@ -1,5 +1,7 @@
 using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
@@ -20,6 +22,7 @@ namespace GitOpsKafka.Controllers.Clusters.Healing;
 /// </summary>
 internal sealed class NodeReplacementStep(
     IKubernetesApi kubernetes,
+    PodGate pods,
     ClusterReader reader,
     FailureObserver observer,
     VolumeRetainer volumes,
@@ -50,9 +53,11 @@ internal sealed class NodeReplacementStep(
         var node = NodeObjects
             .Of(ReadableClusters.Read(live), snapshot.Observed)
             .First(node => node.Id == effect.NodeId);
-        return NodeReplacement.RecordedIn(live) is { } record && record.HasBegun(node)
-            ? await ResumeAsync(run, snapshot, effect, node, record, cancellationToken)
-            : await BeginAsync(run, snapshot, effect, node, cancellationToken);
+        if (NodeReplacement.RecordedIn(live) is not { } record || !record.HasBegun(node))
+            return await BeginAsync(run, snapshot, effect, node, cancellationToken);
+        return await observer.FindMachineObstacleAsync(node, cancellationToken) is { } obstacle
+            ? Postpone(run, snapshot, node, obstacle)
+            : await DeleteAsync(run, snapshot, effect, node, record, cancellationToken);
     }
 
     private async Task<ClusterStepResult> BeginAsync(
@@ -67,7 +72,11 @@ internal sealed class NodeReplacementStep(
         var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), snapshot.Observed, cancellationToken);
         if (!await IsStillRequestedAsync(live, snapshot.Observed, node, health, cancellationToken))
             return await EndAsync(run, live, $"cancel the replacement of {node.Name}", cancellationToken);
-        var obstacle = NodeShutdown.Replacing(node, live, snapshot.Observed).FindObstacle(node.Name, health)
+        var kind = ClusterRequest.Replace.FindAutomatic(live) is null
+            ? EffectClass.Replacement
+            : EffectClass.SelfHealing;
+        var obstacle = EffectGate.Decide(kind, await pods.ReadFactsAsync(run, cancellationToken), node.Name)?.WaitingFor
+            ?? NodeShutdown.Replacing(node, live, snapshot.Observed).FindObstacle(node.Name, health)
             ?? await FindUnmanagedPvcAsync(live, node, snapshot.Observed, cancellationToken)
             ?? await volumes.PrepareAsync(run, node, cancellationToken);
         if (obstacle is not null)
@@ -79,7 +88,7 @@ internal sealed class NodeReplacementStep(
         if (!await requests.TryRecordAsync(live, record, cancellationToken))
             return new ClusterStepResult.Replan();
         await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
-        return await DeleteAsync(run, snapshot.Observed, effect, node, record, cancellationToken);
+        return await DeleteAsync(run, snapshot, effect, node, record, cancellationToken);
     }
 
     /// <summary>The node would return with any of its <see cref="RestoredClaims"/>, which are never deleted.</summary>
@@ -100,32 +109,6 @@ internal sealed class NodeReplacementStep(
         return await volumes.ReadPvcsAsync([.. claims], cancellationToken) is [var pvc, ..]
             ? $"PVC {pvc.Key.Name} to have the label {MetadataKeys.Cluster}={live.Key.Name}, which allows its deletion"
             : null;
-    }
-
-    /// <summary>A broker keeps running after its PVCs are deleted, and may since have become the last replica.</summary>
-    private async Task<ClusterStepResult> ResumeAsync(
-        ClusterRun run,
-        ClusterSnapshot snapshot,
-        ClusterEffect.ReplaceNode effect,
-        NodeObjects node,
-        NodeReplacement record,
-        CancellationToken cancellationToken
-    )
-    {
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
-        var obstacle = await observer.FindMachineObstacleAsync(node, cancellationToken);
-        if (node.Pod?.NodeName is not null && record.MustDeletePod(node))
-        {
-            var health = await reader.ObserveHealthAsync(
-                ReadableClusters.Read(live),
-                snapshot.Observed,
-                cancellationToken
-            );
-            obstacle ??= NodeShutdown.Replacing(node, live, snapshot.Observed).FindObstacle(node.Name, health);
-        }
-        return obstacle is null
-            ? await DeleteAsync(run, snapshot.Observed, effect, node, record, cancellationToken)
-            : Postpone(run, snapshot, node, obstacle);
     }
 
     /// <summary>Lets the later steps run, because they may remove the obstacle.</summary>
@@ -160,28 +143,36 @@ internal sealed class NodeReplacementStep(
     /// <summary>Deletes the PVCs before the pod, because a new pod would otherwise use them again.</summary>
     private async Task<ClusterStepResult> DeleteAsync(
         ClusterRun run,
-        ObservedState observed,
+        ClusterSnapshot snapshot,
         ClusterEffect.ReplaceNode effect,
         NodeObjects node,
         NodeReplacement record,
         CancellationToken cancellationToken
     )
     {
+        var observed = snapshot.Observed;
         var live = observed.Find(run.Desired.Manifest.Key)!;
-        run.RepairedPods.Add(node.Name);
-        foreach (var pvc in record.OldPvcsOf(node).Where(pvc => !pvc.IsTerminating))
+        var wait = new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
+        if (record.MustDeletePod(node))
         {
-            await kubernetes.DeleteAsync(pvc.Key, pvc.Uid, cancellationToken);
-            run.RecordOnce(new Effect.DeleteObject(pvc.Key, pvc.Uid));
+            var deletion = new PodDeletion(EffectClass.ReplacementCompletion, [node.Pod!])
+            {
+                // A broker keeps running after its PVCs are deleted, and may since have become the last replica.
+                Shutdown = node.Pod!.NodeName is null ? null : NodeShutdown.Replacing(node, live, observed),
+                BeforeAsync = DeletePvcsAsync,
+            };
+            // The later steps must not run with a snapshot from before the deletion of the PVCs.
+            if (
+                await pods.DeleteAsync(run, snapshot, deletion, cancellationToken)
+                is { } obstacle
+                    and not PodGate.NewCheck
+            )
+                return Postpone(run, snapshot, node, obstacle);
+            return wait;
         }
 
-        if (record.MustDeletePod(node))
-            await kubernetes.DeleteAsync(
-                new ObjectKey(ResourceType.Pods, live.Key.Namespace, node.Name),
-                node.Pod!.Uid,
-                cancellationToken
-            );
-        else if (!record.OldPvcsOf(node).Any() && node.Pod is not { IsTerminating: true })
+        await DeletePvcsAsync();
+        if (!record.OldPvcsOf(node).Any() && node.Pod is not { IsTerminating: true })
         {
             if (GrowthRequest.AfterReplacement(live, record, observed) is not { } growth)
                 return await EndAsync(run, live, effect.Describe(), cancellationToken);
@@ -192,7 +183,17 @@ internal sealed class NodeReplacementStep(
             return new ClusterStepResult.Replan();
         }
 
-        return new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
+        return wait;
+
+        async Task DeletePvcsAsync()
+        {
+            run.RepairedPods.Add(node.Name);
+            foreach (var pvc in record.OldPvcsOf(node).Where(pvc => !pvc.IsTerminating))
+            {
+                await kubernetes.DeleteAsync(pvc.Key, pvc.Uid, cancellationToken);
+                run.RecordOnce(new Effect.DeleteObject(pvc.Key, pvc.Uid));
+            }
+        }
     }
 
     private async Task<ClusterStepResult> EndAsync(

@@ -1,21 +1,22 @@
 using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Healing;
 
 /// <summary>Deletes a pod whose network volume has failed, because a restarted container keeps its mounts.</summary>
 internal sealed class RemountStep(
-    IKubernetesApi kubernetes,
+    PodGate pods,
     ClusterReader reader,
     FailureObserver observer,
-    VolumeRetainer volumes,
     ClusterRequestWriter requests,
     OutcomeReporter reporter
 ) : IClusterStep
@@ -40,13 +41,22 @@ internal sealed class RemountStep(
             if (await requests.TryRemoveAsync(live, effect.Request, cancellationToken))
                 run.RecordOnce(effect);
         }
-        else if (await IsStillDueAsync(live, snapshot.Observed, effect, cancellationToken))
+        else if (await FindDueNodeAsync(live, snapshot.Observed, effect, cancellationToken) is { } node)
         {
-            var obstacle = await volumes.FindUnobservedLossAsync(run, effect.Pod, snapshot.Observed, cancellationToken);
-            if (obstacle is not null)
-                return new ClusterStepResult.Wait(obstacle);
-            await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
-            await kubernetes.DeleteAsync(key, effect.PodUid, cancellationToken);
+            var deletion = new PodDeletion(EffectClass.RepairRestart, [node.Pod!])
+            {
+                // A node that still runs may not start again with its failed volume.
+                Shutdown = node.IsUp ? NodeShutdown.Replacing(node, live, snapshot.Observed) : null,
+                BeforeAsync = () =>
+                    run.ReportedRestarts.Add(pod.Uid)
+                        ? reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken)
+                        : Task.CompletedTask,
+            };
+            if (await pods.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle)
+            {
+                run.RepairWaits.Add($"{obstacle}, before {node.Name} restarts");
+                return new ClusterStepResult.Continue(snapshot);
+            }
         }
         else if (await requests.TryWithdrawAsync(live, effect.Request, cancellationToken))
             run.CompletedSteps.Add($"cancel the restart of {effect.Pod}");
@@ -54,7 +64,7 @@ internal sealed class RemountStep(
     }
 
     /// <summary>The request can be old, so self-healing must still come to the same decision.</summary>
-    private async Task<bool> IsStillDueAsync(
+    private async Task<NodeObjects?> FindDueNodeAsync(
         KubeObject live,
         ObservedState observed,
         ClusterEffect.RemountVolumes effect,
@@ -64,9 +74,12 @@ internal sealed class RemountStep(
         var cluster = ReadableClusters.Read(live);
         var health = await reader.ObserveHealthAsync(cluster, observed, cancellationToken);
         var failures = await observer.ObserveAsync(live, observed, health, cancellationToken);
-        return cluster.Spec.SelfHealing is { Mode: AutomationMode.Apply }
+        return
+            cluster.Spec.SelfHealing is { Mode: AutomationMode.Apply }
             && failures.FirstOrDefault(failure => failure.Node.Pod?.Uid == effect.PodUid)
                 is { NeedsRemount: true } failed
-            && new HealingDecision(live, observed, health, failures).FindRemountObstacle(failed) is null;
+            && new HealingDecision(live, observed, health, failures).FindRemountObstacle(failed) is null
+            ? failed.Node
+            : null;
     }
 }

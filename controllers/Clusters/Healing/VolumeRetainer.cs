@@ -19,7 +19,7 @@ internal sealed class VolumeRetainer(IKubernetesApi kubernetes, FailureObserver 
 
     /// <summary>Prepares those of the named pods that hold a deleted PVC.</summary>
     /// <returns>Null if all of the pods may be deleted.</returns>
-    public async Task<ClusterStepResult.Wait?> PrepareRestartsAsync(
+    public async Task<string?> PrepareRestartsAsync(
         ClusterRun run,
         IReadOnlyCollection<string> pods,
         ObservedState observed,
@@ -32,9 +32,9 @@ internal sealed class VolumeRetainer(IKubernetesApi kubernetes, FailureObserver 
         foreach (var node in nodes.Where(node => pods.Contains(node.Name)))
         {
             if (await FindUnobservedLossAsync(run, node.Name, observed, cancellationToken) is { } unlabeled)
-                return new ClusterStepResult.Wait(unlabeled);
+                return unlabeled;
             if (node.HoldsDeletedPvc && await PrepareAsync(run, node, cancellationToken) is { } obstacle)
-                return new ClusterStepResult.Wait($"{obstacle}, before {node.Name} restarts and loses its deleted PVC");
+                return $"{obstacle}, before {node.Name} restarts and loses its deleted PVC";
         }
         return null;
     }
@@ -44,7 +44,7 @@ internal sealed class VolumeRetainer(IKubernetesApi kubernetes, FailureObserver 
     /// with the cluster label, so they assume that the node returns with that volume.
     /// </summary>
     /// <returns>What the deletion of the pod must wait for, or null.</returns>
-    public async Task<string?> FindUnobservedLossAsync(
+    private async Task<string?> FindUnobservedLossAsync(
         ClusterRun run,
         string podName,
         ObservedState observed,

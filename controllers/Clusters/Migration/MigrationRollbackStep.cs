@@ -1,8 +1,10 @@
-using GitOpsKafka.Controllers.Clusters.Healing;
+using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Platform.Kinds.Clusters.Migration.MigrationPhase;
@@ -17,7 +19,7 @@ internal sealed class MigrationRollbackStep(
     IKafkaAdminProvider kafka,
     ClusterReader reader,
     MigrationWriter writer,
-    VolumeRetainer volumes
+    PodGate gate
 ) : IClusterStep
 {
     private const string Role = "controller";
@@ -146,18 +148,27 @@ internal sealed class MigrationRollbackStep(
         var pods = snapshot
             .Nodes.Nodes.Where(node => node.IsBroker && !zooKeeper.Brokers.Contains(node.NodeId))
             .Where(node => node.Pod.IsTerminating ? !node.Pod.IsMachineLost : outdated.Contains(node.Pod.Name))
-            .Select(node =>
-                snapshot.Observed.Find(new ObjectKey(ResourceType.Pods, run.Cluster.Metadata.Namespace, node.Pod.Name))!
-            )
+            .Select(node => node.Pod)
             .ToList();
 
         var wait = new ClusterStepResult.Wait("the brokers in KRaft mode to terminate");
         // Until then, the StatefulSet controller would recreate a pod in KRaft mode.
         if (!snapshot.Nodes.Roles[^1].IsObserved)
             return wait;
-        // Without a controller, Kafka cannot report whether a deleted PVC is still needed, so its volume is only kept.
-        var names = pods.ConvertAll(pod => pod.Key.Name);
-        return await volumes.PrepareRestartsAsync(run, names, snapshot.Observed, cancellationToken)
-            ?? (await writer.DeleteAsync(run, pods, cancellationToken) ? wait : null);
+        if (pods.Count == 0)
+            return null;
+        var deletion = new PodDeletion(EffectClass.ForcedRollback, [.. pods.Where(pod => !pod.IsTerminating)])
+        {
+            OnDeleted = pod =>
+                run.RecordOnce(
+                    new Effect.DeleteObject(
+                        new ObjectKey(ResourceType.Pods, run.Cluster.Key.Namespace, pod.Name),
+                        pod.Uid
+                    )
+                ),
+        };
+        return await gate.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle
+            ? new ClusterStepResult.Wait(obstacle)
+            : wait;
     }
 }

@@ -33,17 +33,15 @@ internal sealed class MigrationWriter(ObjectWriter writer, OutcomeReporter repor
 
     /// <summary>Deletes the StatefulSet or the PVCs of a role.</summary>
     /// <returns>Whether any such object still existed.</returns>
-    public Task<bool> DeleteAsync(
+    public async Task<bool> DeleteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
         ResourceType type,
         string role,
         CancellationToken cancellationToken
-    ) => DeleteAsync(run, [.. LiveMigration.ObjectsOf(run.Cluster, type, role, snapshot.Observed)], cancellationToken);
-
-    /// <returns>Whether any of the objects still existed.</returns>
-    public async Task<bool> DeleteAsync(ClusterRun run, List<KubeObject> objects, CancellationToken cancellationToken)
+    )
     {
+        var objects = LiveMigration.ObjectsOf(run.Cluster, type, role, snapshot.Observed).ToList();
         foreach (var live in objects.Where(live => !live.IsTerminating))
         {
             var deletion = new Effect.DeleteObject(live.Key, live.Uid);

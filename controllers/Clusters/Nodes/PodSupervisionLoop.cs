@@ -41,7 +41,7 @@ internal sealed class PodSupervisionLoop(
         {
             await owners.ApplyAsync(work.Returning, cancellationToken);
             foreach (var pod in work.Surplus)
-                await kubernetes.DeleteAsync(pod.Key, pod.Uid, cancellationToken);
+                await PodGate.RemoveAsync(kubernetes, live, pod, observed, cancellationToken);
             foreach (var missing in work.Missing)
                 areCreated &= await TryCreateAsync(live, missing, cancellationToken);
         }

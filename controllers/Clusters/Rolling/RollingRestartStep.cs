@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -10,7 +10,6 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Clusters.Rolling;
 
@@ -19,21 +18,15 @@ namespace GitOpsKafka.Controllers.Clusters.Rolling;
 /// and when.
 /// </summary>
 internal sealed class RollingRestartStep(
-    IKubernetesApi kubernetes,
+    PodGate gate,
     ClusterReader observer,
     OutcomeReporter reporter,
     CatchUpReporter catchUpReporter,
     PauseGate pauses,
     IRestartGate passwords,
-    VolumeRetainer volumes,
     TimeProvider time
 ) : IClusterStep
 {
-    /// <summary>
-    /// The maximum age of a decision when a pod is deleted. After that, the health that Kafka reported may be outdated.
-    /// </summary>
-    private static readonly TimeSpan MaxDecisionAge = TimeSpan.FromSeconds(5);
-
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
@@ -52,12 +45,11 @@ internal sealed class RollingRestartStep(
         // recreated from the old template.
         if (snapshot.Nodes.Roles.Any(role => !role.IsObserved))
             return new ClusterStepResult.Wait("the StatefulSet controller to observe the latest templates");
-        var step = await DecideAsync(run, restart, snapshot, cancellationToken);
-        var decidedAt = time.GetTimestamp();
+        var (step, health) = await DecideAsync(run, restart, snapshot, cancellationToken);
         switch (step)
         {
             case RollingRestartAction.Restart { Pods: var pods }:
-                return await RestartUnlessPausedAsync(run, restart!, pods, snapshot, decidedAt, cancellationToken);
+                return await RestartUnlessPausedAsync(run, restart!, pods, snapshot, health, cancellationToken);
             case RollingRestartAction.Wait wait:
                 return new ClusterStepResult.Wait(wait.Reason)
                 {
@@ -74,10 +66,11 @@ internal sealed class RollingRestartStep(
         ClusterEffect.RestartNodes restart,
         ImmutableArray<PodView> pods,
         ClusterSnapshot snapshot,
-        long decidedAt,
+        Observed<KafkaHealthView>? health,
         CancellationToken cancellationToken
     )
     {
+        var decidedAt = time.GetTimestamp();
         var effect = pods[0].IsDownOrNeverStarted ? EffectClass.DownRestart : EffectClass.Restart;
         if (effect.IsStoppedBy(Blocker.ErrorBudget) && snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live)
         {
@@ -93,11 +86,19 @@ internal sealed class RollingRestartStep(
                 return repair;
         }
 
-        var names = pods.Select(pod => pod.Name).ToList();
-        if (await volumes.PrepareRestartsAsync(run, names, snapshot.Observed, cancellationToken) is { } unprepared)
-            return unprepared;
-        await ReportRestartsAsync(run, restart, pods, snapshot, cancellationToken);
-        await RestartAsync(run, restart, pods, decidedAt, cancellationToken);
+        var deletion = new PodDeletion(effect, pods)
+        {
+            Health = health,
+            DecidedAt = decidedAt,
+            BeforeAsync = () => ReportRestartsAsync(run, restart, pods, snapshot, cancellationToken),
+            OnDeleted = pod =>
+            {
+                run.CompletedSteps.Add(DescribeRestart(run, restart, pod));
+                run.ArePasswordsChecked = false;
+            },
+        };
+        if (await gate.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle)
+            return new ClusterStepResult.Wait(obstacle);
         run.CatchUp.Reset();
         return new ClusterStepResult.Replan();
 
@@ -106,7 +107,7 @@ internal sealed class RollingRestartStep(
             var name = snapshot.Nodes.Nodes.FirstOrDefault(node => node.IsBroker && node.NodeId == broker)?.Pod.Name;
             if (name is null || !restart.Pods.Contains(name))
                 return false;
-            var health = await ObserveHealthAsync(run, snapshot, cancellationToken);
+            health = await ObserveHealthAsync(run, snapshot, cancellationToken);
             var state = BuildState(run, restart, snapshot) with { Order = [name], Health = health };
             if (RollingRestartDecision.Next(state) is not RollingRestartAction.Restart repair)
                 return false;
@@ -119,7 +120,7 @@ internal sealed class RollingRestartStep(
     /// <summary>
     /// Decides the next action. It queries Kafka once for all nodes, and only if the decision depends on the response.
     /// </summary>
-    private async Task<RollingRestartAction> DecideAsync(
+    private async Task<(RollingRestartAction Action, Observed<KafkaHealthView>? Health)> DecideAsync(
         ClusterRun run,
         ClusterEffect.RestartNodes? restart,
         ClusterSnapshot snapshot,
@@ -128,18 +129,16 @@ internal sealed class RollingRestartStep(
     {
         var state = BuildState(run, restart, snapshot);
         if (RollingRestartDecision.Next(state) is var decision and not RollingRestartAction.QueryHealth)
-            return decision;
+            return (decision, null);
         var health = await ObserveHealthAsync(run, snapshot, cancellationToken);
         var step = RollingRestartDecision.Next(state with { Health = health });
-        return step is RollingRestartAction.Wait wait && health is Observed<KafkaHealthView>.Known known
-            ? await catchUpReporter.ReportAsync(
-                run,
-                wait,
-                known.Value,
-                CountRestarted(run, restart!, snapshot),
-                cancellationToken
-            )
-            : step;
+        if (step is RollingRestartAction.Wait wait && health is Observed<KafkaHealthView>.Known known)
+        {
+            var restarted = CountRestarted(run, restart!, snapshot);
+            step = await catchUpReporter.ReportAsync(run, wait, known.Value, restarted, cancellationToken);
+        }
+
+        return (step, health);
     }
 
     private async Task<Observed<KafkaHealthView>> ObserveHealthAsync(
@@ -187,31 +186,6 @@ internal sealed class RollingRestartStep(
         // Keep counting the controllers when only brokers remain.
         run.RestartTotal = Math.Max(run.RestartTotal, progress.Total);
         return run.RestartTotal - progress.Remaining;
-    }
-
-    /// <summary>
-    /// Deletes the pods in immediate succession, because the decision is valid only briefly. Any remaining pods need a
-    /// new decision, because another worker may own the cluster by then.
-    /// </summary>
-    private async Task RestartAsync(
-        ClusterRun run,
-        ClusterEffect.RestartNodes restart,
-        ImmutableArray<PodView> pods,
-        long decidedAt,
-        CancellationToken cancellationToken
-    )
-    {
-        foreach (var pod in pods.TakeWhile(_ => time.GetElapsedTime(decidedAt) < MaxDecisionAge))
-        {
-            // Delete by UID, so that a pod that was replaced in the meantime does not restart twice.
-            await kubernetes.DeleteAsync(
-                new ObjectKey(ResourceType.Pods, run.Desired.Key.Namespace, pod.Name),
-                pod.Uid,
-                cancellationToken
-            );
-            run.CompletedSteps.Add(DescribeRestart(run, restart, pod));
-            run.ArePasswordsChecked = false;
-        }
     }
 
     private static string DescribeRestart(ClusterRun run, ClusterEffect.RestartNodes restart, PodView pod) =>

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -42,7 +43,13 @@ internal sealed class TeardownLoop(IKubernetesApi kubernetes, ClusterReader obse
             return LoopResult.Retry;
         await reporter.ReportAsync(cluster, observed, teardown, cancellationToken);
         foreach (var target in teardown.ToDelete)
-            await kubernetes.DeleteAsync(target.Key, target.Uid, cancellationToken);
+        {
+            if (target.Key.Type == ResourceType.Pods)
+                await PodGate.RemoveAsync(kubernetes, cluster, target, observed, cancellationToken);
+            else
+                await kubernetes.DeleteAsync(target.Key, target.Uid, cancellationToken);
+        }
+
         if (teardown.Stage == TeardownStage.Done)
         {
             // Nodes that were orphaned keep running, and still need their certificates.

@@ -1,4 +1,8 @@
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -24,5 +28,21 @@ internal sealed class SubjectShredder(HttpClient http)
     {
         using var request = new HttpRequestMessage(HttpMethod.Delete, subject);
         using var response = await http.SendAsync(request);
+    }
+}
+
+/// <summary>Restarts a node without the pod gate.</summary>
+internal sealed class PodShredder(IKubernetesApi kubernetes)
+{
+    public Task<bool> ApplyAsync(KubeObject pod) => kubernetes.DeleteAsync(pod.Key, pod.Uid, default);
+}
+
+/// <summary>Restarts a node with an effect, and permits that itself.</summary>
+internal sealed class PodEffectWriter(ObjectWriter writer)
+{
+    public async Task ApplyAsync(KubeObject pod)
+    {
+        using var permit = new PodPermit(pod.Key);
+        await writer.WriteAsync(new Effect.DeleteObject(pod.Key, pod.Uid), default);
     }
 }

@@ -11,8 +11,9 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
 /// <summary>
-/// Decides whether nodes can be evicted safely. A restarted broker is ready long before its replicas have caught up,
-/// and a controller is ready before it votes. While evictions are unsafe, a separate field manager sets the
+/// Applies <see cref="NodeShutdown"/> to evictions.
+/// A restarted broker is ready long before its replicas have caught up, and a controller is ready before it votes.
+/// While evictions are unsafe, a separate field manager sets the
 /// PodDisruptionBudget to 0. Any other writer takes ownership of the field, so its change counts as drift. Pure.
 /// </summary>
 public static class EvictionHold
@@ -56,39 +57,14 @@ public static class EvictionHold
             return null;
         var held = DisruptionBudgetRenderer.Render(role.Identity, role, isHeld: true);
         var isHeld = HasLimitOf(live, held) && IsSetByGuard(live);
-        var isUnsafe = WouldLoseData(role, observed, health)
-            ? true
-            : IsEvictionUnsafe(role, health, DisruptionBudgetRenderer.MaxUnavailable(role));
+        var cluster = observed.FindIfObserved(ResourceKinds.ObjectOf(role.Identity.Cluster.Key));
+        var isUnsafe = NodeShutdown.Of(cluster, observed).IsEvictionUnsafe(role, health);
         return (isHeld, isUnsafe) switch
         {
             (true, false) => SetLimit(live, rendered),
             (false, true) when HasLimitOf(live, rendered) => SetLimit(live, held),
             _ => null,
         };
-    }
-
-    private static bool WouldLoseData(NodeRoleView role, ObservedState observed, KafkaHealthView health) =>
-        !role.IsZooKeeper
-        && NodeShutdown
-            .Of(observed.FindIfObserved(ResourceKinds.ObjectOf(role.Identity.Cluster.Key)), observed)
-            .FindIrreplaceable(new Observed<KafkaHealthView>.Known(health))
-            .Any(node => node.IsBroker == role.IsBroker);
-
-    /// <summary>
-    /// Returns whether evicting nodes of the role is unsafe. For combined nodes, both the partitions and the quorum
-    /// count.
-    /// </summary>
-    /// <returns>Null if the state is unknown, and for ZooKeeper servers.</returns>
-    private static bool? IsEvictionUnsafe(NodeRoleView role, KafkaHealthView health, int allowedDisruptions)
-    {
-        bool? isQuorumAtRisk =
-            role.IsVoter && health.Quorum is Observed<QuorumView>.Known { Value: var quorum }
-                ? QuorumSafety.LacksHeadroom(quorum, role.Spec.Replicas, allowedDisruptions)
-                : null;
-        return role.IsBroker
-            ? isQuorumAtRisk == true
-                || health.Partitions.Any(partition => PartitionSafety.LacksHeadroom(partition, allowedDisruptions))
-            : isQuorumAtRisk;
     }
 
     /// <summary>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -8,9 +9,9 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 
 /// <summary>
-/// Decides whether a node may go down, for restarts and replacements alike. The checks depend on whether the node
-/// returns with its volumes, and not on the operation: a restart of a pod whose PVC is deleted is a replacement. Each
-/// obstacle is a phrase that follows "waiting for". Immutable.
+/// Decides whether a node may go down, for restarts, replacements and evictions alike. The checks depend on whether the
+/// node returns with its volumes, and not on the operation: a restart of a pod whose PVC is deleted is a replacement.
+/// Each obstacle is a phrase that follows "waiting for". Immutable.
 /// </summary>
 public sealed class NodeShutdown
 {
@@ -57,7 +58,22 @@ public sealed class NodeShutdown
             : null;
     }
 
-    /// <summary>Returns the nodes that would lose volumes on which the cluster still depends.</summary>
-    internal IEnumerable<NodeObjects> FindIrreplaceable(Observed<KafkaHealthView> health) =>
-        _losing.Where(node => FindObstacle(node.Name, health) is not null);
+    /// <summary>Kubernetes chooses the pods to evict, so this checks the worst case for a role.</summary>
+    /// <returns>Null if the state is unknown, and for ZooKeeper servers.</returns>
+    internal bool? IsEvictionUnsafe(NodeRoleView role, KafkaHealthView health)
+    {
+        var known = new Observed<KafkaHealthView>.Known(health);
+        var losing = _losing.Where(node => !role.IsZooKeeper && node.IsBroker == role.IsBroker);
+        if (losing.Any(node => FindObstacle(node.Name, known) is not null))
+            return true;
+        var disruptions = DisruptionBudgetRenderer.MaxUnavailable(role);
+        bool? isQuorumAtRisk =
+            role.IsVoter && health.Quorum is Observed<QuorumView>.Known { Value: var quorum }
+                ? QuorumSafety.LacksHeadroom(quorum, role.Spec.Replicas, disruptions)
+                : null;
+        return role.IsBroker
+            ? isQuorumAtRisk == true
+                || health.Partitions.Any(partition => PartitionSafety.LacksHeadroom(partition, disruptions))
+            : isQuorumAtRisk;
+    }
 }

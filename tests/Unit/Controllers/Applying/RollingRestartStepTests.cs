@@ -6,8 +6,11 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Bus;
 using GitOpsKafka.Simulation.Faults;
 
@@ -139,6 +142,25 @@ public sealed class RollingRestartStepTests
             await _fixture.PauseAsync("over");
             Assert.IsType<Outcome.Applied>(await change);
             Assert.Empty((await _fixture.GetPodUidsAsync()).Intersect(before));
+        });
+
+    [Fact]
+    public void Pause_that_is_set_during_the_health_check_stops_the_restart() =>
+        _fixture.Platform.Run(async () =>
+        {
+            await _fixture.ApplyAsync(RollingRestartFixture.Cluster("good"));
+            await _fixture.Platform.WaitAsync(30);
+            var before = await _fixture.GetPodUidsAsync();
+
+            var change = _fixture.ApplyAsync(
+                RollingRestartFixture.Cluster("better"),
+                kafka: new PausingKafka(_fixture)
+            );
+            await _fixture.Platform.WaitAsync(30);
+            Assert.Equal(before, await _fixture.GetPodUidsAsync());
+
+            await _fixture.PauseAsync("false");
+            Assert.IsType<Outcome.Applied>(await change);
         });
 
     [Fact]
@@ -433,4 +455,29 @@ public sealed class RollingRestartStepTests
             Assert.Equal(0, _fixture.Platform.Kafka.UnavailableWrites);
             Assert.Equal(0, _fixture.Platform.OrdersCluster.QuorumLosses);
         });
+
+    /// <summary>Pauses the cluster during the first query of its health.</summary>
+    private sealed class PausingKafka(RollingRestartFixture fixture) : DelegatingKafkaAdmin, IKafkaAdminProvider
+    {
+        private bool _hasPaused;
+
+        public IKafkaAdmin For(ResourceKey cluster) => this;
+
+        public override async Task<KafkaHealthView> DescribeHealthAsync(
+            bool hasQuorum,
+            CancellationToken cancellationToken
+        )
+        {
+            if (!_hasPaused)
+                await fixture.PauseAsync("true");
+            _hasPaused = true;
+            return await base.DescribeHealthAsync(hasQuorum, cancellationToken);
+        }
+
+        protected override Task<T> CallAsync<T>(
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        ) => invoke(fixture.Platform.Orders);
+    }
 }

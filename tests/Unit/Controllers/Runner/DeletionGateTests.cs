@@ -35,6 +35,7 @@ public sealed class DeletionGateTests
                 () => kafka.For(Cluster).DeleteTopicAsync(Topic, default),
                 () => kafka.For(Cluster).RemovePasswordAsync("checkout", default),
                 () => kubernetes.DeleteAsync(Orders.Manifest.Key, null, default),
+                () => kubernetes.DeleteAsync(new(ResourceType.Pods, "streaming", "orders-brokers-0"), null, default),
                 () =>
                     kubernetes.DeleteAsync(new ObjectKey(ResourceType.Secrets, "streaming", "checkout"), null, default),
                 () =>

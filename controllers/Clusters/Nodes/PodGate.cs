@@ -1,0 +1,114 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Healing;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Nodes;
+
+/// <summary>
+/// The only code that deletes a pod. It applies the <see cref="ShutdownDecision"/> immediately before the write, and
+/// the worker's client denies any other deletion of a pod. Thread-safe. See decision 0067.
+/// </summary>
+internal sealed class PodGate(
+    IKubernetesApi kubernetes,
+    ClusterReader reader,
+    VolumeRetainer volumes,
+    WatchCaches caches,
+    TimeProvider time
+)
+{
+    /// <summary>The only wait that can follow <see cref="PodDeletion.BeforeAsync"/>.</summary>
+    public const string NewCheck = "a new check of the cluster's health";
+
+    /// <summary>After this time, Kafka's health may have changed, and another worker may own the cluster.</summary>
+    private static readonly TimeSpan MaxDecisionAge = TimeSpan.FromSeconds(5);
+
+    /// <summary>Deletes a pod that is no longer a node: it has ended, or its broker or its cluster was removed.</summary>
+    /// <exception cref="DeletionDeniedException">The cluster still needs the pod.</exception>
+    public static Task RemoveAsync(
+        IKubernetesApi api,
+        KubeObject cluster,
+        KubeObject pod,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    ) =>
+        cluster.IsTerminating
+        || PodSupervision.Of(cluster, observed).SelectMany(work => work.Surplus).Any(surplus => surplus.Uid == pod.Uid)
+            ? SendAsync(api, pod.Key, pod.Uid, cancellationToken)
+            : throw new DeletionDeniedException($"{pod.Key}", $"it is a node of {cluster.Key}");
+
+    /// <returns>Null if all pods were deleted; otherwise a phrase that follows "waiting for".</returns>
+    public async Task<string?> DeleteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        PodDeletion deletion,
+        CancellationToken cancellationToken
+    )
+    {
+        var (effect, pods) = deletion;
+        var decidedAt = deletion.DecidedAt;
+        var state = RollingRestartState.Of(run.Cluster, snapshot.Nodes, snapshot.Observed, time.GetUtcNow());
+        state = state with { Shutdown = deletion.Shutdown ?? state.Shutdown, Health = deletion.Health };
+        if (ShutdownDecision.Of(effect, pods, state) is RollingRestartAction.QueryHealth)
+        {
+            var cluster = ReadableClusters.Read(snapshot.Observed.Find(run.Desired.Manifest.Key)!);
+            state = state with
+            {
+                Health = await reader.ObserveHealthAsync(cluster, snapshot.Observed, cancellationToken),
+            };
+            decidedAt = time.GetTimestamp();
+        }
+
+        state = state with { Facts = await ReadFactsAsync(run, cancellationToken) };
+        switch (ShutdownDecision.Of(effect, pods, state))
+        {
+            case RollingRestartAction.Wait wait:
+                return wait.Reason;
+            case not RollingRestartAction.Restart:
+                return NewCheck;
+        }
+
+        var names = pods.Select(pod => pod.Name).ToList();
+        if (await volumes.PrepareRestartsAsync(run, names, snapshot.Observed, cancellationToken) is { } unprepared)
+            return unprepared;
+        await deletion.BeforeAsync();
+        foreach (var pod in pods)
+        {
+            if (decidedAt is { } start && time.GetElapsedTime(start) >= MaxDecisionAge)
+                return NewCheck;
+            var key = new ObjectKey(ResourceType.Pods, run.Desired.Key.Namespace, pod.Name);
+            await SendAsync(kubernetes, key, pod.Uid, cancellationToken);
+            deletion.OnDeleted?.Invoke(pod);
+        }
+
+        return null;
+    }
+
+    /// <summary>Reads the cluster again, because a user may have paused it while the step was querying Kafka.</summary>
+    public async Task<GateFacts> ReadFactsAsync(ClusterRun run, CancellationToken cancellationToken)
+    {
+        var live = await kubernetes.GetAsync(run.Desired.Manifest.Key, cancellationToken);
+        var source = run.Desired.IsUnmanaged || !caches.IsSynced ? null : run.Request.Cause.ActiveCommit.Source;
+        var cached = source is null ? ObservedState.Unknown : new ObservedState(caches.Observe());
+        var facts = Suspension.FactsOfRequest(live, source, cached) with { IsSuperseded = run.IsSuperseded };
+        return facts.WithAnnotations(live).WithWindows(run.Cluster, time.GetUtcNow());
+    }
+
+    /// <summary>Deletes by UID, so that a pod that was replaced in the meantime does not restart twice.</summary>
+    private static async Task SendAsync(
+        IKubernetesApi api,
+        ObjectKey pod,
+        string uid,
+        CancellationToken cancellationToken
+    )
+    {
+        using var permit = new PodPermit(pod);
+        await api.DeleteAsync(pod, uid, cancellationToken);
+    }
+}

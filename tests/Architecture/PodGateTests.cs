@@ -1,0 +1,67 @@
+using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Tests.Architecture.ToyKind.Shortcuts;
+using GitOpsKafka.Worker;
+using Mono.Cecil;
+
+namespace GitOpsKafka.Tests.Architecture;
+
+/// <summary>
+/// Enforces that only the <see cref="PodGate"/> deletes a pod. Compiled code does not show the type of a key, so every
+/// class that deletes a Kubernetes object is listed. The worker's client denies a pod to the listed classes too.
+/// </summary>
+public sealed class PodGateTests
+{
+    private static readonly string[] Allowed =
+    [
+        "PodGate deletes",
+        "PodGate permits",
+        // They forward the writes of others.
+        "GatedKubernetes deletes",
+        "ObjectWriter deletes",
+        "OwnedKubernetes deletes",
+        // They delete ConfigMaps, PVCs or StatefulSets.
+        "BaselineStore deletes",
+        "NodeReplacementStep deletes",
+        "RemovedBrokerCleaner deletes",
+        "TeardownLoop deletes",
+        "VolumeExpansionStep deletes",
+        "MigrationWriter deletes",
+    ];
+
+    [Fact]
+    public void Only_the_gate_deletes_pods()
+    {
+        var violations = FindUses(typeof(PodGate)).Concat(FindUses(typeof(WorkerServices))).Except(Allowed).ToList();
+
+        Assert.True(
+            violations.Count == 0,
+            $"Delete pods with the PodGate, or list a class that deletes other objects:\n{string.Join('\n', violations)}"
+        );
+    }
+
+    [Theory]
+    [InlineData("PodShredder deletes")]
+    [InlineData("PodEffectWriter deletes")]
+    [InlineData("PodEffectWriter permits")]
+    public void Toy_operation_that_deletes_a_pod_directly_is_reported(string violation) =>
+        Assert.Contains(violation, FindUses(typeof(PodShredder)).Except(Allowed));
+
+    private static List<string> FindUses(Type member)
+    {
+        using var module = ModuleDefinition.ReadModule(member.Assembly.Location);
+        var uses = new List<string>();
+        foreach (var type in module.Types)
+        {
+            var calls = DeletionGateRule.CallsOf(type).ConvertAll(call => $"{call.DeclaringType.Name}.{call.Name}");
+            if (
+                calls.Exists(call => call.Contains("KubernetesApi.Delete", StringComparison.Ordinal))
+                || (calls.Contains("DeleteObject..ctor") && calls.Contains("ObjectWriter.WriteAsync"))
+            )
+                uses.Add($"{type.Name} deletes");
+            if (calls.Contains("PodPermit..ctor"))
+                uses.Add($"{type.Name} permits");
+        }
+
+        return uses;
+    }
+}
