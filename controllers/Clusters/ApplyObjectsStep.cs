@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
@@ -19,7 +20,7 @@ internal sealed class ApplyObjectsStep(
     ObjectWriter writer,
     PodOwnerWriter podOwners,
     CertificateReconciler certificates,
-    DeletionGate gate,
+    WriteGate gate,
     KubernetesEventRecorder events
 ) : IClusterStep
 {
@@ -73,7 +74,7 @@ internal sealed class ApplyObjectsStep(
         if (!writes.Exists(write => CleanupWrites.DeletesSooner(write, run.Cluster, snapshot.Observed)))
             return;
         run.DeletesRecordsSooner = true;
-        await gate.RequireForBrokerCleanupAsync(run, cancellationToken);
+        await gate.RequireAsync(EffectClass.BrokerCleanup, cancellationToken);
     }
 
     /// <summary>

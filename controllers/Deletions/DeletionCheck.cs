@@ -1,4 +1,6 @@
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -17,6 +19,7 @@ internal sealed class DeletionCheck(
     TenantGuard tenants,
     IdentityGuard identities,
     LeaderFence fence,
+    WatchCaches caches,
     TimeProvider time
 ) : IHostedService
 {
@@ -64,12 +67,8 @@ internal sealed class DeletionCheck(
         // A new leader does not know this request, so it would not withdraw it.
         if (await fence.HasTermEndedAsync(run.Request, cancellationToken))
             return Superseded;
-        if ((FindDoubt(run) ?? run.Doubt) is { } doubt)
-            return new StepResult.Failed(
-                Unconfirmed,
-                $"{doubt}, so the reconciler must confirm the deletion",
-                IsRetried: true
-            );
+        if (AskGate(run) is { } denied)
+            return denied;
         // A revert that is blocked, as by a suspension, sends no request. The reconciler ends a block that is outdated.
         return !run.Live.IsTerminating && ReportedBlock.Of(run.Live)?.Reason is { Code: not DeletionDelays.Due } block
             ? new StepResult.Requeue(block.Code, block.Explanation)
@@ -145,8 +144,28 @@ internal sealed class DeletionCheck(
         && time.GetUtcNow() - run.StartedAt < SuccessorTimeout
         && await identities.MayOutliveSuccessorsAsync(live, cancellationToken);
 
-    private string? FindDoubt(DeleteRun run) =>
-        !run.Live.IsTerminating && UnknownHeads.IsCauseOf(ReportedBlock.Of(run.Live)?.Reason)
-            ? "the newest commit of a source is unread or has errors"
-            : DescribeIfStale(run);
+    private StepResult? AskGate(DeleteRun run)
+    {
+        var facts = run.Live.IsTerminating ? GateFacts.None : RunFacts.Of(run, run.Live, caches);
+        var isHeadUnknown = !run.Live.IsTerminating && UnknownHeads.IsCauseOf(ReportedBlock.Of(run.Live)?.Reason);
+        facts = facts with
+        {
+            Staleness = DescribeIfStale(run),
+            UnreadSource = isHeadUnknown ? run.Request.Cause.ActiveCommit.Source : null,
+            Doubt = run.Doubt,
+        };
+        var doubt = facts.Staleness
+            ?? (isHeadUnknown ? "the newest commit of a source is unread or has errors" : run.Doubt);
+        return EffectGate.Decide(EffectClass.Deletion, facts) switch
+        {
+            null => null,
+            { Blocker: Blocker.NewerRequest } => Superseded,
+            { Blocker: Blocker.StaleRequest or Blocker.UnknownHead or Blocker.Unconfirmed } => new StepResult.Failed(
+                Unconfirmed,
+                $"{doubt}, so the reconciler must confirm the deletion",
+                IsRetried: true
+            ),
+            { } denial => new StepResult.Requeue(Suspension.BlockCode, denial.Message),
+        };
+    }
 }

@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
@@ -20,7 +21,7 @@ internal sealed class DeletionGate(
     DeletionCheck deletions,
     UncachedObserver observer,
     IdentityGuard identities,
-    UpdateCheck updates,
+    WriteGate writes,
     IEventPublisher publisher
 )
 {
@@ -79,93 +80,36 @@ internal sealed class DeletionGate(
             await RequireConfirmationAsync(cancellationToken);
     }
 
-    /// <summary>Returns if the current change is neither stale nor suspended.</summary>
-    /// <exception cref="UnconfirmedUpdateException">The reconciler must request the change again.</exception>
-    public void RequireRecentRequest() =>
-        RequireNoDoubt(run => deletions.DescribeIfStale(run) ?? updates.DescribeIfSuspended(run));
-
-    /// <summary>
-    /// Returns if an upgrade or a migration may be finalized. Its request may be old, because it waits for a soak time.
-    /// </summary>
-    /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>
-    public async Task RequireForFinalizationAsync(CancellationToken cancellationToken)
-    {
-        RequireNoDoubt(run =>
-        {
-            if (updates.AwaitSource(run, "the finalization") is { } wait)
-                throw new DeletionDeniedException("the previous metadata", "the newest commit is unknown", wait);
-            return run.HasAwaitedSource ? "the source may have a new commit" : updates.DescribeIfSuspended(run);
-        });
-        if (
-            WriteScope.Current?.Run is ChangeRun { Desired.IsUnmanaged: false } current
-            && await updates.ConfirmFinalizationAsync(current, cancellationToken) is { } doubt
-        )
-            throw new UnconfirmedUpdateException(doubt);
-    }
+    /// <inheritdoc cref="WriteGate.RequireAsync"/>
+    public Task RequireForAsync(EffectClass effect, CancellationToken cancellationToken) =>
+        writes.RequireAsync(effect, cancellationToken);
 
     /// <summary>Returns if the current change may send an update that no revert can undo.</summary>
-    /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>
-    public async Task RequireConfirmationAsync(CancellationToken cancellationToken)
+    /// <inheritdoc cref="WriteGate.RequireAsync" path="/exception"/>
+    public Task RequireConfirmationAsync(CancellationToken cancellationToken)
     {
-        RequireRecentRequest();
         // The next change of a cluster can be blocked until this one is complete.
-        if (
-            WriteScope.Current?.Run is ChangeRun { Desired.IsUnmanaged: false } run
-            && Dependencies.IsAppliedInParent(run.Desired.Key.Kind)
-            && await updates.ConfirmAsync(run, cancellationToken) is { } doubt
-        )
-            throw new UnconfirmedUpdateException(doubt);
+        var isInParent =
+            WriteScope.Current?.Run is { } run && Dependencies.IsAppliedInParent(run.Request.Resource.Kind);
+        var effect = isInParent ? EffectClass.IrreversibleUpdate : EffectClass.RiskyConfiguration;
+        return writes.RequireAsync(effect, cancellationToken);
     }
 
     /// <summary>
     /// Requires a recent request for settings that may lose data. The risk in the request does not suffice: while Kafka
     /// is unreachable, the reconciler does not see what an earlier commit has left to do.
     /// </summary>
-    /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>
-    public void RequireRecentRequestFor(IEnumerable<string> settings)
-    {
-        var mayLoseData = WriteScope.Current?.Run is ChangeRun { MayLoseData: true };
-        var changesCleanup = settings.Any(IsAboutCleanup);
-        if (mayLoseData && changesCleanup)
-            RequireRecentRequest();
-        else if (mayLoseData || changesCleanup)
-            RequireNoDoubt(deletions.DescribeIfStale);
-    }
-
-    /// <summary>
-    /// Returns if brokers may now get settings with which they delete records sooner. The step calls it, because a
-    /// client does not know the previous values.
-    /// </summary>
-    /// <inheritdoc cref="RequireRecentRequest" path="/exception"/>
-    public async Task RequireForBrokerCleanupAsync(ChangeRun run, CancellationToken cancellationToken)
-    {
-        const string Target = "the records that the brokers retain";
-        if (run.Desired.IsUnmanaged || run.Request.PublishedAt is null)
-            return;
-        if (run.IsSuperseded)
+    /// <inheritdoc cref="WriteGate.RequireAsync" path="/exception"/>
+    public Task RequireForSettingsAsync(IEnumerable<string> settings, CancellationToken cancellationToken) =>
+        (WriteScope.Current?.Run is ChangeRun { MayLoseData: true }, settings.Any(IsAboutCleanup)) switch
         {
-            var outcome = new StepResult.Done(new Outcome.Superseded(0));
-            throw new DeletionDeniedException(Target, "their cluster has a newer desired state", outcome);
-        }
-
-        RequireRecentRequest();
-        if (updates.AwaitSource(run, "the deletion of records") is { } wait)
-            throw new DeletionDeniedException(Target, "the newest commit is unknown", wait);
-        if (updates.HasNewerBlock(run))
-            throw new UnconfirmedUpdateException("the source may have a new commit");
-        if (await updates.ConfirmAsync(run, cancellationToken) is { } doubt)
-            throw new UnconfirmedUpdateException(doubt);
-    }
+            (true, true) => writes.RequireAsync(EffectClass.RiskyConfiguration, cancellationToken),
+            (false, false) => Task.CompletedTask,
+            _ => writes.RequireAsync(EffectClass.SensitiveSetting, cancellationToken),
+        };
 
     private static bool IsAboutCleanup(string setting) =>
         setting.Split('.').Any(word => word is "retention" or "cleanup" or "compaction");
-
-    private static void RequireNoDoubt(Func<ChangeRun, string?> findDoubt)
-    {
-        // Without Git, the live resource is the desired state, and each step has just read it.
-        if (WriteScope.Current?.Run is ChangeRun { Desired.IsUnmanaged: false } run && findDoubt(run) is { } doubt)
-            throw new UnconfirmedUpdateException(doubt);
-    }
 
     /// <summary>
     /// Records a deletion before it is sent. A server may apply it without responding, and the change may then end
@@ -190,8 +134,8 @@ internal sealed class DeletionGate(
     {
         if (KeptObjects.IsKept(run.Change))
             throw new DeletionDeniedException(target, "the deletion of its resource must keep it");
-        if (updates.NeedsConfirmation(run))
-            run.Doubt ??= await updates.ConfirmDeletionAsync(run, cancellationToken);
+        if (writes.NeedsConfirmation(run))
+            run.Doubt ??= await writes.ConfirmDeletionAsync(run, cancellationToken);
         if (await deletions.CheckAsync(run, cancellationToken) is not null || KeptObjects.IsKept(run.Change))
             throw new DeletionDeniedException(target, "the request is no longer valid", new StepResult.Replan());
         return run.Live;

@@ -16,7 +16,7 @@ internal static class DeletionServices
         services
             .AddSingleton<DeletionCheck>()
             .AddHostedService(provider => provider.GetRequiredService<DeletionCheck>())
-            .AddSingleton<UpdateCheck>()
+            .AddSingleton<WriteGate>()
             .AddSingleton<DeletionMarker>()
             .AddSingleton<DeletionGate>()
             .AddSingleton<DependentRemovals>()

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -35,7 +36,7 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
         )
         {
             await gate.RequireForConfigAsync(name, cancellationToken);
-            gate.RequireRecentRequestFor(changes.Keys);
+            await gate.RequireForSettingsAsync(changes.Keys, cancellationToken);
             await inner.AlterTopicConfigAsync(name, changes, cancellationToken);
         }
 
@@ -45,7 +46,7 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
             CancellationToken cancellationToken
         )
         {
-            gate.RequireRecentRequestFor(changes.Keys);
+            await gate.RequireForSettingsAsync(changes.Keys, cancellationToken);
             await inner.AlterBrokerConfigAsync(broker, changes, cancellationToken);
         }
 
@@ -62,7 +63,7 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
         )
         {
             if (!validateOnly)
-                await gate.RequireForFinalizationAsync(cancellationToken);
+                await gate.RequireForAsync(EffectClass.Finalization, cancellationToken);
             await inner.UpgradeFeaturesAsync(levels, validateOnly, cancellationToken);
         }
 

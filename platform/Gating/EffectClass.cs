@@ -8,6 +8,7 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
 {
     private const Blocker Suspensions = Blocker.ResourceSuspension | Blocker.SourceSuspension;
     private const Blocker Consent = Blocker.Cancellation | Blocker.Approval;
+    private const Blocker Irreversible = Consent | Suspensions | Blocker.NewerRequest;
 
     public static EffectClass NewChange { get; } =
         new("Request a change, or revert drift", Suspensions | Blocker.ReconcilerPause);
@@ -15,9 +16,39 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
     /// <summary>It ignores suspensions, which would otherwise leave a change half applied.</summary>
     public static EffectClass Update { get; } = new("Apply a requested update", Blocker.Restore | Blocker.Guard);
 
-    public static EffectClass Finalization { get; } = new("Finalize an upgrade", Consent);
+    public static EffectClass SensitiveSetting { get; } =
+        new(
+            "Change a retention or cleanup setting, or any setting of a change that can lose data",
+            Blocker.StaleRequest
+        );
 
-    public static EffectClass MigrationFinalization { get; } = new("Finalize a migration to KRaft", Consent);
+    public static EffectClass RiskyConfiguration { get; } =
+        new("Write the configuration files of a cluster change that can lose data", Blocker.StaleRequest | Suspensions);
+
+    public static EffectClass IrreversibleUpdate { get; } =
+        new(
+            "Add partitions, reset offsets, or change a topic so that it can lose data",
+            Irreversible | Blocker.StaleRequest | Blocker.Unconfirmed
+        )
+        {
+            NeedsFetch = true,
+        };
+
+    public static EffectClass BrokerCleanup { get; } =
+        new("Let the brokers delete records sooner", IrreversibleUpdate.StoppedBy | Blocker.UnknownHead)
+        {
+            NeedsFetch = true,
+        };
+
+    public static EffectClass Deletion { get; } =
+        new("Delete what Git has removed", IrreversibleUpdate.StoppedBy | Blocker.UnknownHead);
+
+    /// <summary>Its request may be old, because it waits for a soak time.</summary>
+    public static EffectClass Finalization { get; } =
+        new("Finalize an upgrade", Irreversible | Blocker.UnknownHead | Blocker.Unconfirmed) { IsFinalization = true };
+
+    public static EffectClass MigrationFinalization { get; } =
+        new("Finalize a migration to KRaft", Finalization.StoppedBy | Blocker.StaleRequest) { IsFinalization = true };
 
     public static EffectClass Restart { get; } =
         new(
@@ -52,6 +83,12 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
         new("Request an automatic rebalance", Suspensions | Blocker.ErrorBudget | Blocker.Window);
 
     public static EffectClass CanaryUpdate { get; } = new("Change the canary's topic", Blocker.ResourceSuspension);
+
+    /// <summary>Whether the reconciler must fetch the branch to confirm this update.</summary>
+    public bool NeedsFetch { get; init; }
+
+    /// <summary>Like <see cref="NeedsFetch"/>, but for a request that may have waited for a soak time.</summary>
+    public bool IsFinalization { get; init; }
 
     /// <summary>Lets a caller skip a fact that is expensive to observe.</summary>
     public bool IsStoppedBy(Blocker blocker) => (StoppedBy & blocker) != Blocker.None;

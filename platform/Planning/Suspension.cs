@@ -52,15 +52,6 @@ public static class Suspension
     public static string ResumeCommand(ResourceKey key) =>
         $"gitopskafka resume {ResourceKinds.Get(key.Kind).Singular}/{key.Name} -n {key.Namespace}";
 
-    /// <summary>Returns the resource or source whose suspension would block a revert of a manifest, or null.</summary>
-    public static ResourceKey? FindSuspended(DesiredResource desired, ResourceKey source, ObservedState observed)
-    {
-        if (observed.Find(desired.Manifest.Key) is { } live && IsAnnotated(live) && !IsAnnotatedInGit(live))
-            return desired.Key;
-        var isInSpec = observed.Find(ResourceKinds.ObjectOf(source)) is { } found && IsInSpec(found);
-        return isInSpec || CheckSource(source, observed) is not null ? source : null;
-    }
-
     /// <summary>
     /// Returns the suspensions that would block a revert of a requested change. An annotation from Git does not count,
     /// because the change itself may have applied it.
@@ -72,7 +63,7 @@ public static class Suspension
             SuspendedSource = source is not null && IsSuspended(source, observed) ? source : null,
         };
 
-    /// <summary>Returns the suspensions that apply to a write of a loop. The resource's label names its source.</summary>
+    /// <summary>Returns the suspensions that apply to a write of a loop. A label names the source.</summary>
     /// <param name="observed">The watch caches.</param>
     public static GateFacts FactsOf(KubeObject live, ObservedState observed) =>
         FactsOf(live) with

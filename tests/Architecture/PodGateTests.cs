@@ -19,13 +19,14 @@ public sealed class PodGateTests
         "GatedKubernetes deletes",
         "ObjectWriter deletes",
         "OwnedKubernetes deletes",
-        // They delete ConfigMaps, PVCs or StatefulSets.
+        // They delete other types of objects.
         "BaselineStore deletes",
+        "MigrationWriter deletes",
         "NodeReplacementStep deletes",
+        "OperationLoop deletes",
         "RemovedBrokerCleaner deletes",
         "TeardownLoop deletes",
         "VolumeExpansionStep deletes",
-        "MigrationWriter deletes",
     ];
 
     [Fact]

@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Observation;
@@ -18,7 +19,7 @@ internal sealed class DynamicSettingsStep(
     SettingWriter writer,
     SettingReverter reverter,
     PendingSettingsWriter pendingSettings,
-    DeletionGate gate,
+    WriteGate gate,
     KubernetesEventRecorder events,
     IEventPublisher publisher
 ) : IClusterStep
@@ -163,7 +164,7 @@ internal sealed class DynamicSettingsStep(
             CleanupWrites.DeletesSooner(change, run.Cluster, run.Request.Deltas)
         );
         if (run.DeletesRecordsSooner && !effect.Changes.All(IsMinIsr))
-            await gate.RequireForBrokerCleanupAsync(run, cancellationToken);
+            await gate.RequireAsync(EffectClass.BrokerCleanup, cancellationToken);
         try
         {
             await writer.WriteAsync(run.Cluster.Key, effect, cancellationToken);

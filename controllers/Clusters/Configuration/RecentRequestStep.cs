@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -8,11 +9,11 @@ namespace GitOpsKafka.Controllers.Clusters.Configuration;
 /// Keeps an old request from writing a configuration that can lose data into a ConfigMap. Git may have reverted it, and
 /// any broker that starts would load it.
 /// </summary>
-internal sealed class RecentRequestStep(DeletionGate gate) : IClusterStep
+internal sealed class RecentRequestStep(WriteGate gate) : IClusterStep
 {
     private static readonly string[] ConfigPaths = ["spec.config", "spec.tieredStorage"];
 
-    public Task<ClusterStepResult> ExecuteAsync(
+    public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
         CancellationToken cancellationToken
@@ -26,7 +27,7 @@ internal sealed class RecentRequestStep(DeletionGate gate) : IClusterStep
             )
             && writes.Any(write => write.Desired.Key.Type == ResourceType.ConfigMaps)
         )
-            gate.RequireRecentRequest();
-        return Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot));
+            await gate.RequireAsync(EffectClass.RiskyConfiguration, cancellationToken);
+        return new ClusterStepResult.Continue(snapshot);
     }
 }

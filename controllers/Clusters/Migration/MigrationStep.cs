@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -20,7 +21,7 @@ internal sealed class MigrationStep(
     IKafkaAdminProvider kafka,
     ClusterReader reader,
     MigrationWriter writer,
-    DeletionGate gate,
+    WriteGate gate,
     TimeProvider time
 ) : IClusterStep
 {
@@ -92,10 +93,7 @@ internal sealed class MigrationStep(
             record = record with { ClusterId = zooKeeper.ClusterId, Controllers = cluster.Spec.Controllers!.Replicas };
         // Git may have reverted the migration since this change was requested.
         if (record.Phase == DualWrite)
-        {
-            await gate.RequireForFinalizationAsync(cancellationToken);
-            gate.RequireRecentRequest();
-        }
+            await gate.RequireAsync(EffectClass.MigrationFinalization, cancellationToken);
         return await writer.EnterAsync(run, snapshot, record, NextOf(record.Phase), cancellationToken);
     }
 

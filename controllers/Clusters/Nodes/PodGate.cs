@@ -29,7 +29,7 @@ internal sealed class PodGate(
     /// <summary>After this time, Kafka's health may have changed, and another worker may own the cluster.</summary>
     private static readonly TimeSpan MaxDecisionAge = TimeSpan.FromSeconds(5);
 
-    /// <summary>Deletes a pod that is no longer a node: it has ended, or its broker or its cluster was removed.</summary>
+    /// <summary>Deletes a pod that is no longer a node: it has ended, or its broker or cluster was removed.</summary>
     /// <exception cref="DeletionDeniedException">The cluster still needs the pod.</exception>
     public static Task RemoveAsync(
         IKubernetesApi api,
@@ -94,10 +94,7 @@ internal sealed class PodGate(
     public async Task<GateFacts> ReadFactsAsync(ClusterRun run, CancellationToken cancellationToken)
     {
         var live = await kubernetes.GetAsync(run.Desired.Manifest.Key, cancellationToken);
-        var source = run.Desired.IsUnmanaged || !caches.IsSynced ? null : run.Request.Cause.ActiveCommit.Source;
-        var cached = source is null ? ObservedState.Unknown : new ObservedState(caches.Observe());
-        var facts = Suspension.FactsOfRequest(live, source, cached) with { IsSuperseded = run.IsSuperseded };
-        return facts.WithAnnotations(live).WithWindows(run.Cluster, time.GetUtcNow());
+        return RunFacts.Of(run, live, caches).WithAnnotations(live).WithWindows(run.Cluster, time.GetUtcNow());
     }
 
     /// <summary>Deletes by UID, so that a pod that was replaced in the meantime does not restart twice.</summary>

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Observation;
@@ -17,7 +18,7 @@ namespace GitOpsKafka.Controllers.Clusters.Upgrades;
 internal sealed class FinalizeProtocolStep(
     ClusterReader observer,
     MetadataFactsCache metadataCache,
-    DeletionGate gate,
+    WriteGate gate,
     TimeProvider time
 ) : IClusterStep
 {
@@ -40,7 +41,7 @@ internal sealed class FinalizeProtocolStep(
             if (await FindWaitReasonAsync(run, snapshot, cancellationToken) is { } reason)
                 return new ClusterStepResult.Wait(reason) { Progress = reason };
             // No client sends this write, so none calls the gate.
-            await gate.RequireForFinalizationAsync(cancellationToken);
+            await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
             metadataCache.Set(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, effect.To);
             run.IsFinalizing = true;
             run.CompletedSteps.Add(effect.Describe());

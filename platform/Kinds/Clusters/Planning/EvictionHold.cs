@@ -11,9 +11,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
 /// <summary>
-/// Applies <see cref="NodeShutdown"/> to evictions.
-/// A restarted broker is ready long before its replicas have caught up, and a controller is ready before it votes.
-/// While evictions are unsafe, a separate field manager sets the
+/// Applies <see cref="NodeShutdown"/> to evictions. A restarted broker is ready long before its replicas have caught
+/// up, and a controller is ready before it votes. While evictions are unsafe, a separate field manager sets the
 /// PodDisruptionBudget to 0. Any other writer takes ownership of the field, so its change counts as drift. Pure.
 /// </summary>
 public static class EvictionHold

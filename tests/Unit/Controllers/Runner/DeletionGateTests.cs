@@ -107,6 +107,48 @@ public sealed class DeletionGateTests
         });
 
     [Fact]
+    public void Suspension_stops_a_deletion_before_the_reconciler_reports_a_block() =>
+        Run(async services =>
+        {
+            var run = await StartDeletionAsync(services, Orders, default);
+
+            await SuspendAsync(Orders);
+
+            await AssertTopicIsDeniedAsync(services, run, "the request is no longer valid");
+        });
+
+    [Fact]
+    public void Suspension_stops_new_partitions_of_a_topic_that_is_not_in_Git() =>
+        Run(async services =>
+        {
+            await SuspendAsync(Orders);
+            var run = new ChangeRun(ContextOf(ChangeRequests.Of(Orders), default), Orders with { IsUnmanaged = true });
+            using var scope = WriteScope.BeginChange(run);
+            var admin = services.GetRequiredService<IKafkaAdminProvider>().For(Cluster);
+
+            var denial = await Assert.ThrowsAsync<UnconfirmedUpdateException>(() =>
+                admin.IncreasePartitionsAsync(Topic, 50, default)
+            );
+
+            Assert.Contains("gitopskafka resume kafkatopic/orders.v1", denial.Message, StringComparison.Ordinal);
+        });
+
+    [Fact]
+    public void Queued_revert_stops_a_finalization() =>
+        Run(async services =>
+        {
+            var context = ContextOf(ChangeRequests.Of(Orders), new CancellationToken(canceled: true));
+            using var scope = WriteScope.BeginChange(new ChangeRun(context, Orders));
+            var admin = services.GetRequiredService<IKafkaAdminProvider>().For(Cluster);
+
+            var denial = await Assert.ThrowsAsync<DeletionDeniedException>(() =>
+                admin.UpgradeFeaturesAsync(new Dictionary<string, int>(), validateOnly: false, default)
+            );
+
+            Assert.IsType<Outcome.Superseded>(Assert.IsType<StepResult.Done>(denial.Result).Outcome);
+        });
+
+    [Fact]
     public void Request_that_waited_in_a_spool_needs_a_new_confirmation() =>
         Run(async services =>
         {
@@ -158,6 +200,14 @@ public sealed class DeletionGateTests
         var denial = await Assert.ThrowsAsync<DeletionDeniedException>(() => admin.DeleteTopicAsync(Topic, default));
 
         Assert.Equal($"topic {Topic} was not deleted, because {reason}", denial.Message);
+    }
+
+    private async Task SuspendAsync(DesiredResource resource)
+    {
+        var metadata = new JsonObject { ["annotations"] = new JsonObject { [MetadataKeys.Suspend] = "true" } };
+        var patch = (await _worker.FindAsync(resource))!.ToApplyPatch("metadata", metadata);
+        await _worker.Platform.Api.ApplyAsync(patch, new ApplyOptions(MetadataKeys.SuspendManager), default);
+        await _worker.Platform.WaitAsync(1);
     }
 
     /// <summary>Runs a scenario, and asserts that the topic has survived it.</summary>

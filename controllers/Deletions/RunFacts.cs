@@ -1,0 +1,22 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>Collects the facts that updates, deletions and restarts have in common. It sends no request.</summary>
+internal static class RunFacts
+{
+    public static GateFacts Of(Run run, KubeObject? live, WatchCaches caches)
+    {
+        var isUnmanaged = run is ChangeRun change
+            ? change.Desired.IsUnmanaged
+            : live is null || UnmanagedResources.IsUnmanaged(live);
+        // Only a worker that has just started has no caches, and the reconciler requests nothing while suspended.
+        var source = isUnmanaged || !caches.IsSynced ? null : run.Request.Cause.ActiveCommit.Source;
+        var cached = source is null ? ObservedState.Unknown : new ObservedState(caches.Observe());
+        return Suspension.FactsOfRequest(live, source, cached) with { IsSuperseded = run.IsSuperseded };
+    }
+}

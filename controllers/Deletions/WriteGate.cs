@@ -1,0 +1,229 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Deletions;
+
+/// <summary>
+/// Asks the <see cref="EffectGate"/> immediately before an update that cannot be undone. A revert sends no request if
+/// it is blocked or rejected, or if it removes a manifest from a source that does not prune. Thread-safe.
+/// </summary>
+internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, WorkTracker workTracker, TimeProvider time)
+{
+    /// <summary>A write this soon after its confirmation has not waited for anything.</summary>
+    private static readonly TimeSpan MaxLatency = TimeSpan.FromSeconds(1);
+
+    /// <summary>Replaces <see cref="MaxLatency"/> if only a new request can confirm the update.</summary>
+    private static readonly TimeSpan MaxRequestLatency = TimeSpan.FromSeconds(5);
+
+    private static readonly TimeSpan SourceTimeout = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Returns if the current change may send a write of this class now.</summary>
+    /// <exception cref="UnconfirmedUpdateException">The reconciler must request the change again.</exception>
+    /// <exception cref="DeletionDeniedException">The change must wait, or it has ended.</exception>
+    public async Task RequireAsync(EffectClass effect, CancellationToken cancellationToken)
+    {
+        if (WriteScope.Current?.Run is not ChangeRun run)
+            return;
+        Enforce(run, effect, FactsOf(run));
+        // Without Git, the live resource is the desired state. The requests of the event cluster cannot be confirmed.
+        if (run.Desired.IsUnmanaged || (effect.NeedsFetch && run.Request.PublishedAt is null))
+            return;
+        if (effect.IsStoppedBy(Blocker.UnknownHead) && caches.IsSynced && IsHeadUnknown(run, Observe()))
+            Enforce(run, effect, new() { UnreadSource = run.Request.Cause.ActiveCommit.Source });
+        if (effect.NeedsFetch)
+            Enforce(run, effect, new() { Doubt = await ConfirmAsync(run, effect, cancellationToken) });
+        else if (effect.IsFinalization)
+            Enforce(run, effect, new() { Doubt = await ConfirmFinalizationAsync(run, effect, cancellationToken) });
+    }
+
+    /// <summary>Returns the facts that need no request.</summary>
+    public GateFacts FactsOf(ChangeRun run) =>
+        RunFacts.Of(run, caches.IsSynced ? Observe().Find(run.Resource.Key) : run.Resource.Live, caches) with
+        {
+            Staleness = run.Desired.IsUnmanaged ? null : deletions.DescribeIfStale(run),
+        };
+
+    /// <summary>Returns whether a deletion from Git has waited since the last fetch that confirmed it.</summary>
+    public bool NeedsConfirmation(DeleteRun run) =>
+        run.Request.PublishedAt is { } requestedAt
+        && !run.IsObjectDeleted
+        && !run.Live.IsTerminating
+        && !UnmanagedResources.IsUnmanaged(run.Live)
+        && (Dependencies.IsAppliedInParent(run.Request.Resource.Kind) || run.Change.Risk >= RiskClass.DataLoss)
+        && (time.GetUtcNow() - (run.FetchedAt ?? requestedAt)).Duration() > MaxRequestLatency;
+
+    /// <summary>Obtains an <see cref="UpdateConfirmation"/> that the newest commit still lacks the resource.</summary>
+    /// <returns>Null if the deletion may be sent now; otherwise the reason.</returns>
+    public async Task<string?> ConfirmDeletionAsync(DeleteRun run, CancellationToken cancellationToken)
+    {
+        await caches.WaitForSyncAsync(cancellationToken);
+        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
+        {
+            var doubt = await RequestConfirmationAsync(run, EffectClass.Deletion, cancellationToken);
+            run.FetchedAt = run.ConfirmedAt;
+            return doubt;
+        }
+
+        // Each request follows a fetch. The limit grows, so a long queue or a checkpoint cannot starve a deletion.
+        var age = time.GetUtcNow() - run.Request.PublishedAt.GetValueOrDefault();
+        return run.HasAwaitedServer || age / MaxRequestLatency > Math.Pow(2, run.Request.EarlierRequests)
+            ? "Git may have changed while the deletion was waiting"
+            : null;
+    }
+
+    private static void Enforce(Run run, EffectClass effect, GateFacts facts)
+    {
+        if (EffectGate.Decide(effect, facts) is not { } denial)
+            return;
+        if (run is ChangeRun change)
+            change.HasAwaitedSource |= denial.Blocker == Blocker.UnknownHead;
+        StepResult result = denial.Blocker switch
+        {
+            Blocker.NewerRequest => new StepResult.Done(new Outcome.Superseded(0)),
+            Blocker.UnknownHead => StepResult.Requeue.ForRollout(
+                denial.WaitingFor,
+                "source",
+                new RolloutDeadline(SourceTimeout) { IsIntentional = true }
+            ),
+            // The change ends instead of waiting, because Git may revert it in the meantime without a request.
+            _ => throw new UnconfirmedUpdateException(denial.Message),
+        };
+        throw new DeletionDeniedException($"the state of {run.Request.Resource}", denial.Message, result);
+    }
+
+    /// <summary>Returns whether a change that followed the request is blocked. It may contain a revert.</summary>
+    private bool HasNewerBlock(ChangeRun run)
+    {
+        // The run of a cluster does not keep its resource up to date.
+        var isTracked = Dependencies.IsAppliedInParent(run.Desired.Key.Kind) || !caches.IsSynced;
+        var live = isTracked ? run.Resource.Live : Observe().Find(run.Resource.Key);
+        return live is not null && ReportedBlock.Of(live)?.Since > run.Request.PublishedAt;
+    }
+
+    /// <summary>
+    /// Obtains an <see cref="UpdateConfirmation"/> unless the write directly follows another one. The run keeps its
+    /// place in the worker meanwhile, because a new request could wait in the queue again.
+    /// </summary>
+    /// <returns>Null if the update may be sent now; otherwise the reason.</returns>
+    private async Task<string?> ConfirmAsync(ChangeRun run, EffectClass effect, CancellationToken cancellationToken)
+    {
+        if (HasNewerBlock(run))
+            return "the resource has a newer change";
+        if ((time.GetUtcNow() - run.ConfirmedAt)?.Duration() < MaxLatency)
+            return null;
+
+        await caches.WaitForSyncAsync(cancellationToken);
+        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
+            return await RequestConfirmationAsync(run, effect, cancellationToken);
+
+        if (run.Request.IsHeadUnknown)
+            return "the newest commit of the source is unread or has errors";
+
+        // The limit grows with each request, so a long queue or a wrong clock cannot starve an update.
+        var age = time.GetUtcNow() - run.Request.PublishedAt;
+        var isOld = age / MaxRequestLatency > Math.Pow(2, run.Request.EarlierRequests);
+        return run.WasDelayed || run.HasAwaitedSource || isOld
+            ? "Git may have changed while the update was waiting"
+            : null;
+    }
+
+    /// <summary>Obtains a new <see cref="UpdateConfirmation"/> for each attempt of a finalization.</summary>
+    /// <inheritdoc cref="ConfirmAsync" path="/returns"/>
+    private async Task<string?> ConfirmFinalizationAsync(
+        ChangeRun run,
+        EffectClass effect,
+        CancellationToken cancellationToken
+    )
+    {
+        if (run.HasAwaitedSource)
+            return "the source may have a new commit";
+        if (run.Request.PublishedAt is not { } requestedAt)
+            return null;
+
+        // A confirmation changes the status, which ends the next wait, so a failing write would fetch without a pause.
+        if (time.GetUtcNow() - run.ConfirmedAt < MaxRequestLatency)
+            await Task.Delay(MaxRequestLatency, time, cancellationToken);
+        await caches.WaitForSyncAsync(cancellationToken);
+        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
+            return await RequestConfirmationAsync(run, effect, cancellationToken);
+
+        // This limit must not grow with each request, because the reconciler repeats the request during a soak time.
+        return time.GetUtcNow() - requestedAt > SourceTimeout
+            ? "Git may have changed while the finalization was waiting"
+            : null;
+    }
+
+    private async Task<string?> RequestConfirmationAsync(
+        Run run,
+        EffectClass effect,
+        CancellationToken cancellationToken
+    )
+    {
+        var step = UpdateConfirmation.StepAt(time.GetUtcNow());
+        if (Dependencies.IsAppliedInParent(run.Request.Resource.Kind))
+        {
+            await run.Controller!.ReportAsync(run, new Health.Progressing("Progressing", step), cancellationToken);
+            return await AwaitConfirmationAsync(run, effect, step, cancellationToken);
+        }
+
+        // A loop writes the status of a cluster. Its controller would reword the step, or skip it after a recent one.
+        var previous = workTracker.Get(run.Request.Resource);
+        workTracker.Set(run.Request.Resource, new Work(step));
+        try
+        {
+            return await AwaitConfirmationAsync(run, effect, step, cancellationToken);
+        }
+        finally
+        {
+            workTracker.Set(run.Request.Resource, previous);
+        }
+    }
+
+    private async Task<string?> AwaitConfirmationAsync(
+        Run run,
+        EffectClass effect,
+        string step,
+        CancellationToken cancellationToken
+    )
+    {
+        var source = run.Request.Cause.ActiveCommit.Source;
+        var start = time.GetTimestamp();
+        while (time.GetElapsedTime(start) < SourceTimeout)
+        {
+            await Task.Delay(CheckInterval, time, cancellationToken);
+            // The DeletionCheck that follows the confirmation of a deletion asks for the other facts.
+            Enforce(run, effect, run is ChangeRun change ? FactsOf(change) : new() { IsSuperseded = run.IsSuperseded });
+            var isConfirmed = run is ChangeRun update
+                ? UpdateConfirmation.IsReportedBy(source, update.Desired, step, Observe())
+                : UpdateConfirmation.IsDeletionReportedBy(source, run.Request.Resource, step, Observe());
+            if (isConfirmed)
+            {
+                run.ConfirmedAt = time.GetUtcNow();
+                return null;
+            }
+        }
+
+        return $"{source} has not found the update in its newest commit";
+    }
+
+    /// <summary>
+    /// Without a status, only the request or a block reports the head. Nothing updates a request, so the wait for it
+    /// ends, and the change is requested again.
+    /// </summary>
+    private bool IsHeadUnknown(ChangeRun run, ObservedState observed)
+    {
+        var source = run.Request.Cause.ActiveCommit.Source;
+        if (UpdateConfirmation.IsSupportedBy(source, observed))
+            return UnknownHeads.IsReportedBy(source, observed);
+        return (run.Request.IsHeadUnknown && time.GetUtcNow() - run.StartedAt < SourceTimeout)
+            || (observed.Find(run.Resource.Key) is { } live && UnknownHeads.IsCauseOf(ReportedBlock.Of(live)?.Reason));
+    }
+
+    private ObservedState Observe() => new(caches.Observe());
+}
