@@ -182,7 +182,9 @@ internal sealed class Reflector(
 
     private TimeSpan OnFailed(Exception error)
     {
-        if (OptionalTypes.All.Contains(scope.Type) && error is KubernetesApiException { IsTypeUnavailable: true })
+        // Until an upgrade has applied the CRD and the roles for records, only the operations wait.
+        var isOptional = OptionalTypes.All.Contains(scope.Type) || scope.Type == ResourceType.KafkaOperations;
+        if (isOptional && error is KubernetesApiException { IsTypeUnavailable: true })
             OnOptionalTypeUnavailable();
         else
             _health.RecordFailure();

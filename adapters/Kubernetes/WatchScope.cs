@@ -17,7 +17,8 @@ public sealed record WatchScope(ResourceType Type, string? Namespace = null, str
     public static IEnumerable<WatchScope> All(string? @namespace) =>
         ResourceKinds
             .All.Select(kind => new WatchScope(kind.Type, @namespace))
-            .Concat(ResourceKinds.WatchedTypes.Select(type => new WatchScope(type, @namespace, MetadataKeys.Cluster)));
+            .Concat(ResourceKinds.WatchedTypes.Select(type => new WatchScope(type, @namespace, MetadataKeys.Cluster)))
+            .Append(new WatchScope(ResourceType.KafkaOperations, @namespace));
 
     /// <summary>Returns one scope for each namespace, or a single scope without a namespace for all.</summary>
     public WatchScope[] SplitByNamespace()

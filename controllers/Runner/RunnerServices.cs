@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.LogLevels;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Sla;
 using GitOpsKafka.Controllers.Writes;
@@ -21,6 +22,7 @@ internal static class RunnerServices
             .AddOwnershipCheck()
             .AddHostedService<KindControllerCheck>()
             .AddDeletionGate()
+            .AddOperationRecords()
             .AddSingleton(CreateDeadlineFactory)
             .AddSingleton<WorkTracker>()
             .AddSingleton<WorkerAssignment>()

@@ -31,7 +31,11 @@ internal sealed class OwnershipCheck(IKubernetesApi kubernetes, NameConflicts? c
     /// </summary>
     public static bool Covers(ObjectKey key, KubeObject? desired)
     {
-        if (key.Type.Group == ResourceKinds.Group || key.Type == ResourceType.Events)
+        if (
+            key.Type.Group == ResourceKinds.Group
+            || key.Type == ResourceType.Events
+            || key.Type == ResourceType.KafkaOperations
+        )
             return false;
         var isOfInstallation =
             InstallationState.Contains((key.Type, key.Name))

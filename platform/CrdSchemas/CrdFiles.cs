@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.CrdSchemas;
@@ -8,13 +9,16 @@ namespace GitOpsKafka.Platform.CrdSchemas;
 /// </summary>
 public static class CrdFiles
 {
+    /// <summary>The kinds that have a CRD: those of manifests, and the records of operations.</summary>
+    public static IReadOnlyList<ResourceKind> Kinds => [.. ResourceKinds.All, OperationKind.Instance];
+
     /// <summary>
     /// Returns the content of each file and its path relative to the repository, with forward slashes. Each folder has
     /// one file per kind, in apply order. The index of the reference precedes its pages.
     /// </summary>
     public static IEnumerable<(string Path, string Text)> All() =>
         [
-            .. ResourceKinds.All.Select(kind => ($"manifests/crds/{FileName(kind)}", CrdWriter.Write(kind))),
+            .. Kinds.Select(kind => ($"manifests/crds/{FileName(kind)}", CrdWriter.Write(kind))),
             .. ResourceKinds.All.Select(kind => ($"manifests/cel/{FileName(kind)}", CrdWriter.WriteWithRules(kind))),
             ("manifests/cel/policies.yaml", AdmissionPolicies.Write()),
             .. KindPages.All(),

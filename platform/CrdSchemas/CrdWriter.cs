@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.CrdSchemas;
@@ -31,8 +32,19 @@ public static class CrdWriter
     /// <summary>Returns the CRD as an object that can be applied.</summary>
     public static KubeObject Define(ResourceKind kind) => Define(kind, CrdSchema.Root(KindSchema.Of(kind)));
 
-    private static KubeObject Define(ResourceKind kind, JsonObject schema) =>
-        KubeObject.Of(Definitions, Definition(kind, schema));
+    private static KubeObject Define(ResourceKind kind, JsonObject schema)
+    {
+        var definition = Definition(kind, schema);
+        if (kind is OperationKind)
+        {
+            // One write stores a whole record, and a command for the category must not delete or need records.
+            definition["spec"]!["versions"]![0]!.AsObject().Remove("subresources");
+            definition["spec"]!["names"]!.AsObject().Remove("categories");
+            schema["properties"]!["status"]!.AsObject().Remove("default");
+        }
+
+        return KubeObject.Of(Definitions, definition);
+    }
 
     private static JsonObject Definition(ResourceKind kind, JsonObject schema) =>
         new()

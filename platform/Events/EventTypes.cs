@@ -25,6 +25,7 @@ internal static class EventTypes
             [PlatformEvent.TopicRecreated.TypeName] = typeof(PlatformEvent.TopicRecreated),
             [PlatformEvent.WriteStarted.TypeName] = typeof(PlatformEvent.WriteStarted),
             [PlatformEvent.WriteFinished.TypeName] = typeof(PlatformEvent.WriteFinished),
+            [PlatformEvent.OperationDecided.TypeName] = typeof(PlatformEvent.OperationDecided),
             [PlatformEvent.DiskLost.TypeName] = typeof(PlatformEvent.DiskLost),
             [PlatformEvent.GapDetected.TypeName] = typeof(PlatformEvent.GapDetected),
             [PlatformEvent.GapAccepted.TypeName] = typeof(PlatformEvent.GapAccepted),

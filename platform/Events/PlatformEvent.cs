@@ -484,6 +484,36 @@ public abstract record PlatformEvent
         public override string EventId => $"{IdOfWrite(Resource, Description, StartedAt)}/finished/{Result}";
     }
 
+    /// <summary>An attempt of an operation, such as an offset reset, was approved or has its result.</summary>
+    /// <param name="Operation">The namespace and the name of the KafkaOperation.</param>
+    /// <param name="Attempt">Increases when the request is edited or returns.</param>
+    /// <param name="Description">What the operation does.</param>
+    /// <param name="Decision">
+    /// <c>Approved</c>, or one of the results <c>Succeeded</c>, <c>Unconfirmed</c>, <c>Rejected</c>, <c>Expired</c>,
+    /// <c>Canceled</c> and <c>Withdrawn</c>.
+    /// </param>
+    /// <param name="DecidedAt">The time at which the decision was stored.</param>
+    /// <param name="Message">The explanation, if the decision needs one.</param>
+    /// <param name="Sha">The commit that requested the operation, if it is known.</param>
+    /// <param name="Details">What the operation has changed or, if it is unconfirmed, may have changed.</param>
+    public sealed record OperationDecided(
+        ResourceKey Resource,
+        string Operation,
+        int Attempt,
+        string Description,
+        string Decision,
+        DateTimeOffset DecidedAt,
+        string? Message,
+        string? Sha,
+        ImmutableArray<string> Details
+    ) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.operation.decided.v1";
+        public override string EventType => TypeName;
+        public override ResourceKey About => Resource;
+        public override string EventId => $"{IdOfWrite(Resource, Operation, DecidedAt)}/{Attempt}/{Decision}";
+    }
+
     /// <summary>A node of a cluster has another disk than before, so it has lost the data of that disk.</summary>
     /// <param name="Pod">The pod of the node.</param>
     /// <param name="Pvc">The PVC that was replaced. Null if the node reports another metadata directory.</param>

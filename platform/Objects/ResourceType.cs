@@ -49,6 +49,12 @@ public sealed record ResourceType(string Group, string Version, string Plural, s
 
     public static ResourceType Leases { get; } = new("coordination.k8s.io", "v1", "leases", "Lease");
 
+    /// <summary>
+    /// The records of operations. They have their own group, so that no role for all GitOpsKafka kinds includes them.
+    /// </summary>
+    public static ResourceType KafkaOperations { get; } =
+        new("operations.gitopskafka.io", "v1alpha1", "kafkaoperations", "KafkaOperation");
+
     /// <summary>Validating webhook configurations, which are cluster-scoped.</summary>
     public static ResourceType ValidatingWebhookConfigurations { get; } =
         new("admissionregistration.k8s.io", "v1", "validatingwebhookconfigurations", "ValidatingWebhookConfiguration");

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -108,6 +109,8 @@ public static class EventText
                 $"the event topic {topic.TopicId} replaced {topic.PreviousTopicId}, whose events are lost",
             PlatformEvent.WriteStarted write => $"{write.Description}, by {write.Worker}",
             PlatformEvent.WriteFinished write => $"{write.Description}: {DescribeResult(write.Result)}",
+            PlatformEvent.OperationDecided { Message: null } done => $"{done.Description}: {done.Decision}",
+            PlatformEvent.OperationDecided done => $"{done.Description}: {done.Decision}; {done.Message}",
             PlatformEvent.DiskLost { Pvc: { } pvc } loss => $"{loss.Pod} lost its disk: PVC {pvc} was replaced",
             PlatformEvent.DiskLost loss => $"{loss.Pod} lost its disk: directory {loss.Id} replaced {loss.PreviousId}",
             PlatformEvent.GapDetected gap =>
@@ -165,6 +168,7 @@ public static class EventText
         {
             PlatformEvent.ChangeApplied
             or PlatformEvent.WriteFinished { Result: WriteResult.Applied }
+            or PlatformEvent.OperationDecided { Decision: nameof(OperationPhase.Succeeded) }
             or PlatformEvent.DrillFinished { Reason: null }
             or PlatformEvent.RestoreFinished { Reason: null } => StatusLevel.Success,
             PlatformEvent.ChangeFailed
@@ -173,6 +177,12 @@ public static class EventText
             or PlatformEvent.TopicRecreated
             or PlatformEvent.DiskLost
             or PlatformEvent.GapDetected
+            or PlatformEvent.OperationDecided
+            {
+                Decision: nameof(OperationPhase.Unconfirmed)
+                    or nameof(OperationPhase.Rejected)
+                    or nameof(OperationPhase.Expired),
+            }
             or PlatformEvent.WriteFinished { Result: WriteResult.Rejected or WriteResult.Unknown }
             or PlatformEvent.DrillFinished
             or PlatformEvent.RestoreFinished

@@ -39,6 +39,11 @@ public static class LiveStateReader
             var list = await api.ListAsync(scope.Type, scope.Namespace, scope.LabelSelector, cancellationToken);
             return (scope.Type, list.Items.ToImmutableDictionary(item => item.Key));
         }
+        catch (KubernetesApiException denied) when (scope.Type == ResourceType.KafkaOperations && denied.IsRejection)
+        {
+            // With the CRDs or a role of an earlier release, the plan may list an operation that will not run again.
+            return (scope.Type, ImmutableDictionary<ObjectKey, KubeObject>.Empty);
+        }
         catch (KubernetesApiException missing)
             when (missing.Status == HttpStatusCode.NotFound && IsAbsentInOlderReleases(scope.Type))
         {

@@ -20,7 +20,7 @@ public sealed class FaultyKubernetes(IKubernetesApi inner, FaultPlan plan, Proce
 
     /// <summary>Returns whether a simulated history can contain objects of the type.</summary>
     public static bool IsUsedInHistories(ResourceType type) =>
-        type.Group != ResourceKinds.Group
+        (type.Group != ResourceKinds.Group && type != ResourceType.KafkaOperations)
         || type.Kind is KafkaCluster.KindName or KafkaTopic.KindName or KafkaUser.KindName;
 
     public Task<ObjectList> ListAsync(

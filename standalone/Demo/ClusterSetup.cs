@@ -30,10 +30,10 @@ internal sealed class ClusterSetup(IKubernetesApi api, string @namespace)
                 $"namespace \"{@namespace}\" already exists; the demo deletes its namespace when it ends, so "
                     + "choose a new one with --namespace"
             );
-        foreach (var kind in ResourceKinds.All)
+        foreach (var kind in CrdFiles.Kinds)
             await CreateAsync(CrdWriter.Define(kind), cancellationToken);
         await CreateAsync(DemoManifests.CreateObject(NamespaceKey), cancellationToken);
-        foreach (var kind in ResourceKinds.All)
+        foreach (var kind in CrdFiles.Kinds)
             await UntilAsync(
                 () => IsEstablishedAsync(kind, cancellationToken),
                 $"{kind.Type} to be established",

@@ -4,6 +4,7 @@ using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -77,6 +78,40 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
         await RevertDriftOnTheServerAsync();
         await BlockProtectedDeletionAsync();
         await DeleteAsync();
+    }
+
+    [Fact]
+    public async Task Registered_operation_waits_for_a_decision_and_is_audited()
+    {
+        SetViews(0);
+        await CreateAsync();
+
+        await DecideFlashAsync("first", KafkaOperation.CancelAnnotation, "true", "Canceled");
+        await DecideFlashAsync("second", KafkaOperation.ApproveAnnotation, "1", "Succeeded");
+
+        var approval = await _wait.EventAsync<PlatformEvent.OperationDecided>(found => found.Decision == "Approved");
+        Assert.StartsWith("ada approved it", approval.Message, StringComparison.Ordinal);
+        Assert.Equal("second", Assert.Single(_platform.Boards.Flashes));
+    }
+
+    private async Task DecideFlashAsync(string id, string annotation, string value, string result)
+    {
+        Push("Welcome", flash: id);
+        var key = new OperationKey("banner-flash", "board", Name, id).Under(Cluster);
+        await DemoWait.UntilAsync(
+            async () =>
+                (await _platform.Kubernetes.GetAsync(key, _stop.Token))?.At("status")?.Text("reason")
+                == "ApprovalRequired",
+            "the record to wait for an approval",
+            _platform.StepTimeout,
+            _stop.Token
+        );
+        Assert.Empty(_platform.Boards.Flashes);
+
+        var metadata = new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } };
+        await _platform.Simulated.PatchAsync(key, new JsonObject { ["metadata"] = metadata }, "ada", _stop.Token);
+
+        await _wait.EventAsync<PlatformEvent.OperationDecided>(found => found.Decision == result);
     }
 
     private async Task CreateAsync()
@@ -218,7 +253,7 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
             _stop.Token
         );
 
-    private void Push(string text, bool isProtected = false)
+    private void Push(string text, bool isProtected = false, string? flash = null)
     {
         _platform.Git.Write(
             BannerFile,
@@ -230,6 +265,7 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
               clusterRef: {name: {{Cluster.Name}}}
               text: "{{text}}"
               deletionProtection: {{(isProtected ? "true" : "false")}}
+              {{(flash is null ? "" : $"flash: {flash}")}}
             """
         );
         _wait.Checkpoint();

@@ -86,6 +86,8 @@ internal sealed class PlanScope
     {
         if (!Dependencies.IsAppliedInParent(key.Type.Kind))
             _changedNamespaces.Add(key.Namespace);
+        if (key.Type == ResourceType.KafkaOperations)
+            _changedFamilies.UnionWith(_families.Keys.Where(server => server.Namespace == key.Namespace));
         if (key.Type.Group == ResourceKinds.Group)
             AddChanged(ResourceKinds.ResourceOf(key), before, after);
     }

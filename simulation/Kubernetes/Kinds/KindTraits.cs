@@ -36,6 +36,7 @@ internal sealed record KindTraits(ResourceType Type, FieldRules Fields)
         return (type.Group, type.Kind) switch
         {
             (ResourceKinds.Group, _) => ForCustomResource(traits),
+            _ when type == ResourceType.KafkaOperations => traits with { HasGeneration = true },
             ("apps", "StatefulSet") => traits with
             {
                 HasStatus = true,

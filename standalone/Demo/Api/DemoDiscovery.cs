@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
@@ -21,7 +22,7 @@ internal static class DemoDiscovery
             .Union(ResourceKinds.WatchedTypes)
             .Union(OptionalTypes.All)
             .Union([ResourceType.Events, ResourceType.Secrets, ResourceType.Namespaces])
-            .Union([ResourceType.Nodes, ResourceType.StorageClasses]),
+            .Union([ResourceType.Nodes, ResourceType.StorageClasses, ResourceType.KafkaOperations]),
     ];
 
     /// <returns>Null if the path is not a discovery path.</returns>
@@ -100,6 +101,7 @@ internal static class DemoDiscovery
             "pods" => ["po"],
             "persistentvolumeclaims" => ["pvc"],
             "namespaces" => ["ns"],
+            "kafkaoperations" => OperationKind.Instance.ShortNames,
             "events" => ["ev"],
             _ => ResourceKinds.Find(type.Kind)?.ShortNames ?? [],
         };

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Standalone.Demo.Api;
@@ -44,6 +45,7 @@ internal static class DemoTables
         {
             "pods" => [PrinterColumn.Common[0], new("Status", "string", ".status.phase"), Age],
             "statefulsets" => [.. PrinterColumn.ForStatelessPods, Age],
+            "kafkaoperations" => OperationKind.Instance.Columns,
             "events" => [new("Reason", "string", ".reason"), Age, new("Message", "string", ".message")],
             _ => ResourceKinds.Find(type.Kind)?.Columns ?? [Age],
         };

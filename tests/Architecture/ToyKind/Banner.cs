@@ -28,6 +28,9 @@ internal sealed record BannerSpec
     [Required, MaxLength(80), Description("The text to display.")]
     public string Text { get; init; } = "";
 
+    [MaxLength(20), Description("Each new value flashes the banner once.")]
+    public string? Flash { get; init; }
+
     [DefaultValue(false), Description("If true, the banner cannot be deleted.")]
     public bool DeletionProtection { get; init; }
 }

@@ -14,7 +14,8 @@ internal sealed class BannerController(
     DependentDeleter deleter,
     DeletionGate gate,
     StatusWriter status,
-    NoticeBoards boards
+    NoticeBoards boards,
+    BannerFlasher flasher
 ) : DependentController(resources, cache)
 {
     public override string Kind => Banner.KindName;
@@ -62,6 +63,9 @@ internal sealed class BannerController(
             boards.Show(cluster, effect.Name, effect.Text);
             run.RecordOnce(effect);
         }
+
+        if (await flasher.AdvanceAsync(run, cancellationToken) is { } step)
+            return step;
 
         await ReportAsync(run, new Health.Ready("BannerShown", "the banner is on the board"), cancellationToken);
         return run.Complete(observed);

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Controllers;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Resources;
@@ -25,6 +26,7 @@ internal sealed class BannerPlatform() : EmbeddedPlatform(TimeProvider.System)
             .Services.AddSingleton(Boards)
             .AddKindController<BannerController>()
             .AddKindObserver<BannerObserver>()
+            .AddOperation<BannerFlasher>()
             .AddLoop<BannerViewLoop>();
     }
 }

@@ -9,6 +9,8 @@ internal sealed class NoticeBoards
 {
     private readonly ConcurrentDictionary<(ResourceKey Cluster, string Name), string> _texts = new();
 
+    public ConcurrentQueue<string> Flashes { get; } = new();
+
     public BoardView Read(ResourceKey cluster) =>
         new(
             _texts

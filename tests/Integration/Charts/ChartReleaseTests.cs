@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
@@ -175,7 +176,7 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
             "--selector=app.kubernetes.io/name=gitopskafka",
             "--output=jsonpath={.items[*].metadata.name}"
         );
-        Assert.Equal(ResourceKinds.All.Select(kind => kind.Type.ToString()).Order(), left.Split(' ').Order());
+        Assert.Equal(CrdFiles.Kinds.Select(kind => kind.Type.ToString()).Order(), left.Split(' ').Order());
     }
 
     /// <summary>Runs the command of the Job's pod with its service account, and reports its success.</summary>

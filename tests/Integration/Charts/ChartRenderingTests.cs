@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.EventClusters;
-using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using static GitOpsKafka.Tests.Integration.Charts.RenderedObjects;
 
@@ -17,7 +17,7 @@ public sealed class ChartRenderingTests : IDisposable
         var chart = await _chart.RenderAsync("{}");
 
         var crds = chart.OfKind("CustomResourceDefinition");
-        Assert.Equal(ResourceKinds.All.Length, crds.Count);
+        Assert.Equal(CrdFiles.Kinds.Count, crds.Count);
         Assert.All(crds, crd => AssertIs("keep", crd["metadata"]!["annotations"]!["helm.sh/resource-policy"]));
         AssertIs("'true'", chart.Settings["Reconciler__GitSourcesOnly"]);
         Assert.Null(chart.Variable("worker", "Setup__SourceConfigMap"));

@@ -26,6 +26,12 @@ internal static class AnnotationsPage
             "Confirms a change of `spec.authentication.type`. The value is the new type or `none`.",
         ],
         [
+            "gitopskafka.io/approve",
+            "KafkaOperation",
+            "[Approves](../guides/operations.md#approve-or-cancel-an-operation) the attempt in `status.attempt`.",
+        ],
+        ["gitopskafka.io/cancel", "KafkaOperation", "`true` cancels an operation that is waiting."],
+        [
             "gitopskafka.io/cascade",
             "A resource that others refer to",
             "`true` allows you to delete the resource with kubectl while other resources refer to it. A "

@@ -73,6 +73,7 @@ internal static partial class ReasonScanner
         "KafkaConnector",
         "KafkaGroup",
         "KafkaMirror",
+        "KafkaOperation",
         "KafkaRestore",
         "KafkaTopic",
         "KafkaUser",

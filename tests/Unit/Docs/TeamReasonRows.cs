@@ -13,6 +13,11 @@ internal static class TeamReasonRows
                 + "gives, or revert the change.",
         ],
         [
+            "ApprovalRequired",
+            "An operation waits for a person, usually because it may have run before.",
+            "[Approve it](../guides/operations.md#approve-or-cancel-an-operation), or remove its request.",
+        ],
+        [
             "GroupActive",
             "An offset reset waits for the members of the group to leave.",
             "Stop the consumers until the reset is applied.",
@@ -26,6 +31,11 @@ internal static class TeamReasonRows
             "PolicyViolated",
             "The manifest violates a [policy](../guides/tenants.md#policies), or exceeds a storage budget.",
             "Correct the field that the message or `gitopskafka plan` names, or add an exception.",
+        ],
+        [
+            "RecordUnavailable",
+            "The worker cannot read or store the KafkaOperation of a request, so the operation waits.",
+            "Apply the CRDs and the roles of this release, or restore the record that the message names.",
         ],
         [
             "ResetExpired",

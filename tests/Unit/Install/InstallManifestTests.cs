@@ -117,9 +117,10 @@ public sealed partial class InstallManifestTests
 
         Assert.Equal("true", role.Metadata.Labels["rbac.authorization.k8s.io/aggregate-to-view"]);
         Assert.Equal(
-            ResourceKinds.All.Select(kind => kind.Type.Plural).Order(),
-            Assert.Single(role.Rules).Resources.Order()
+            ResourceKinds.All.Select(kind => kind.Type.Plural).Append("kafkaoperations").Order(),
+            role.Rules.SelectMany(rule => rule.Resources).Order()
         );
+        Assert.All(role.Rules, rule => Assert.Equal("get list watch", string.Join(' ', rule.Verbs)));
     }
 
     [Fact]

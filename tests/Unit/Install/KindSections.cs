@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
@@ -18,15 +19,20 @@ internal static class KindSections
     public static IReadOnlyDictionary<string, string[]> All { get; } =
         new Dictionary<string, string[]>(StringComparer.Ordinal)
         {
-            ["crd-files"] = [.. ResourceKinds.All.Select(kind => $"- {CrdFile(kind)}")],
+            ["crd-files"] = [.. CrdFiles.Kinds.Select(kind => $"- {CrdFile(kind)}")],
             ["crd-patches"] = [.. ResourceKinds.All.Select(kind => $"- path: {CrdFile(kind)}")],
             ["argocd-health"] = [.. HealthChecks()],
-            ["view-rules"] = RoleRule(ResourceKinds.Group, Plurals(_ => true), "get, list, watch"),
+            ["view-rules"] =
+            [
+                .. RoleRule(ResourceKinds.Group, Plurals(_ => true), "get, list, watch"),
+                .. RoleRules([ResourceType.KafkaOperations], "get, list, watch"),
+            ],
             ["reconciler-rules"] =
             [
                 .. RoleRule(ResourceKinds.Group, Plurals(_ => true), Watch),
                 .. RoleRule(ResourceKinds.Group, Plurals(IsSource, "/status"), "patch"),
                 .. RoleRules(ResourceKinds.WatchedTypes.Concat(OptionalTypes.All), Watch),
+                .. RoleRules([ResourceType.KafkaOperations], Watch),
             ],
             ["worker-rules"] =
             [
@@ -36,6 +42,7 @@ internal static class KindSections
                 // OpenShift requires this permission for a route that names its host.
                 .. RoleRule(ResourceType.Routes.Group, ["routes/custom-host"], "create, update"),
                 .. RoleRules(ResourceKinds.WatchedTypes.Except(ResourceKinds.GeneratedTypes), Watch),
+                .. RoleRules([ResourceType.KafkaOperations], Manage),
             ],
             ["webhook-rules"] = RoleRule(ResourceKinds.Group, Plurals(_ => true), Watch),
             ["console-rules"] =
@@ -53,7 +60,7 @@ internal static class KindSections
 
     private static bool IsSource(KindDefinition kind) => kind.Category == KindCategory.Source;
 
-    private static string CrdFile(KindDefinition kind) => $"{kind.Type.Group}_{kind.Type.Plural}.yaml";
+    private static string CrdFile(ResourceKind kind) => $"{kind.Type.Group}_{kind.Type.Plural}.yaml";
 
     private static IEnumerable<string> Plurals(Func<KindDefinition, bool> predicate, string subresource = "") =>
         ResourceKinds.All.Where(predicate).Select(kind => kind.Type.Plural + subresource);

@@ -184,6 +184,7 @@ internal sealed partial class RealKubernetes : IRealServer, IAsyncDisposable
         return
         [
             .. ResourceKinds.All.Select(kind => kind.Type),
+            ResourceType.KafkaOperations,
             ResourceType.StatefulSets,
             ResourceType.Pods,
             ResourceType.PersistentVolumeClaims,

@@ -38,6 +38,7 @@ public sealed class WatchCachesTests
                 "KafkaConnector",
                 "KafkaGroup",
                 "KafkaMirror",
+                "KafkaOperation",
                 "KafkaRestore",
                 "KafkaTopic",
                 "KafkaUser",

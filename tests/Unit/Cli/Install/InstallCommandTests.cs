@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -258,8 +259,8 @@ public sealed class InstallCommandTests : InstallTestBase
         Assert.Equal(Cluster.Writes.Count, documents.Documents.Length);
         Assert.DoesNotContain("namespace: gitopskafka", export.Output, StringComparison.Ordinal);
         Assert.Equal(
-            ResourceKinds.All.Select(kind => $"{kind.Type}").Order(),
-            InstallManifests.Crds.Select(crd => crd.Key.Name)
+            CrdFiles.Kinds.Select(kind => $"{kind.Type}").Order(),
+            InstallManifests.Crds.Select(crd => crd.Key.Name).Order()
         );
     }
 
@@ -276,7 +277,7 @@ public sealed class InstallCommandTests : InstallTestBase
             Assert.Equal(isProtected, document.Contains("fluxcd.io/prune: disabled", StringComparison.Ordinal));
             Assert.Equal(isProtected, document.Contains("Prune=false,Delete=false", StringComparison.Ordinal));
         });
-        Assert.Equal(ResourceKinds.All.Length + 1, export.Output.Split("argocd.argoproj.io/sync-options:").Length - 1);
+        Assert.Equal(CrdFiles.Kinds.Count + 1, export.Output.Split("argocd.argoproj.io/sync-options:").Length - 1);
     }
 
     [Fact]

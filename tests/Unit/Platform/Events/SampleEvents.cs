@@ -82,6 +82,17 @@ internal static class SampleEvents
             new PlatformEvent.WriteFinished(topic, "add-voter", "add voter 1001", Commit.Time, WriteResult.Applied),
             new PlatformEvent.DiskLost(topic, "orders-brokers-1", "data-0-orders-brokers-1", "uid-1", "uid-2"),
             new PlatformEvent.GapDetected(topic, "orders.v1", 2, 100, 1099, "Skipped", Commit.Time),
+            new PlatformEvent.OperationDecided(
+                topic,
+                "streaming/a",
+                1,
+                "reset",
+                "Succeeded",
+                Commit.Time,
+                null,
+                null,
+                []
+            ),
             new PlatformEvent.GapAccepted(topic, "orders.v1", 2, 100, 1099, "gaps-0123456789"),
             new PlatformEvent.CheckpointStored(topic, 7, Commit.Time, "ab12", Commit.Sha),
             new PlatformEvent.DrillFinished(topic, Commit.Time, 7, 1000, 1500, null, null),

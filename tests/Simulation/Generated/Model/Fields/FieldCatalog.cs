@@ -11,7 +11,8 @@ internal sealed class FieldCatalog
         // A required object has no edit of its own: it cannot be removed, and its fields change it.
         Fields =
         [
-            .. crds.Select(SpecOf)
+            .. crds.Where(crd => (string?)crd["spec"]!["names"]!["kind"] != "KafkaOperation")
+                .Select(SpecOf)
                 .SelectMany(spec => spec.Descendants)
                 .Where(field => field is not { Shape: FieldShape.Object, IsRequired: true }),
         ];

@@ -1,0 +1,36 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+
+namespace GitOpsKafka.Controllers.Operations;
+
+/// <summary>What the generic code must know about one type of operation. Implementations are thread-safe.</summary>
+internal abstract class OperationHandler
+{
+    /// <summary>The value of <see cref="OperationKey.Type"/>. It is stored, so it must not change.</summary>
+    public abstract string Type { get; }
+
+    /// <summary>Returns whether a change of the live resource would still advance the operation.</summary>
+    public abstract bool IsRequested(KafkaOperation record, KubeObject live);
+
+    /// <summary>Finds the result of a running operation that is no longer requested. It only reads servers.</summary>
+    public virtual Task SettleAsync(TrackedOperation operation, CancellationToken cancellationToken) =>
+        operation.FinishAsync(OperationPhase.Unconfirmed, "its request was removed after its start", cancellationToken);
+
+    /// <summary>
+    /// Returns what an earlier release has stored about a request that has no record, or null. A status with a reason
+    /// is not stored: it reports that this state is unreadable, and the operation waits.
+    /// </summary>
+    public virtual Task<KafkaOperationStatus?> ReadEarlierAsync(ChangeRun run, CancellationToken cancellationToken) =>
+        Task.FromResult<KafkaOperationStatus?>(null);
+
+    /// <summary>Returns when the request was made, or null if that is unknown.</summary>
+    public virtual DateTimeOffset? RequestTimeOf(ChangeRun run)
+    {
+        if (run.Desired.IsUnmanaged)
+            return run.Resource.Live is { Generation: <= 1 } live ? OperationHistory.CreationOf(live) : run.StartedAt;
+
+        var cause = run.Request.Cause;
+        return cause.IsCausedByCommit && cause.Commit.Time != default ? cause.Commit.Time : null;
+    }
+}

@@ -1,0 +1,112 @@
+using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Operations;
+
+/// <summary>
+/// Maintains the records that no change advances: it ends the withdrawn ones, publishes what a crash has left
+/// unpublished, and expires the finished ones. It writes to no server.
+/// </summary>
+internal sealed class OperationLoop(
+    IEnumerable<OperationHandler> handlers,
+    IKubernetesApi kubernetes,
+    OperationStore store,
+    OperationHistory history
+) : ControlLoop
+{
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Retention = TimeSpan.FromDays(30);
+
+    /// <summary>After this time, no write of an interrupted operation is still on its way to a server.</summary>
+    private static readonly TimeSpan SettleDelay = TimeSpan.FromMinutes(2);
+
+    public override LoopSettings Settings { get; } = new("update", ResourceType.KafkaOperations);
+
+    public override ResourceKey? OwnerOf(KubeObject live) => KafkaOperation.Read(live)?.Resource;
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var record = KafkaOperation.Read(item.Live)!;
+
+        // The change that has just written the record is probably about to write it again.
+        if (store.Now - record.Status.UpdatedAt < CheckInterval)
+            return LoopResult.After(CheckInterval);
+
+        try
+        {
+            record = await store.PublishAsync(record, cancellationToken);
+            if (record.IsFinished)
+                return await ExpireAsync(record, cancellationToken);
+
+            await CheckAsync(new TrackedOperation(store, record), item.Observed, cancellationToken);
+            return LoopResult.After(CheckInterval);
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            return LoopResult.Retry;
+        }
+    }
+
+    private async Task CheckAsync(TrackedOperation operation, ObservedState cached, CancellationToken cancellationToken)
+    {
+        await operation.ReviewAsync(history.FindDoubt(operation.Record), cancellationToken);
+
+        // A type without a handler belongs to a later release.
+        var record = operation.Record;
+        var handler = handlers.FirstOrDefault(candidate => candidate.Type == record.Spec.Type);
+        if (handler is null || record.IsFinished)
+            return;
+
+        var key = ResourceKinds.ObjectOf(record.Resource);
+        var age = store.Now - record.Status.UpdatedAt;
+        if (IsRequestedBy(cached.Find(key)) || IsRequestedBy(await kubernetes.GetAsync(key, cancellationToken)))
+        {
+            var needsConfirmation = record is { IsWaiting: true, Spec.Remembered: true, MissingApproval: null };
+            if (needsConfirmation && age >= OperationHistory.ConfirmationInterval)
+                await operation.SaveAsync(record.Status, cancellationToken);
+        }
+        else if (record.IsWaiting)
+        {
+            await operation.FinishAsync(OperationPhase.Withdrawn, $"{key} no longer requests it", cancellationToken);
+        }
+        else if (age >= SettleDelay)
+        {
+            if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(record.Parent), cancellationToken) is null)
+                await operation.FinishAsync(
+                    OperationPhase.Unconfirmed,
+                    $"{record.Parent} was deleted",
+                    cancellationToken
+                );
+            else
+                await handler.SettleAsync(operation, cancellationToken);
+        }
+
+        bool IsRequestedBy(KubeObject? live) => live is { IsTerminating: false } && handler.IsRequested(record, live);
+    }
+
+    private async Task<LoopResult> ExpireAsync(KafkaOperation record, CancellationToken cancellationToken)
+    {
+        var remaining = record.Status.UpdatedAt + Retention - store.Now;
+        if (remaining > TimeSpan.Zero)
+            return LoopResult.After(remaining);
+
+        if (!record.Spec.Remembered)
+        {
+            // A deletion has no precondition on the version, and the cache may not show a new attempt yet.
+            var live = await kubernetes.GetAsync(record.Key, cancellationToken);
+            if (live is not null && live.ResourceVersion == record.Live!.ResourceVersion)
+                await kubernetes.DeleteAsync(live.Key, live.Uid, cancellationToken);
+        }
+        else if (record.Status is not { State: null, Details: null })
+        {
+            var status = record.Status with { State = null, Details = null };
+            await store.WriteAsync(record with { Status = status }, cancellationToken);
+        }
+
+        return LoopResult.Done;
+    }
+}

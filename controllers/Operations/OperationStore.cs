@@ -1,0 +1,53 @@
+using System.Text.Json;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Operations;
+
+/// <summary>
+/// Writes records and their audit events. Each write is conditional on the record that was read, so only one result
+/// can be stored, and an event is published only from what is stored. Thread-safe.
+/// </summary>
+internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher publisher, TimeProvider time)
+{
+    public DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
+
+    /// <exception cref="KubernetesApiException">A conflict shows that the stored record has changed.</exception>
+    public async Task<KafkaOperation> WriteAsync(KafkaOperation record, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await ApplyAsync(record.Live);
+        }
+        catch (KubernetesApiException outdated)
+            when (outdated.IsConflict && record is { IsFinished: true, Live: not null })
+        {
+            // A cancellation that came too late must not make the worker lose a result that it knows.
+            var live = await kubernetes.GetAsync(record.Key, cancellationToken);
+            if (
+                live?.At("status") is not { } status
+                || !JsonElement.DeepEquals(status, record.Live.At("status")!.Value)
+            )
+                throw;
+            return await ApplyAsync(live);
+        }
+
+        async Task<KafkaOperation> ApplyAsync(KubeObject? expected)
+        {
+            var desired = Preconditions.Require(record.ToObject(), expected);
+            return record with { Live = await kubernetes.ApplyAsync(desired, ObjectWriter.Options, cancellationToken) };
+        }
+    }
+
+    /// <summary>Publishes the pending event of a record. After a crash, the same event has the same ID.</summary>
+    public async Task<KafkaOperation> PublishAsync(KafkaOperation record, CancellationToken cancellationToken)
+    {
+        if (!record.Status.Unpublished)
+            return record;
+
+        await publisher.PublishAsync([record.ToEvent()], cancellationToken);
+        return await WriteAsync(record with { Status = record.Status with { Unpublished = false } }, cancellationToken);
+    }
+}

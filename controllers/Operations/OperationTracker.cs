@@ -1,0 +1,204 @@
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Operations;
+
+/// <summary>
+/// Surrounds one step of a change with the record of its operation. It runs nothing by itself: the planner decides that
+/// an operation is due, and the <see cref="ChangeRunner"/> repeats the step. Thread-safe. See decision 0079.
+/// </summary>
+internal sealed class OperationTracker(
+    IKubernetesApi kubernetes,
+    OperationStore store,
+    OperationHistory history,
+    DeletionGate gate
+)
+{
+    private const string RecordUnavailable = nameof(RecordUnavailable);
+
+    /// <summary>Takes a step of an operation, unless it has a result, is canceled or lacks an approval.</summary>
+    /// <param name="step">Continues from the record. Its result is ignored if it finishes the operation.</param>
+    /// <returns>Either the result of the step, or the finished record.</returns>
+    public async Task<(StepResult? Step, KafkaOperation? Finished)> AdvanceAsync(
+        ChangeRun run,
+        OperationHandler handler,
+        OperationRequest request,
+        Func<TrackedOperation, Task<StepResult>> step,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var (operation, wait) = await OpenAsync(run, handler, request, cancellationToken);
+            if (wait is not null)
+                return (wait, null);
+
+            await operation.ReviewAsync(history.FindDoubt(operation.Record), cancellationToken);
+            if (operation.Record.MissingApproval is { } missing)
+                return (new StepResult.Requeue(KafkaOperation.ApprovalRequired, missing), null);
+
+            var result = operation.Record.IsFinished ? null : await TakeStepAsync(operation, step, cancellationToken);
+            if (!operation.Record.IsFinished)
+                return (result, null);
+
+            // A change that is delivered again lists its operation again, because its outcome was not published.
+            if (operation.Status.Phase == OperationPhase.Succeeded && operation.Status.Change == run.Request.ChangeId)
+            {
+                var lines = (operation.Status.Details ?? []).Prepend(operation.Record.Spec.Description);
+                run.CompletedSteps.AddRange(lines.Except(run.CompletedSteps).ToList());
+            }
+
+            return (null, operation.Record);
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            // A person or another worker has written the record, so the next step decides from the new one.
+            return (new StepResult.Replan(), null);
+        }
+    }
+
+    /// <summary>Passes the gate for an irreversible update, and marks the operation as running.</summary>
+    public async Task StartAsync(TrackedOperation operation, object? state, CancellationToken cancellationToken)
+    {
+        await gate.RequireConfirmationAsync(cancellationToken);
+        await operation.MarkRunningAsync(state, cancellationToken);
+    }
+
+    /// <summary>Returns the other running operations of the same type on the same target.</summary>
+    public async Task<List<TrackedOperation>> FindRunningAsync(
+        KafkaOperation record,
+        CancellationToken cancellationToken
+    )
+    {
+        var list = await kubernetes.ListAsync(
+            ResourceType.KafkaOperations,
+            record.Key.Namespace,
+            null,
+            cancellationToken
+        );
+        return
+        [
+            .. from other in list.Items.Select(KafkaOperation.Read).OfType<KafkaOperation>()
+            where other.IsRunning && other.Key != record.Key && other.Spec.Type == record.Spec.Type
+            where other.Spec.Server == record.Spec.Server && other.Spec.Target == record.Spec.Target
+            select new TrackedOperation(store, other),
+        ];
+    }
+
+    private static async Task<StepResult> TakeStepAsync(
+        TrackedOperation operation,
+        Func<TrackedOperation, Task<StepResult>> step,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var result = await step(operation);
+            if (result is StepResult.Requeue wait && !operation.Record.IsFinished)
+            {
+                var reason = wait.Deadline is null ? wait.Reason : "Progressing";
+                await operation.ReportAsync(reason, wait.Message, cancellationToken);
+            }
+
+            return result;
+        }
+        catch (UnconfirmedUpdateException denial) when (!operation.Record.IsFinished)
+        {
+            await operation.ReportAsync(FailedAttempt.UpdateUnconfirmed, denial.Message, cancellationToken);
+            throw;
+        }
+    }
+
+    private async Task<Awaited<TrackedOperation>> OpenAsync(
+        ChangeRun run,
+        OperationHandler handler,
+        OperationRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var key = request.Key.Under(request.Parent);
+        try
+        {
+            if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)
+            {
+                var first = await handler.ReadEarlierAsync(run, cancellationToken) ?? await NewAttemptAsync(null);
+                if (first is { Reason: { } unreadable, Message: { } remedy })
+                    return new StepResult.Requeue(unreadable, remedy);
+                return await SaveAsync(new KafkaOperation { Spec = SpecOf(run, request), Status = first });
+            }
+
+            if (KafkaOperation.Read(live) is not { } stored)
+                return new StepResult.Requeue(RecordUnavailable, $"{key} is not a valid record; restore or delete it");
+
+            stored = await store.PublishAsync(stored, cancellationToken);
+            if (request.IsConcludedBy(stored))
+                return Track(stored);
+            if (stored.IsFinished || (stored.IsWaiting && stored.Spec.Hash != request.Hash))
+                return await SaveAsync(
+                    stored with
+                    {
+                        Spec = SpecOf(run, request),
+                        Status = await NewAttemptAsync(stored),
+                    }
+                );
+            if (stored.Resource == run.Desired.Key && stored.Parent == request.Parent)
+                return Track(stored);
+
+            var renamed = stored.Spec with { Resource = $"{run.Desired.Key}", Parent = $"{request.Parent}" };
+            return Track(await store.WriteAsync(stored with { Spec = renamed }, cancellationToken));
+        }
+        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
+        {
+            return new StepResult.Requeue(
+                RecordUnavailable,
+                $"the worker cannot store {key}: {failure.Message}; apply the CRDs and the roles of this release"
+            );
+        }
+
+        // Neither an edit nor a revert ends a doubt about the history of an ID.
+        async Task<KafkaOperationStatus> NewAttemptAsync(KafkaOperation? previous) =>
+            new()
+            {
+                Attempt = (previous?.Status.Attempt ?? 0) + 1,
+                ApprovalReason = previous?.Status.ApprovalReason
+                    ?? await history.FindDoubtAsync(run, request, handler.RequestTimeOf(run), cancellationToken)
+                    ?? request.ApprovalReason,
+            };
+
+        Awaited<TrackedOperation> Track(KafkaOperation record) =>
+            new(new TrackedOperation(store, record, run.Request.ChangeId));
+
+        async Task<Awaited<TrackedOperation>> SaveAsync(KafkaOperation record)
+        {
+            var tracked = Track(record);
+            await tracked.Value.SaveAsync(record.Status, cancellationToken);
+            return tracked;
+        }
+    }
+
+    private static KafkaOperationSpec SpecOf(ChangeRun run, OperationRequest request)
+    {
+        var cause = run.Request.Cause;
+        return new KafkaOperationSpec
+        {
+            Type = request.Key.Type,
+            Server = request.Key.Server,
+            Target = request.Key.Target,
+            Request = request.Key.Request,
+            Description = request.Description,
+            Hash = request.Hash,
+            Resource = $"{run.Desired.Key}",
+            Parent = $"{request.Parent}",
+            Cause = cause.Kind,
+            Commit = cause.IsCausedByCommit ? cause.Commit.Sha : null,
+            RequestedBy = cause.IsCausedByCommit
+                ? cause.Commit.Author
+                : cause.Reason ?? string.Join(", ", cause.Managers),
+            Remembered = request.IsRemembered,
+        };
+    }
+}

@@ -1,0 +1,105 @@
+using GitOpsKafka.Platform.Operations;
+
+namespace GitOpsKafka.Controllers.Operations;
+
+/// <summary>
+/// The last known record of an operation, and its transitions. Each transition is durable when it returns, and fails
+/// with a conflict if the stored record has changed. Not thread-safe.
+/// </summary>
+/// <param name="changeId">The change that advances the operation; null outside a change.</param>
+internal sealed class TrackedOperation(OperationStore store, KafkaOperation record, string? changeId = null)
+{
+    private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(30);
+
+    public KafkaOperation Record { get; private set; } = record;
+
+    public KafkaOperationStatus Status => Record.Status;
+
+    /// <summary>
+    /// Records that a write follows, which has passed the gate. A cancellation since the record was read causes a
+    /// conflict, so an operation either starts or is canceled. A long operation calls it again for each stage.
+    /// </summary>
+    /// <param name="state">What a worker needs after a crash to find out whether the server has the write.</param>
+    public Task MarkRunningAsync(object? state, CancellationToken cancellationToken)
+    {
+        var running = Status with { Phase = OperationPhase.Running, Reason = null, Message = null };
+        return SaveAsync(state is null ? running : running.WithState(state), cancellationToken);
+    }
+
+    /// <summary>Returns to waiting. Call it only if the server is known to have applied nothing.</summary>
+    public Task PostponeAsync(CancellationToken cancellationToken) =>
+        SaveAsync(Status with { Phase = OperationPhase.Waiting, State = null }, cancellationToken);
+
+    /// <summary>Stores the result and publishes it.</summary>
+    public Task FinishAsync(OperationPhase result, string? message, CancellationToken cancellationToken) =>
+        FinishAsync(result, message, details: null, cancellationToken);
+
+    /// <summary>Stores and publishes the result, with the lines that an auditor needs.</summary>
+    public Task FinishAsync(
+        OperationPhase result,
+        string? message,
+        IReadOnlyList<string>? details,
+        CancellationToken cancellationToken
+    ) =>
+        SaveAsync(
+            Status with
+            {
+                Phase = result,
+                Reason = null,
+                Message = message,
+                Details = details,
+                Unpublished = true,
+            },
+            cancellationToken
+        );
+
+    /// <summary>Stores a wait or progress, at a limited rate.</summary>
+    public Task ReportAsync(string reason, string message, CancellationToken cancellationToken) =>
+        reason != Status.Reason || (message != Status.Message && store.Now - Status.UpdatedAt >= ProgressInterval)
+            ? SaveAsync(Status with { Reason = reason, Message = message }, cancellationToken)
+            : Task.CompletedTask;
+
+    /// <summary>Applies a new doubt about a waiting operation, and the decisions that people have made.</summary>
+    /// <param name="doubt">Why the record may be outdated, or null.</param>
+    public async Task ReviewAsync(string? doubt, CancellationToken cancellationToken)
+    {
+        if (!Record.IsWaiting)
+            return;
+
+        if (Record.IsCancelRequested)
+        {
+            var author = Record.AuthorOf(KafkaOperation.CancelAnnotation);
+            await FinishAsync(OperationPhase.Canceled, $"{author} canceled it", cancellationToken);
+        }
+        else if (doubt is not null)
+        {
+            var next = Status with { Attempt = Status.Attempt + 1, ApprovalReason = doubt, ApprovedBy = null };
+            await SaveAsync(next, cancellationToken);
+        }
+        else if (
+            Record.MissingApproval is not null
+            && Record.Live?.Annotation(KafkaOperation.ApproveAnnotation) == $"{Status.Attempt}"
+        )
+        {
+            var author = Record.AuthorOf(KafkaOperation.ApproveAnnotation);
+            var message = $"{author} approved it, which was required because {Status.ApprovalReason}";
+            var next = Status with { ApprovedBy = author, Reason = null, Message = message, Unpublished = true };
+            await SaveAsync(next, cancellationToken);
+        }
+    }
+
+    /// <summary>Stores a status. A step calls one of the named transitions instead.</summary>
+    public async Task SaveAsync(KafkaOperationStatus status, CancellationToken cancellationToken)
+    {
+        if ((Record with { Status = status }).MissingApproval is { } missing)
+            status = status with { Reason = KafkaOperation.ApprovalRequired, Message = missing };
+
+        var isSame = status.Since != default && status.Phase == Status.Phase && status.Reason == Status.Reason;
+        status = status with { Since = isSame ? status.Since : store.Now, UpdatedAt = store.Now };
+        if (status.Phase != Status.Phase)
+            status = status with { Change = changeId };
+
+        Record = await store.WriteAsync(Record with { Status = status }, cancellationToken);
+        Record = await store.PublishAsync(Record, cancellationToken);
+    }
+}

@@ -1,0 +1,125 @@
+using System.ComponentModel;
+using System.ComponentModel.DataAnnotations;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Operations;
+
+/// <summary>The record of one operation. Immutable. See decision 0079.</summary>
+[Description("The record of a long, one-time or irreversible operation. Only workers create it.")]
+public sealed record KafkaOperation
+{
+    /// <summary>The annotation whose value is the number of the attempt that a person approves.</summary>
+    public const string ApproveAnnotation = MetadataKeys.Prefix + "approve";
+
+    /// <summary>The annotation with which a person cancels the operation. Its value is <c>true</c>.</summary>
+    public const string CancelAnnotation = MetadataKeys.Prefix + "cancel";
+
+    public const string ApprovalRequired = nameof(ApprovalRequired);
+
+    [Required]
+    public KafkaOperationSpec Spec { get; init; } = new();
+
+    public KafkaOperationStatus Status { get; init; } = new();
+
+    /// <summary>The object from which the record was read; null if it is not stored yet.</summary>
+    [JsonIgnore]
+    public KubeObject? Live { get; init; }
+
+    [JsonIgnore]
+    public ObjectKey Key => new OperationKey(Spec.Type, Spec.Server, Spec.Target, Spec.Request).Under(Parent);
+
+    [JsonIgnore]
+    public ResourceKey Resource => ResourceKey.Parse(Spec.Resource);
+
+    [JsonIgnore]
+    public ResourceKey Parent => ResourceKey.Parse(Spec.Parent);
+
+    public bool IsWaiting => Status.Phase == OperationPhase.Waiting;
+
+    public bool IsRunning => Status.Phase == OperationPhase.Running;
+
+    public bool IsFinished => !IsWaiting && !IsRunning;
+
+    public bool IsCancelRequested => Live?.Annotation(CancelAnnotation) == "true";
+
+    /// <summary>Why the operation waits for a person, with the way out; null if it does not.</summary>
+    public string? MissingApproval =>
+        IsWaiting && Status is { ApprovalReason: { } reason, ApprovedBy: null }
+            ? $"request {Spec.Request} needs an approval, because {reason}; remove the request, or approve it: "
+                + $"kubectl -n {Key.Namespace} annotate --overwrite kafkaoperation/{Key.Name} "
+                + $"{ApproveAnnotation}={Status.Attempt}"
+            : null;
+
+    /// <returns>Null if the object is not a valid record, or if its name is not the one of its key.</returns>
+    public static KafkaOperation? Read(KubeObject live)
+    {
+        try
+        {
+            if (
+                live.At("spec")?.Deserialize<KafkaOperationSpec>(ResourceJson.Options) is not { } spec
+                || live.At("status")?.Deserialize<KafkaOperationStatus>(ResourceJson.Options) is not { } status
+                || !IsResource(spec.Resource)
+                || !IsResource(spec.Parent)
+            )
+                return null;
+
+            var record = new KafkaOperation
+            {
+                Spec = spec,
+                Status = status,
+                Live = live,
+            };
+            return record.Key == live.Key ? record : null;
+        }
+        catch (JsonException)
+        {
+            // The change that needs this record reports it, and starts nothing.
+            return null;
+        }
+
+        static bool IsResource(string text) =>
+            ResourceKey.TryParse(text, out var key) && ResourceKinds.Find(key.Kind) is not null;
+    }
+
+    /// <summary>Returns the object to apply. It has no owner, so that it outlives the resources.</summary>
+    public KubeObject ToObject() =>
+        KubeObject.Of(
+            Key.Type,
+            new JsonObject
+            {
+                ["apiVersion"] = Key.Type.ApiVersion,
+                ["kind"] = Key.Type.Kind,
+                ["metadata"] = new JsonObject { ["name"] = Key.Name, ["namespace"] = Key.Namespace },
+                ["spec"] = JsonSerializer.SerializeToNode(Spec, ResourceJson.Options),
+                ["status"] = JsonSerializer.SerializeToNode(Status, ResourceJson.Options),
+            }
+        );
+
+    /// <summary>Returns the event of the result or, before that, of the approval.</summary>
+    public PlatformEvent ToEvent() =>
+        new PlatformEvent.OperationDecided(
+            Resource,
+            $"{Key.Namespace}/{Key.Name}",
+            Status.Attempt,
+            Spec.Description,
+            IsFinished ? $"{Status.Phase}" : "Approved",
+            Status.Since,
+            Status.Message,
+            Spec.Commit,
+            [.. Status.Details ?? []]
+        );
+
+    /// <summary>Returns the field managers that have set an annotation of a stored record.</summary>
+    public string AuthorOf(string annotation)
+    {
+        var owners = FieldOwners.Of(Live!, [new FieldDelta($"metadata.annotations[{annotation}]", null, null)]);
+        return owners.IsEmpty ? "an unknown client" : string.Join(", ", owners.Select(owner => owner.Manager));
+    }
+}

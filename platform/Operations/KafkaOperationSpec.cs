@@ -1,0 +1,44 @@
+using System.ComponentModel;
+
+namespace GitOpsKafka.Platform.Operations;
+
+/// <summary>What was requested, and by whom. Immutable.</summary>
+public sealed record KafkaOperationSpec
+{
+    [Description("The type of the operation, such as group-reset.")]
+    public string Type { get; init; } = "";
+
+    [Description("The Kafka cluster ID, or the identity of another server.")]
+    public string Server { get; init; } = "";
+
+    [Description("The name of the affected object in the server.")]
+    public string Target { get; init; } = "";
+
+    [Description("The ID of the request.")]
+    public string Request { get; init; } = "";
+
+    [Description("What the operation does.")]
+    public string Description { get; init; } = "";
+
+    [Description("A hash of the parameters of the request.")]
+    public string Hash { get; init; } = "";
+
+    [Description("The resource that has the request, as Kind/namespace/name.")]
+    public string Resource { get; init; } = "";
+
+    [Description("The resource of the server, as Kind/namespace/name.")]
+    public string Parent { get; init; } = "";
+
+    [Description("The origin of the request: commit, kubectl, drift or automatic.")]
+    public string Cause { get; init; } = "";
+
+    [Description("The SHA of the commit that made the request, if it is known.")]
+    public string? Commit { get; init; }
+
+    [Description("The author of that commit, the field managers of a manual request, or why it is automatic.")]
+    public string? RequestedBy { get; init; }
+
+    /// <summary>Whether the same request can return, as an ID in Git can, and must then not run again.</summary>
+    [Description("Whether the record is never deleted, because its request could return.")]
+    public bool Remembered { get; init; }
+}

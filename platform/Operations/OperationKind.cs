@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Operations;
+
+/// <summary>The API of <see cref="KafkaOperation"/>. No manifest declares this kind, so it has no module.</summary>
+public sealed class OperationKind : ResourceKind
+{
+    private OperationKind()
+        : base(ResourceType.KafkaOperations, typeof(KafkaOperation)) { }
+
+    public static OperationKind Instance { get; } = new();
+
+    public override ImmutableArray<string> ShortNames { get; } = ["gkop"];
+
+    public override ImmutableArray<PrinterColumn> Columns { get; } =
+    [
+        new("Target", "string", ".spec.target"),
+        new("Request", "string", ".spec.request"),
+        new("Phase", "string", ".status.phase"),
+        new("Reason", "string", ".status.reason"),
+        new("Age", "date", ".metadata.creationTimestamp"),
+    ];
+
+    public override ScalePaths? Scale => null;
+}

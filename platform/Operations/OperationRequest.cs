@@ -1,0 +1,37 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Operations;
+
+/// <summary>What a field or an annotation requests. The planner and the worker derive it alike. Immutable.</summary>
+/// <param name="Parent">The resource of the server.</param>
+/// <param name="Description">One line for people. It must contain no secret.</param>
+public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, string Description)
+{
+    /// <summary>The result of <see cref="HashOf"/>. A new value ends an approval and a rejection.</summary>
+    public string Hash { get; init; } = "";
+
+    /// <inheritdoc cref="KafkaOperationSpec.Remembered"/>
+    public bool IsRemembered { get; init; }
+
+    /// <summary>Why a person must approve the operation, as a phrase that follows "because"; otherwise null.</summary>
+    public string? ApprovalReason { get; init; }
+
+    public static string HashOf<T>(T parameters) =>
+        CanonicalJson.Hash(JsonSerializer.SerializeToElement(parameters, ResourceJson.Options))[..16];
+
+    /// <returns>Null if there is no record, or if it was not observed. Only a worker can rely on its absence.</returns>
+    public KafkaOperation? FindRecord(ObservedState observed) =>
+        observed.FindIfObserved(Key.Under(Parent)) is { } live ? KafkaOperation.Read(live) : null;
+
+    /// <summary>Returns whether a record has the final result of this request.</summary>
+    public bool IsConcludedBy(KafkaOperation? record) =>
+        record?.Status.Phase switch
+        {
+            null or OperationPhase.Waiting or OperationPhase.Running or OperationPhase.Withdrawn => false,
+            OperationPhase.Rejected => record.Spec.Hash == Hash,
+            _ => true,
+        };
+}
