@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -7,5 +8,5 @@ namespace GitOpsKafka.Controllers.Groups;
 internal static class GroupModule
 {
     public static IServiceCollection AddGroupModule(this IServiceCollection services) =>
-        services.AddKindController<GroupController>().AddSingleton<OffsetResetter>();
+        services.AddKindController<GroupController>().AddOperation<OffsetResetter>();
 }

@@ -1,23 +1,28 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Groups;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Groups;
 
 /// <summary>
-/// Applies the offset reset of a group at most once, and records it in the group's <see cref="ResetLedger"/>. Each call
-/// continues from the ledger and from Kafka, so the worker can stop at any point. Thread-safe. See decision 0077.
+/// Applies the offset reset of a group at most once. Each step continues from the record and from Kafka, so the worker
+/// can stop at any point. Thread-safe. See decision 0077.
 /// </summary>
 internal sealed class OffsetResetter(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
+    OperationTracker operations,
     DeletionGate gate,
     TimeProvider time
-)
+) : OperationHandler
 {
     private const string GroupActive = nameof(GroupActive);
     private const int CoordinatorLoading = 14;
@@ -28,8 +33,53 @@ internal sealed class OffsetResetter(
     /// </summary>
     private const int MaxWaitMinutes = 30;
 
-    /// <returns>Either the result of the step, or the result of the reset, or neither if there is no reset.</returns>
-    public async Task<(StepResult? Step, OffsetResetStatus? Result)> AdvanceAsync(
+    /// <summary>How long a reset waits for a topic or a partition, which the same commit may create.</summary>
+    private static readonly TimeSpan PartitionTimeout = TimeSpan.FromMinutes(5);
+
+    public override string Type => GroupResets.Type;
+
+    public override bool IsRequested(KafkaOperation record, KubeObject live) => IdIn(live) == record.Spec.Request;
+
+    public override DateTimeOffset? RequestTimeOf(ChangeRun run) =>
+        run.Resource.Live is { } live ? FindPending(run, live)?.RequestedAt : null;
+
+    /// <summary>
+    /// Returns the reset without a result. It has no record until Kafka may be written, so the status keeps its time.
+    /// Otherwise a later commit would make an old reset look new.
+    /// </summary>
+    public PendingReset? FindPending(ChangeRun run, KubeObject live)
+    {
+        var status = GroupStatus.Read(live);
+        if (IdIn(live) is not { } id || id == status?.OffsetReset?.Id)
+            return null;
+        if (status?.PendingReset is { } known && known.Id == id)
+            return known;
+
+        // Only an earlier release has waited without this field.
+        var isResumed = status?.PendingReset is null && live.FindCondition("Ready")?.Reason == GroupActive;
+        return new PendingReset { Id = id, RequestedAt = isResumed ? run.StartedAt : base.RequestTimeOf(run) };
+    }
+
+    public override async Task<KafkaOperationStatus?> ReadEarlierAsync(
+        ChangeRun run,
+        CancellationToken cancellationToken
+    )
+    {
+        var group = (KafkaGroup)run.Desired.Value;
+        var ledgers = await kubernetes.ListAsync(
+            ResourceType.ConfigMaps,
+            group.ClusterKey.Namespace,
+            $"{MetadataKeys.Cluster}={ResetLedger.ClusterLabel}",
+            cancellationToken
+        );
+        return GroupResets.FindEarlier(group, run.Resource.Live, ledgers.Items);
+    }
+
+    public override Task SettleAsync(TrackedOperation operation, CancellationToken cancellationToken) =>
+        ResumeAsync(operation, operation.Record.Parent, cancellationToken);
+
+    /// <returns>Either the result of the step, or the finished record, or neither if there is no reset.</returns>
+    public async Task<(StepResult? Step, KafkaOperation? Finished)> AdvanceAsync(
         ChangeRun run,
         CancellationToken cancellationToken
     )
@@ -38,59 +88,49 @@ internal sealed class OffsetResetter(
         if (group.Spec.OffsetReset is not { } reset)
             return default;
 
-        var key = ResetLedger.KeyOf(group);
-        var ledger = new ResetLedger(group, await kubernetes.GetAsync(key, cancellationToken));
+        var cluster = await kafka.For(group.ClusterKey).DescribeClusterAsync(cancellationToken);
+        var request = GroupResets.RequestOf(group, cluster.ClusterId);
+        return await operations.AdvanceAsync(run, this, request, TakeStepAsync, cancellationToken);
 
-        // An interrupted reset is settled first, even under another ID, because the next one overwrites its marks.
-        var record = ledger.Records?.FirstOrDefault(found => found.State == ResetState.Started)
-            ?? ledger.Find(reset.Id);
-        if (record is { State: not ResetState.Started })
+        async Task<StepResult> TakeStepAsync(TrackedOperation operation)
         {
-            Audit(run, record);
-            return (null, record.ToStatus());
-        }
+            var (status, now) = (operation.Status, time.GetUtcNow());
+            try
+            {
+                if (operation.Record.IsRunning)
+                    await ResumeAsync(operation, group.ClusterKey, cancellationToken);
+                else if (reset.HasExpired(now))
+                    await operation.FinishAsync(
+                        OperationPhase.Expired,
+                        $"its last day was {reset.Until}",
+                        cancellationToken
+                    );
+                else if (status.Reason == GroupStatus.InvalidReset && now - status.Since > PartitionTimeout)
+                    await operation.FinishAsync(OperationPhase.Rejected, status.Message, cancellationToken);
+                else
+                    return await StartAsync(run, operation, cancellationToken);
+            }
+            catch (ServerApiException invalid) when (invalid.Reason == GroupStatus.InvalidReset)
+            {
+                if (ResetTargets.IsMissingPartition(invalid))
+                    return Wait(run, GroupStatus.InvalidReset, invalid.Message);
+                await operation.FinishAsync(OperationPhase.Rejected, invalid.Message, cancellationToken);
+            }
 
-        if (GroupStatus.Read(run.Resource.Live)?.OffsetReset is { } reported && reported.Id == reset.Id)
-            return (null, reported);
-        if (ledger.Records is null)
-            return (
-                new StepResult.Requeue(
-                    "ResetLedgerUnreadable",
-                    $"{key} cannot be parsed, so it is unknown whether this reset was applied; restore it, or delete "
-                        + "it to apply the reset"
-                ),
-                null
-            );
-
-        try
-        {
-            var step = record is null
-                ? await StartAsync(run, ledger, cancellationToken)
-                : await ResumeAsync(run, ledger, record, cancellationToken);
-            return (step, null);
-        }
-        catch (ServerApiException missing) when (ResetTargets.IsMissingPartition(missing))
-        {
-            // The same commit may create the topic or add the partition.
-            return (new StepResult.Requeue(ResetTargets.InvalidReset, missing.Message), null);
-        }
-        catch (KubernetesApiException outdated) when (outdated.IsConflict)
-        {
-            // Another worker has written the ledger, so the next step decides from its record.
-            return (new StepResult.Replan(), null);
+            return new StepResult.Replan();
         }
     }
 
-    private async Task<StepResult> StartAsync(ChangeRun run, ResetLedger ledger, CancellationToken cancellationToken)
+    private static string? IdIn(KubeObject live) => live.At("spec", "offsetReset")?.Text("id");
+
+    private async Task<StepResult> StartAsync(
+        ChangeRun run,
+        TrackedOperation operation,
+        CancellationToken cancellationToken
+    )
     {
-        var group = ledger.Group;
+        var group = (KafkaGroup)run.Desired.Value;
         var reset = group.Spec.OffsetReset!;
-        var started = new ResetRecord(reset.Id, ResetState.Started, time.GetUtcNow(), run.Request.ChangeId, [])
-        {
-            IsShareGroup = reset.ShareGroup,
-        };
-        if (reset.HasExpired(started.Time))
-            return await FinishAsync(run, ledger, started, ResetState.Expired, cancellationToken);
 
         // Unlike other changes, a reset can wait for long, and nothing has been written yet.
         if (run.Resource.Live is { } live && Suspension.IsAnnotated(live))
@@ -99,6 +139,10 @@ internal sealed class OffsetResetter(
         var admin = kafka.For(group.ClusterKey);
         if (await ConfirmMovesAsync(run, group, cancellationToken) is not { } moves)
             return WaitForMembers(run, group);
+
+        // This reset overwrites the marks that show the result of an interrupted one.
+        foreach (var interrupted in await operations.FindRunningAsync(operation.Record, cancellationToken))
+            await ResumeAsync(interrupted, group.ClusterKey, cancellationToken);
 
         var previous = moves
             .Where(move => move.From is not null && !reset.ShareGroup)
@@ -112,8 +156,7 @@ internal sealed class OffsetResetter(
         )
             return WaitForMembers(run, group);
 
-        started = started with { Moves = moves };
-        ledger = await WriteAsync(ledger, reset.Id, started, cancellationToken);
+        await operations.StartAsync(operation, new ResetRecord(reset.Id, moves, reset.ShareGroup), cancellationToken);
         var targets = moves.ToDictionary(
             move => move.Id,
             move => new StoredOffset(move.To, ResetEvidence.AppliedMark(reset.Id))
@@ -121,17 +164,20 @@ internal sealed class OffsetResetter(
         try
         {
             if (await admin.TrySetGroupOffsetsAsync(group.GroupId, reset.ShareGroup, targets, cancellationToken))
-                return await FinishAsync(run, ledger, started, ResetState.Applied, cancellationToken);
+            {
+                await FinishAsync(operation, ResetState.Applied, cancellationToken);
+                return new StepResult.Replan();
+            }
         }
         catch (ServerApiException failure)
             when (reset.ShareGroup && failure.Code is CoordinatorLoading or GroupAuthorizationFailed)
         {
             // These errors precede any write, which the offsets of a share group could not show later.
-            await WriteAsync(ledger, reset.Id, record: null, cancellationToken);
+            await operation.PostponeAsync(cancellationToken);
             throw;
         }
 
-        await WriteAsync(ledger, reset.Id, record: null, cancellationToken);
+        await operation.PostponeAsync(cancellationToken);
         return WaitForMembers(run, group);
     }
 
@@ -163,75 +209,29 @@ internal sealed class OffsetResetter(
         }
     }
 
-    private async Task<StepResult> ResumeAsync(
-        ChangeRun run,
-        ResetLedger ledger,
-        ResetRecord started,
-        CancellationToken cancellationToken
-    )
+    private async Task ResumeAsync(TrackedOperation operation, ResourceKey cluster, CancellationToken cancellationToken)
     {
+        var started = operation.Status.ReadState<ResetRecord>()!;
         var position = await kafka
-            .For(ledger.Group.ClusterKey)
-            .DescribeGroupPositionAsync(ledger.Group.GroupId, started.IsShareGroup, cancellationToken);
+            .For(cluster)
+            .DescribeGroupPositionAsync(operation.Record.Spec.Target, started.IsShareGroup, cancellationToken);
         if (ResetEvidence.Of(started, position) is { } state)
-            return await FinishAsync(run, ledger, started, state, cancellationToken);
-
-        await WriteAsync(ledger, started.Id, record: null, cancellationToken);
-        return new StepResult.Replan();
+            await FinishAsync(operation, state, cancellationToken);
+        else
+            await operation.PostponeAsync(cancellationToken);
     }
 
-    private async Task<StepResult> FinishAsync(
-        ChangeRun run,
-        ResetLedger ledger,
-        ResetRecord started,
+    private static Task FinishAsync(
+        TrackedOperation operation,
         ResetState state,
         CancellationToken cancellationToken
-    )
-    {
-        var finished = started with { State = state, Time = time.GetUtcNow(), Change = run.Request.ChangeId };
-        await WriteAsync(ledger, started.Id, finished, cancellationToken);
-
-        // A newer change can supersede this one before its next step.
-        Audit(run, finished);
-        return new StepResult.Replan();
-    }
-
-    private async Task<ResetLedger> WriteAsync(
-        ResetLedger ledger,
-        string id,
-        ResetRecord? record,
-        CancellationToken cancellationToken
-    )
-    {
-        var desired = Preconditions.Require(ledger.With(id, record), ledger.Live);
-        return new ResetLedger(
-            ledger.Group,
-            await kubernetes.ApplyAsync(desired, ObjectWriter.Options, cancellationToken)
+    ) =>
+        operation.FinishAsync(
+            state == ResetState.Applied ? OperationPhase.Succeeded : OperationPhase.Unconfirmed,
+            state == ResetState.Applied ? null : "the offsets do not show whether Kafka has applied all of it",
+            [.. operation.Status.ReadState<ResetRecord>()!.DescribeMoves(operation.Record.Spec.Target)],
+            cancellationToken
         );
-    }
-
-    /// <summary>
-    /// A change that is delivered again reports its reset again, because its outcome was not published. If a newer
-    /// change has replaced that one, it reports the offsets, which the status does not have yet.
-    /// </summary>
-    private static void Audit(ChangeRun run, ResetRecord record)
-    {
-        var isOwn = record.Change == run.Request.ChangeId;
-        if (!isOwn && GroupStatus.Read(run.Resource.Live)?.OffsetReset?.Id == record.Id)
-            return;
-
-        var group = (KafkaGroup)run.Desired.Value;
-        var isCurrent = isOwn && record.Id == group.Spec.OffsetReset!.Id;
-        if (isCurrent && record.State == ResetState.Applied)
-            run.RecordOnce(new GroupEffect.ResetGroupOffsets(group.GroupId, group.Spec.OffsetReset!));
-
-        var prefix =
-            (isCurrent ? "" : $"earlier reset {record.Id}: ")
-            + (record.State == ResetState.Applied ? "" : "unconfirmed ");
-        run.CompletedSteps.AddRange([
-            .. record.DescribeMoves(group.GroupId).Select(line => prefix + line).Except(run.CompletedSteps),
-        ]);
-    }
 
     private StepResult.Requeue WaitForMembers(ChangeRun run, KafkaGroup group) =>
         Wait(

@@ -12,12 +12,10 @@ namespace GitOpsKafka.Controllers.Groups;
 /// <param name="Repeated">The number of offsets that the group reads again.</param>
 internal sealed record ResetTargets(ImmutableArray<OffsetMove> Moves, long Skipped, long Repeated)
 {
-    public const string InvalidReset = nameof(InvalidReset);
-
     /// <summary>Kafka's error UNKNOWN_TOPIC_OR_PARTITION.</summary>
     private const int UnknownPartition = 3;
 
-    /// <summary>The ledger, the status and the audit event must each hold all offsets.</summary>
+    /// <summary>The record, the status and the audit event must each hold all offsets.</summary>
     private const int MaxPartitions = 2_000;
 
     /// <exception cref="ServerApiException">
@@ -77,7 +75,7 @@ internal sealed record ResetTargets(ImmutableArray<OffsetMove> Moves, long Skipp
         );
 
     public static bool IsMissingPartition(ServerApiException failure) =>
-        failure is { Reason: InvalidReset, Code: UnknownPartition };
+        failure is { Reason: GroupStatus.InvalidReset, Code: UnknownPartition };
 
     private static PartitionId[] PartitionsOf(TopicReset topic, TopicView? view)
     {
@@ -118,5 +116,9 @@ internal sealed record ResetTargets(ImmutableArray<OffsetMove> Moves, long Skipp
         };
 
     private static ServerApiException Rejection(string problem, int? code = null) =>
-        new(isRejection: true, $"the offsets cannot be reset: {problem}") { Reason = InvalidReset, Code = code };
+        new(isRejection: true, $"the offsets cannot be reset: {problem}")
+        {
+            Reason = GroupStatus.InvalidReset,
+            Code = code,
+        };
 }

@@ -88,7 +88,9 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
         return new KafkaGroupStatus
         {
             ConfigKeys = [.. spec.Config.Keys],
-            OffsetReset = spec.OffsetReset is { } reset ? new OffsetResetStatus { Id = reset.Id } : null,
+            OffsetReset = spec.OffsetReset is { } reset
+                ? new OffsetResetStatus { Id = reset.Id, State = ResetState.Applied }
+                : null,
         };
     }
 

@@ -35,7 +35,7 @@ public static class GroupPlanning
         var view = ViewOf(group, observed);
         var changes = FindChanges(group, difference, view);
         List<Effect> effects = changes.IsEmpty ? [] : [new GroupEffect.ConfigureGroup(group.GroupId, changes)];
-        if (IsResetPending(group, difference.Live, observed))
+        if (GroupResets.IsPending(group, difference.Live, observed))
             effects.Add(new GroupEffect.ResetGroupOffsets(group.GroupId, group.Spec.OffsetReset!));
 
         var deltas = view is null
@@ -103,11 +103,4 @@ public static class GroupPlanning
         && long.TryParse(actual, CultureInfo.InvariantCulture, out var other)
             ? number == other
             : string.Equals(desired?.Trim(), actual?.Trim(), StringComparison.OrdinalIgnoreCase);
-
-    private static bool IsResetPending(KafkaGroup group, KubeObject? live, ObservedState observed) =>
-        group.Spec.OffsetReset is { } reset
-        && GroupStatus.Read(live)?.OffsetReset?.Id != reset.Id
-        && new ResetLedger(group, observed.FindIfObserved(ResetLedger.KeyOf(group))).Find(reset.Id)
-            is null
-                or { State: ResetState.Started };
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -8,6 +9,9 @@ namespace GitOpsKafka.Platform.Kinds.Groups;
 /// <summary>Computes the status of a KafkaGroup. Pure.</summary>
 public static class GroupStatus
 {
+    public const string InvalidReset = nameof(InvalidReset);
+
+    private const string ResetCanceled = nameof(ResetCanceled);
     private const string ResetExpired = nameof(ResetExpired);
     private const string ResetUnconfirmed = nameof(ResetUnconfirmed);
 
@@ -24,16 +28,25 @@ public static class GroupStatus
     }
 
     /// <summary>Returns the status of a group whose configuration is up to date and whose reset has a result.</summary>
-    /// <param name="reset">Null if the manifest has no reset.</param>
+    /// <param name="finished">The record of the reset. Null if the manifest has no reset.</param>
     public static KafkaGroupStatus Settled(
         KubeObject live,
         KafkaGroup group,
-        OffsetResetStatus? reset,
+        KafkaOperation? finished,
         DateTimeOffset now
     )
     {
+        var reset = finished is null ? null : GroupResets.ResultOf(finished, Read(live)?.OffsetReset);
         Health health = reset?.State switch
         {
+            null when finished is not null => new Health.Stalled(
+                InvalidReset,
+                $"{finished.Status.Message}; edit or remove spec.offsetReset"
+            ),
+            ResetState.Canceled => new Health.Stalled(
+                ResetCanceled,
+                $"reset {reset.Id} was canceled; remove it, or give it a new id"
+            ),
             ResetState.Expired => new Health.Stalled(
                 ResetExpired,
                 $"reset {reset.Id} was not applied by its last day; remove it, or give it a new id and a later date"
@@ -55,6 +68,7 @@ public static class GroupStatus
             ConfigKeys =
                 group.Spec.Config.Count == 0 ? null : [.. group.Spec.Config.Keys.Order(StringComparer.Ordinal)],
             OffsetReset = reset,
+            PendingReset = null,
         };
     }
 
@@ -63,5 +77,6 @@ public static class GroupStatus
         live is null ? null : (LiveRelatedResources.Read(live) as KafkaGroup)?.Status;
 
     /// <summary>Returns whether a reason of Stalled is final until the manifest changes.</summary>
-    internal static bool IsResultOfReset(string? reason) => reason is ResetExpired or ResetUnconfirmed;
+    internal static bool IsResultOfReset(string? reason) =>
+        reason is ResetExpired or ResetUnconfirmed or ResetCanceled or InvalidReset;
 }

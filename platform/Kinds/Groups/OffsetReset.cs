@@ -79,7 +79,7 @@ public sealed record OffsetResetStatus
     [Description("The value of spec.offsetReset.id.")]
     public string Id { get; init; } = "";
 
-    [Description("Applied, Expired, or Unconfirmed if it is unknown whether Kafka stored the offsets.")]
+    [Description("Applied, Expired, Canceled, or Unconfirmed if it is unknown whether Kafka stored the offsets.")]
     public ResetState State { get; init; }
 
     [Description("Time at which the reset got this state.")]
@@ -89,6 +89,15 @@ public sealed record OffsetResetStatus
     public IReadOnlyList<TopicReset>? Previous { get; init; }
 }
 
+public sealed record PendingReset
+{
+    [Description("The value of spec.offsetReset.id.")]
+    public string Id { get; init; } = "";
+
+    [Description("Time of the commit or the edit with which the resource got this ID. Absent if it is unknown.")]
+    public DateTimeOffset? RequestedAt { get; init; }
+}
+
 public enum ResetState
 {
     /// <summary>The targets are chosen, and Kafka may or may not have them. A status never has this state.</summary>
@@ -96,4 +105,5 @@ public enum ResetState
     Applied,
     Expired,
     Unconfirmed,
+    Canceled,
 }

@@ -1,79 +1,60 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
-/// <summary>
-/// The ConfigMap that records the offset resets of one group. It is in the namespace of the cluster and has no owner,
-/// so that it outlives the KafkaGroup. Immutable. See decision 0077.
-/// </summary>
-/// <param name="Live">Null if the group was never reset.</param>
-public sealed record ResetLedger(KafkaGroup Group, KubeObject? Live)
+/// <summary>Reads the ConfigMaps in which earlier releases recorded the offset resets of a group. Pure.</summary>
+public static class ResetLedger
 {
-    /// <summary>The value of the label <see cref="MetadataKeys.Cluster"/>, which puts it into the watches.</summary>
-    private const string ClusterLabel = "resets.gitopskafka";
+    /// <summary>The value of their label <see cref="MetadataKeys.Cluster"/>.</summary>
+    public const string ClusterLabel = "resets.gitopskafka";
 
-    private const string RecordsKey = "resets";
-    private const int MaxRecords = 100;
+    /// <param name="configMaps">The ConfigMaps in the namespace of the cluster.</param>
+    /// <returns>The status with which the record of the group's reset starts; null if no ledger has its ID.</returns>
+    public static KafkaOperationStatus? Find(KafkaGroup group, IEnumerable<KubeObject> configMaps) =>
+        configMaps
+            .Where(live => live.Label(MetadataKeys.Cluster) == ClusterLabel)
+            .Where(live => live.At("data")?.Text("group") == group.GroupId)
+            .OrderBy(live => live.Key)
+            .Select(live => Read(group, live))
+            .OfType<KafkaOperationStatus>()
+            .MinBy(status => status.Phase == OperationPhase.Waiting);
 
-    /// <summary>The resets, oldest first. Null if the ConfigMap cannot be parsed.</summary>
-    public ImmutableArray<ResetRecord>? Records { get; } = Parse(Live);
-
-    public static ObjectKey KeyOf(KafkaGroup group) =>
-        new(
-            ResourceType.ConfigMaps,
-            group.ClusterKey.Namespace,
-            $"gitopskafka-resets-{TextHash.Of($"{group.ClusterKey}/{group.GroupId}")[..20]}"
-        );
-
-    public ResetRecord? Find(string id) => Records?.FirstOrDefault(record => record.Id == id);
-
-    /// <summary>Returns the ConfigMap in which a reset has a new record, or none.</summary>
-    public KubeObject With(string id, ResetRecord? record)
+    private static KafkaOperationStatus? Read(KafkaGroup group, KubeObject ledger)
     {
-        var others = (Records ?? []).Where(other => other.Id != id).TakeLast(MaxRecords - 1);
-        ResetRecord[] records = record is null
-            ? [.. others]
-            : [.. others.Select(other => other with { Moves = [] }), record];
-        var key = KeyOf(Group);
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = new JsonObject
-            {
-                ["name"] = key.Name,
-                ["namespace"] = key.Namespace,
-                ["labels"] = new JsonObject { [MetadataKeys.Cluster] = ClusterLabel },
-            },
-            ["data"] = new JsonObject
-            {
-                ["cluster"] = Group.ClusterKey.ToString(),
-                ["group"] = Group.GroupId,
-                [RecordsKey] = JsonSerializer.Serialize(records, ResourceJson.Options),
-            },
-        };
-        return KubeObject.Of(key.Type, json);
-    }
-
-    private static ImmutableArray<ResetRecord>? Parse(KubeObject? live)
-    {
-        if (live is null)
-            return [];
-
         try
         {
-            var text = live.At("data", RecordsKey)?.GetString() ?? "";
-            var records = JsonSerializer.Deserialize<ResetRecord[]>(text, ResourceJson.Options);
-            return records?.All(record => record is { Moves.IsDefault: false }) == true ? [.. records] : null;
+            var text = ledger.At("data")?.Text("resets") ?? "";
+            var entries = JsonSerializer.Deserialize<Entry?[]>(text, ResourceJson.Options) ?? [];
+            if (Array.Find(entries, found => found?.Id == group.Spec.OffsetReset!.Id) is not { } entry)
+                return null;
+
+            // A ledger has no cluster ID, so it cannot show whether its cluster was renamed.
+            if (ledger.At("data")?.Text("cluster") != $"{group.ClusterKey}")
+                return new KafkaOperationStatus { ApprovalReason = $"{ledger.Key} has it under another cluster name" };
+
+            var status = new KafkaOperationStatus { Phase = GroupResets.PhaseOf(entry.State), Since = entry.Time };
+            return status.WithState(new ResetRecord(entry.Id, [.. entry.Moves ?? []], entry.IsShareGroup));
         }
         catch (JsonException)
         {
-            // The worker reports the edited ConfigMap, and resets nothing.
-            return null;
+            return new KafkaOperationStatus
+            {
+                Reason = "ResetLedgerUnreadable",
+                Message =
+                    $"{ledger.Key} cannot be parsed, so it is unknown whether this reset was applied; restore it, or "
+                    + "delete it to apply the reset",
+            };
         }
     }
+
+    private sealed record Entry(
+        string Id,
+        ResetState State,
+        DateTimeOffset Time,
+        OffsetMove[]? Moves,
+        bool IsShareGroup
+    );
 }

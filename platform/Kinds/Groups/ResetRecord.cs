@@ -6,22 +6,13 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
-/// <summary>What is known about one offset reset of a group. Immutable.</summary>
-/// <param name="Change">The ID of the change that gave the reset its state.</param>
-/// <param name="Moves">Empty for a reset that never started, and for all but the latest reset of a group.</param>
-public sealed record ResetRecord(
-    string Id,
-    ResetState State,
-    DateTimeOffset Time,
-    string Change,
-    ImmutableArray<OffsetMove> Moves
-)
+/// <summary>The state that the record of a started reset holds. Immutable.</summary>
+public sealed record ResetRecord(string Id, ImmutableArray<OffsetMove> Moves, bool IsShareGroup)
 {
     private const int MovesPerLine = 100;
 
-    public bool IsShareGroup { get; init; }
-
-    public OffsetResetStatus ToStatus()
+    /// <summary>Returns the offsets before the reset, or null if the group had none.</summary>
+    public IReadOnlyList<TopicReset>? ListPrevious()
     {
         var previous = Moves
             .Where(move => move.From is not null)
@@ -32,13 +23,7 @@ public sealed record ResetRecord(
                 Offsets = topic.ToDictionary(move => Print.Value(move.Partition), move => move.From!.Value),
             })
             .ToList();
-        return new OffsetResetStatus
-        {
-            Id = Id,
-            State = State,
-            Time = Time,
-            Previous = previous.Count == 0 ? null : previous,
-        };
+        return previous.Count == 0 ? null : previous;
     }
 
     /// <summary>Returns the lines for the audit log, with the previous and the new offset of each partition.</summary>

@@ -169,12 +169,7 @@ public sealed class OffsetResetTests(CrashServers servers, ITestOutputHelper out
             .Where(effect => effect.Contains("by partition", StringComparison.Ordinal))
             .ToList();
 
-        // The recreated resource reports the reset that it found in the ledger.
-        Assert.Collection(
-            moves,
-            move => Assert.StartsWith("offsets of group", move),
-            found => Assert.Equal($"earlier reset INC-4711: {moves[0]}", found)
-        );
+        Assert.StartsWith("offsets of group", Assert.Single(moves));
         Assert.EndsWith("0: 10 → 4, 1: 1 → 6, 2: 1 → 3", moves[0]);
     }
 

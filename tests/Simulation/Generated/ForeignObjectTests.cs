@@ -48,7 +48,6 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
                     """[{"name": "large", "firstId": 100, "replicas": 1}]"""
                 ),
                 With("ingress", "KafkaCluster", "listeners", RouteListeners),
-                With("external-group", "KafkaGroup", "offsetReset", Reset),
             ],
             key => CampaignSettings.Names?.IsMatch($"{key}") != false
         );
@@ -125,9 +124,6 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
 
         Assert.Equal(before.ResourceVersion, after?.ResourceVersion);
     }
-
-    private static string Reset =>
-        """{"id": "back", "until": "2036-03-31", "topics": [{"name": "legacy.orders", "to": "earliest"}]}""";
 
     private static string RouteListeners =>
         """

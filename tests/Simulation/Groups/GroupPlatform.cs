@@ -24,6 +24,12 @@ internal sealed class GroupPlatform(SimulatedPlatform platform)
     /// <summary>Further fields of the cluster's spec in the next commits.</summary>
     public string ClusterSpec { get; set; } = "";
 
+    /// <summary>The name of the cluster's resource in the next commits.</summary>
+    public string ClusterName { get; set; } = "legacy";
+
+    /// <summary>Whether Git has the cluster. Otherwise the first reset is preceded by a commit that adds it.</summary>
+    public bool HasCluster { get; set; }
+
     /// <summary>The key of the KafkaGroup in the next commits.</summary>
     public ResourceKey Key { get; set; } = ResourceKey.Of(KafkaGroup.KindName, "streaming", Group);
 
@@ -48,19 +54,13 @@ internal sealed class GroupPlatform(SimulatedPlatform platform)
     /// <summary>The lines of the audit log that have previous offsets.</summary>
     public IEnumerable<string> AuditedMoves =>
         platform
-            .Events.SelectMany(found =>
-                found switch
-                {
-                    PlatformEvent.ChangeApplied applied => applied.Effects,
-                    PlatformEvent.ChangeFailed failed => failed.Effects ?? [],
-                    PlatformEvent.ChangeSuperseded superseded => superseded.Effects ?? [],
-                    _ => [],
-                }
-            )
-            .Where(line => line.Contains("by partition", StringComparison.Ordinal));
+            .Events.OfType<PlatformEvent.OperationDecided>()
+            .DistinctBy(found => found.EventId)
+            .SelectMany(found => found.Details);
 
     public static void Run(Func<GroupPlatform, Task> scenario) => SimulatedPlatform.Run(seed: 1, async platform =>
         {
+            platform.HasApprover = false;
             await scenario(new GroupPlatform(platform));
             Assert.Empty(platform.Violations);
             return true;
@@ -80,20 +80,24 @@ internal sealed class GroupPlatform(SimulatedPlatform platform)
 
     /// <param name="spec">The fields of the KafkaGroup in YAML's flow style; null to remove its manifest.</param>
     /// <param name="others">Further manifests.</param>
-    public Task PushAsync(string? spec, string others = "")
+    public async Task PushAsync(string? spec, string others = "")
     {
+        if (!HasCluster && spec?.Contains("offsetReset", StringComparison.Ordinal) == true)
+            await CommitAsync(spec: null);
+
+        HasCluster = true;
         var cluster = Manifest(
-            ResourceKey.Of("ExternalKafkaCluster", "streaming", "legacy"),
+            ResourceKey.Of("ExternalKafkaCluster", "streaming", ClusterName),
             $"connection: {{bootstrapServers: '{ExternalHosts.Kafka}:9092'}}, {ClusterSpec}"
         );
-        var text = cluster + (spec is null ? "" : Dependent(Key, spec)) + others;
-        return platform.PushAsync(
+        var text = cluster + (spec is null ? "" : Dependent(Key, spec, ClusterName)) + others;
+        await platform.PushAsync(
             new HistoryStep("Edit the group", ImmutableSortedDictionary<string, string>.Empty.Add("kafka.yaml", text))
         );
     }
 
-    public static string Dependent(ResourceKey key, string spec) =>
-        Manifest(key, $"clusterRef: {{kind: ExternalKafkaCluster, name: legacy, namespace: streaming}}, {spec}");
+    public static string Dependent(ResourceKey key, string spec, string cluster = "legacy") =>
+        Manifest(key, $"clusterRef: {{kind: ExternalKafkaCluster, name: {cluster}, namespace: streaming}}, {spec}");
 
     /// <summary>Commits offsets in the first partitions as a consumer does, which replaces their metadata.</summary>
     public void Consume(params long[] offsets) =>

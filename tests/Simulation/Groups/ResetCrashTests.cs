@@ -37,10 +37,7 @@ public sealed class ResetCrashTests(ITestOutputHelper output)
                 Assert.InRange(group.Moves, isUnconfirmed ? 0 : 1, 1);
                 Assert.Equal(isUnconfirmed ? "ResetUnconfirmed" : "GroupReady", group.Reason);
                 var previous = group.Result.Previous![0].Offsets!;
-                Assert.EndsWith(
-                    $"0: {previous["0"]} → 0, 1: 50 → 0, 2: 50 → 0",
-                    group.AuditedMoves.Distinct().Single()
-                );
+                Assert.EndsWith($"0: {previous["0"]} → 0, 1: 50 → 0, 2: 50 → 0", group.AuditedMoves.Single());
             }));
     }
 
@@ -86,7 +83,7 @@ public sealed class ResetCrashTests(ITestOutputHelper output)
     public void Reset_that_reached_only_some_partitions_is_unconfirmed()
     {
         OffsetMove[] moves = [new("allowed", 0, From: 5, To: 0), new("denied", 0, From: null, To: 0)];
-        var started = new ResetRecord("first", ResetState.Started, default, "change", [.. moves]);
+        var started = new ResetRecord("first", [.. moves], IsShareGroup: false);
         var stored = new Dictionary<PartitionId, StoredOffset>
         {
             [moves[0].Id] = new(0, ResetEvidence.AppliedMark(started.Id)),
@@ -96,7 +93,7 @@ public sealed class ResetCrashTests(ITestOutputHelper output)
     }
 
     private static bool IsOfReset(ProcessWrite write) =>
-        write.Channel == WriteChannel.Kafka || write.Target.Contains("gitopskafka-resets-", StringComparison.Ordinal);
+        write.Channel == WriteChannel.Kafka || write.Target.Contains("group-reset-", StringComparison.Ordinal);
 
     private static List<ProcessWrite> RecordWrites()
     {

@@ -37,6 +37,7 @@ internal static class TeamReasonRows
             "The worker cannot read or store the KafkaOperation of a request, so the operation waits.",
             "Apply the CRDs and the roles of this release, or restore the record that the message names.",
         ],
+        ["ResetCanceled", "A person has canceled an offset reset.", "Remove it, or give it a new ID."],
         [
             "ResetExpired",
             "An offset reset did not start by its last day.",
@@ -49,7 +50,7 @@ internal static class TeamReasonRows
         ],
         [
             "ResetLedgerUnreadable",
-            "The ConfigMap that records the resets of a group was edited.",
+            "The ConfigMap in which an earlier release recorded the resets of a group was edited.",
             "Restore it, or delete it to apply the reset.",
         ],
         [

@@ -101,6 +101,9 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
     /// <summary>Returns whether an injected fault is still active, so that the platform is not at rest.</summary>
     public Func<bool> IsDisturbed { get; set; } = () => false;
 
+    /// <summary>Whether the <see cref="SimulatedApprover"/> acts while the platform settles.</summary>
+    public bool HasApprover { get; set; } = true;
+
     public TimeSpan Elapsed => Environment.Clock.Elapsed;
 
     public IReadOnlyList<PlatformEvent> Events => [.. Environment.EventLog.Records.Select(record => record.Event)];
@@ -196,6 +199,8 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
         while (Elapsed < deadline)
         {
             await WaitAsync(Tick);
+            if (HasApprover)
+                SimulatedApprover.Reconcile(Environment.Kubernetes);
             if (deadline < latestDeadline && IsAutomaticActionPending())
                 deadline += Tick;
             if (IsDisturbed() || (_commits > 0 && !_supervisors.Values.All(supervisor => supervisor.IsRunning)))

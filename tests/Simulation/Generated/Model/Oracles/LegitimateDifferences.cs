@@ -107,10 +107,9 @@ internal static partial class LegitimateDifferences
                 && !Leftovers.WasDueForDeletion(difference.Name, step),
         },
         new("KafkaGroup", @"status\.offsetReset\.previous.*", "It records where the applications were at the time."),
-        new("ConfigMap", ".*", "The offset resets of the past stay recorded, so that none is repeated.")
+        new("KafkaOperation", ".*", "The operations of the past stay recorded, so that none is repeated.")
         {
-            When = (difference, step) =>
-                WorkerRecords.IsResetLedger(difference.Name) && step.After.Get(difference.Name).Exists(),
+            When = (difference, step) => step.After.Get(difference.Name).Exists(),
         },
         new(
             "ConfigMap",

@@ -12,10 +12,10 @@ internal static partial class ReportingWrites
 
     /// <summary>
     /// Matches Kubernetes events, Leases, the status of the reconciler's own source, the history of the canary, the
-    /// baseline for undeclared changes, and the ledger of a mirror.
+    /// baseline for undeclared changes, the ledger of a mirror, and the records of operations.
     /// </summary>
     [GeneratedRegex(
-        @"^kubernetes/(Event/|Lease/|ConfigMap/[^/]+/"
+        @"^kubernetes/(Event/|Lease/|KafkaOperation/|ConfigMap/[^/]+/"
             + @"(gitopskafka-repository|.*\.(sla-history|external\w+-baseline|mirror-ledger))$)"
     )]
     private static partial Regex Report();

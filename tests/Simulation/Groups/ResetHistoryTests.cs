@@ -1,0 +1,174 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
+
+namespace GitOpsKafka.Tests.Simulation.Groups;
+
+/// <summary>Tests what the record of a reset remembers, and what happens if that record may be lost.</summary>
+public sealed class ResetHistoryTests
+{
+    private const string Untouched = "50 50 50";
+    private const string AtStart = "0 0 0";
+
+    [Fact]
+    public void Reset_does_not_run_again_after_its_cluster_is_renamed() =>
+        Run(async group =>
+        {
+            await group.CommitAsync(Reset("first"));
+            group.Consume(50, 50, 50);
+
+            group.Key = ResourceKey.Of("KafkaGroup", "streaming", "renamed");
+            group.ClusterName = "renamed";
+            await group.CommitAsync($"groupId: {Group}, {Reset("first")}");
+
+            Assert.Equal(("GroupReady", Untouched, "Succeeded"), (group.Reason, group.Offsets, Decisions(group)));
+        });
+
+    [Fact]
+    public void Reset_of_a_rebuilt_platform_needs_an_approval_of_its_current_attempt() =>
+        Run(async group =>
+        {
+            group.HasCluster = true;
+            await group.PushAsync(Reset("old", to: "latest"));
+            await WaitAsync(group, minutes: 1);
+            await group.PushAsync(Reset("old"));
+            await WaitAsync(group, minutes: 1);
+
+            await AnnotateAsync(group, "approve", "1");
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+
+            await AnnotateAsync(group, "approve", "2");
+            Assert.Equal((AtStart, "Approved Succeeded"), (group.Offsets, Decisions(group)));
+        });
+
+    [Fact]
+    public void Switch_to_Manage_does_not_make_an_old_reset_new() =>
+        Run(async group =>
+        {
+            (group.HasCluster, group.ClusterSpec) = (true, "mode: Observe");
+            await group.CommitAsync(Reset("old"));
+
+            group.ClusterSpec = "";
+            await group.PushAsync(Reset("old"));
+            await WaitAsync(group, minutes: 3);
+
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+        });
+
+    [Fact]
+    public void Reset_whose_record_was_lost_needs_an_approval() =>
+        Run(async group =>
+        {
+            await group.CommitAsync(Reset("first"));
+            await group.CommitAsync(spec: null);
+            group.Consume(50, 50, 50);
+            await group.Platform.Environment.Kubernetes.DeleteAsync(RecordOf(group).Key, null, default);
+
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group, minutes: 1);
+
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+        });
+
+    [Theory]
+    [InlineData(false, AtStart)]
+    [InlineData(true, Untouched)]
+    public void Waiting_reset_continues_after_a_restart_unless_its_record_is_old(bool isRestored, string offsets) =>
+        Run(async group =>
+        {
+            group.StartMember();
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group, minutes: 22);
+
+            group.Platform.Kill("worker");
+            if (isRestored)
+                await BackdateAsync(group);
+            group.StopMember();
+            await WaitAsync(group, minutes: 7);
+
+            Assert.Equal(offsets, group.Offsets);
+        });
+
+    [Fact]
+    public void Expired_record_loses_its_offsets_and_still_prevents_a_second_reset() =>
+        Run(async group =>
+        {
+            await group.CommitAsync(Reset("first"));
+            group.Consume(50, 50, 50);
+
+            await BackdateAsync(group);
+            await group.CommitAsync(spec: null);
+            await group.CommitAsync(Reset("first"));
+
+            Assert.Null(RecordOf(group).At("status", "state"));
+            Assert.Equal(("GroupReady", Untouched), (group.Reason, group.Offsets));
+        });
+
+    [Fact]
+    public void Rejected_reset_runs_only_after_an_edit() =>
+        Run(async group =>
+        {
+            await group.PushAsync(Reset("first", topic: "refunds"));
+            await WaitAsync(group, minutes: 7);
+            group.Kafka.Topics.Create("refunds", 1, replicationFactor: 1, new Dictionary<string, string>());
+
+            await group.CommitAsync(
+                $"config: {{consumer.session.timeout.ms: 50000}}, {Reset("first", topic: "refunds")}"
+            );
+            Assert.Equal(("InvalidReset", 0), (group.Reason, group.Moves));
+
+            await group.CommitAsync(Reset("first"));
+            Assert.Equal((AtStart, "Rejected Succeeded"), (group.Offsets, Decisions(group)));
+        });
+
+    [Fact]
+    public void Withdrawn_reset_can_return_and_a_canceled_one_never_runs() =>
+        Run(async group =>
+        {
+            group.StartMember();
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group, minutes: 1);
+            await group.CommitAsync("");
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group, minutes: 1);
+
+            await AnnotateAsync(group, "cancel", "true");
+            group.StopMember();
+            await WaitAsync(group, minutes: 5);
+
+            Assert.Equal(("ResetCanceled", Untouched), (group.Reason, group.Offsets));
+            Assert.Equal("Withdrawn Canceled", Decisions(group));
+        });
+
+    private static KubeObject RecordOf(GroupPlatform group) =>
+        Assert.Single(group.Platform.Environment.Kubernetes.Store.List(ResourceType.KafkaOperations, null).Items);
+
+    private static string Decisions(GroupPlatform group) =>
+        string.Join(
+            ' ',
+            group.Platform.Events.OfType<PlatformEvent.OperationDecided>().Select(found => found.Decision)
+        );
+
+    private static Task WaitAsync(GroupPlatform group, int minutes) =>
+        group.Platform.WaitAsync(TimeSpan.FromMinutes(minutes));
+
+    private static async Task AnnotateAsync(GroupPlatform group, string name, string value)
+    {
+        var annotations = new JsonObject { [$"gitopskafka.io/{name}"] = value };
+        await PatchAsync(group, "metadata", new JsonObject { ["annotations"] = annotations });
+        await WaitAsync(group, minutes: 7);
+    }
+
+    private static Task<KubeObject> BackdateAsync(GroupPlatform group) =>
+        PatchAsync(group, "status", new JsonObject { ["updatedAt"] = "2025-11-01T00:00:00Z" });
+
+    private static Task<KubeObject> PatchAsync(GroupPlatform group, string field, JsonObject value) =>
+        group.Platform.Environment.Kubernetes.PatchAsync(
+            RecordOf(group).Key,
+            new JsonObject { [field] = value },
+            "kubectl",
+            default
+        );
+}
