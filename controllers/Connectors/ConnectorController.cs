@@ -130,27 +130,31 @@ internal sealed class ConnectorController(
     }
 
     /// <summary>Stops and configures the connector or, if that is done, changes its offsets.</summary>
-    private async Task<StepResult> ChangeOffsetsAsync(
+    private Task<StepResult> ChangeOffsetsAsync(
         ChangeRun run,
         Change change,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        if (!await offsets.IsPendingAsync(run, cancellationToken))
-            return new StepResult.Replan();
-        var effects = change.Effects.Where(effect => effect is ConnectorEffect).ToList();
-        var index = effects.FindIndex(effect => effect is ConnectorEffect.ChangeConnectorOffsets);
-        if (index > 0)
+        var connector = (KafkaConnector)run.Desired.Value;
+        var view = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
+        return offsets.AdvanceAsync(run, view, PrepareAsync, cancellationToken);
+
+        async Task<StepResult?> PrepareAsync()
         {
+            var effects = change
+                .Effects.OfType<ConnectorEffect>()
+                .TakeWhile(effect => effect is not ConnectorEffect.ChangeConnectorOffsets)
+                .ToList();
+            if (effects.Count == 0)
+                return null;
+
             // A connector must not be stopped for a write that the gate would deny.
             await gate.RequireConfirmationAsync(cancellationToken);
-            await WriteAsync(run, effects[..index], observed, cancellationToken);
-            return ConnectorWriter.WaitUntilApplied(ParentOf(run.Desired));
+            await WriteAsync(run, effects, observed, cancellationToken);
+            return ConnectorWriter.WaitUntilApplied(connector.ConnectKey);
         }
-
-        await offsets.ApplyAsync(run, effects[index], cancellationToken);
-        return new StepResult.Replan();
     }
 
     /// <summary>Sends the preserved values with the effects, and keeps them out of the message of a failure.</summary>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,7 +13,7 @@ internal static class ConnectorModule
             .AddKindController<ConnectorController>()
             .AddSingleton<ConnectorMonitor>()
             .AddSingleton<ConnectRejections>()
-            .AddSingleton<OffsetChanger>()
+            .AddOperation<OffsetChanger>()
             .AddSingleton<ConnectorRemover>()
             .AddLoop<ConnectLoop>()
             .AddLoop<ExternalConnectLoop>()

@@ -1,8 +1,11 @@
 using System.Text.Json;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Status;
@@ -10,23 +13,87 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Controllers.Connectors;
 
 /// <summary>
-/// Applies the request in <c>spec.offsets</c> to a stopped connector, and records it in the status. A later step
-/// resumes the connector, so a crash in between only repeats a write that nothing has used yet.
+/// Applies the request in <c>spec.offsets</c> to a stopped connector. A later step resumes the connector, so a crash in
+/// between only repeats a write that nothing has used yet. Thread-safe.
 /// </summary>
-internal sealed class OffsetChanger(IKubernetesApi kubernetes, IConnectApiProvider connects, StatusWriter status)
+internal sealed class OffsetChanger(
+    UncachedObserver observer,
+    IConnectApiProvider connects,
+    OperationTracker operations,
+    StatusWriter status
+) : OperationHandler
 {
     private static readonly JsonElement Null = JsonElement.Parse("null");
 
-    /// <summary>Reads the resource again, because a cached one may lack the record of the request.</summary>
-    public async Task<bool> IsPendingAsync(ChangeRun run, CancellationToken cancellationToken)
+    public override string Type => OffsetRequests.Type;
+
+    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
+        live.At("spec", "offsets")?.Text("id") == record.Spec.Request && OffsetRequests.IsAwaited(live);
+
+    /// <param name="prepare">Stops and configures the connector. It returns null if that is done.</param>
+    public async Task<StepResult> AdvanceAsync(
+        ChangeRun run,
+        ConnectorView? view,
+        Func<Task<StepResult?>> prepare,
+        CancellationToken cancellationToken
+    )
     {
-        run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
-        return OffsetRequests.FindPending((KafkaConnector)run.Desired.Value, run.Resource.Live) is not null;
+        // A cached resource may not list the request yet.
+        var connector = (KafkaConnector)run.Desired.Value;
+        run.Resource.Confirm(await observer.GetLiveAsync(connector.Key, cancellationToken));
+        if (OffsetRequests.FindPending(connector, run.Resource.Live) is null)
+            return new StepResult.Replan();
+
+        var connect = await observer.GetLiveAsync(connector.ConnectKey, cancellationToken);
+        if (OffsetRequests.RequestOf(connector, connect) is not { } request)
+            return new StepResult.Requeue("ClusterNotFound", $"{connector.ConnectKey} is missing or invalid");
+
+        var (step, finished) = await operations.AdvanceAsync(run, this, request, TakeStepAsync, cancellationToken);
+        if (finished is null)
+            return step!;
+
+        var result = finished.Status.Phase;
+        var health = new Health.Progressing("Progressing", $"the offset request has the result {result}");
+        await status.WriteAsync(
+            run.Resource,
+            live =>
+                OffsetRequests.Record(
+                    ConnectorStatus.Of(live, health, status.Now),
+                    request.Key.Request,
+                    isApplied: result == OperationPhase.Succeeded
+                ),
+            cancellationToken
+        );
+        return new StepResult.Replan();
+
+        async Task<StepResult> TakeStepAsync(TrackedOperation operation)
+        {
+            var wasResumed = view?.TargetState is not (null or ConnectorState.Stopped);
+            if (operation.Record.IsRunning && (wasResumed || operation.Record.IsCancelRequested))
+            {
+                var cause = wasResumed ? "the connector was resumed" : "it was canceled";
+                await operation.FinishAsync(
+                    OperationPhase.Unconfirmed,
+                    $"{cause} before Connect confirmed it",
+                    cancellationToken
+                );
+                return new StepResult.Replan();
+            }
+
+            if (await prepare() is { } wait)
+                return wait;
+
+            await ApplyAsync(connector, operation, cancellationToken);
+            return new StepResult.Replan();
+        }
     }
 
-    public async Task ApplyAsync(ChangeRun run, Effect effect, CancellationToken cancellationToken)
+    private async Task ApplyAsync(
+        KafkaConnector connector,
+        TrackedOperation operation,
+        CancellationToken cancellationToken
+    )
     {
-        var connector = (KafkaConnector)run.Desired.Value;
         var request = connector.Spec.Offsets!;
         List<ConnectorOffset>? offsets =
             request.Action == OffsetAction.Reset
@@ -38,15 +105,25 @@ internal sealed class OffsetChanger(IKubernetesApi kubernetes, IConnectApiProvid
                         ExactNumbers.Unwrap(entry.Offset?.Json ?? Null)
                     )),
                 ];
-        await connects
-            .For(connector.ConnectKey)
-            .ChangeOffsetsAsync(connector.ConnectorName, offsets, cancellationToken);
-        run.RecordOnce(effect);
-        var health = new Health.Progressing("Progressing", "the offsets were changed");
-        await status.WriteAsync(
-            run.Resource,
-            live => OffsetRequests.Record(ConnectorStatus.Of(live, health, status.Now), request.Id, isApplied: true),
-            cancellationToken
-        );
+        var isFirst = operation.Record.IsWaiting;
+        if (isFirst)
+            await operations.StartAsync(operation, state: null, cancellationToken);
+
+        try
+        {
+            await connects
+                .For(connector.ConnectKey)
+                .ChangeOffsetsAsync(connector.ConnectorName, offsets, cancellationToken);
+        }
+        catch (Exception failure) when (isFirst && ChangesNothing(failure))
+        {
+            await operation.PostponeAsync(cancellationToken);
+            throw;
+        }
+
+        await operation.FinishAsync(OperationPhase.Succeeded, message: null, cancellationToken);
     }
+
+    private static bool ChangesNothing(Exception failure) =>
+        failure is ServerApiException { IsRejection: true } or UnconfirmedUpdateException or DeletionDeniedException;
 }

@@ -89,7 +89,10 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
     public object? SelectView(Resource resource, ObservedState observed)
     {
         var connect = ((KafkaConnector)resource).ConnectKey;
-        var views = observed.Connectors.GetValueOrDefault(connect);
+        object? views = observed.Connectors.GetValueOrDefault(connect);
+        if (views is not null && OffsetRequests.IsConcluded((KafkaConnector)resource, observed))
+            views = (views, OffsetRequests.Type);
+
         // The ownership of a name is checked even without a view.
         return ServerPolicy.Of(connect, observed) is { HasOtherOwners: true } policy ? (policy, views) : views;
     }

@@ -34,7 +34,9 @@ internal static class ConnectorPlanning
             return policy.Plan(difference, Observe(difference, connector, view));
 
         var restartRequest = PendingRestartRequest(difference, connector);
-        var offsets = OffsetRequests.FindPending(connector, difference.Live);
+        var offsets = OffsetRequests.IsConcluded(connector, observed)
+            ? null
+            : OffsetRequests.FindPending(connector, difference.Live);
         ImmutableArray<Effect> effects = offsets is null
             ? [.. PlanEffects(difference, connector, view, restartRequest)]
             : [.. PlanOffsetChange(difference, connector, view, offsets)];
@@ -74,8 +76,7 @@ internal static class ConnectorPlanning
                 yield return effect;
         }
 
-        var partitions = request.Action == OffsetAction.Alter ? request.Offsets?.Count ?? 0 : (int?)null;
-        yield return new ConnectorEffect.ChangeConnectorOffsets(name, request.Id, partitions);
+        yield return OffsetRequests.EffectOf(connector, request);
         if (connector.Spec.State != ConnectorState.Stopped)
             yield return new ConnectorEffect.SetConnectorState(name, connector.Spec.State);
     }

@@ -46,6 +46,6 @@ public sealed record HandledOffsetRequest
     [Description("The value of spec.offsets.id.")]
     public string Id { get; init; } = "";
 
-    [Description("False if the request was skipped, because the resource already had it when it was created.")]
+    [Description("False if the request was canceled or is unconfirmed, or if the resource was created with it.")]
     public bool Applied { get; init; }
 }

@@ -1,19 +1,41 @@
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>
-/// Decides whether the request in <c>spec.offsets</c> is still due. The status records the handled requests, and it is
-/// lost with the resource. A new resource therefore cannot know whether its request was applied, and skips it. Pure.
+/// Relates the request in <c>spec.offsets</c> to its <see cref="KafkaOperation"/>, and lists the results in the status.
+/// That list also has the requests without a record: those of earlier releases, and the one that a new resource skips
+/// so that a rebuilt platform starts its connectors. Pure.
 /// </summary>
 public static class OffsetRequests
 {
+    public const string Type = "connector-offsets";
+
     private const int MaxRecorded = 100;
 
+    /// <param name="connect">The live resource of the Connect cluster.</param>
+    /// <returns>Null if there is no request, or if the Connect cluster is missing or unreadable.</returns>
+    public static OperationRequest? RequestOf(KafkaConnector connector, KubeObject? connect)
+    {
+        if (connector.Spec.Offsets is not { } request || connect is null || ServerOf(connect) is not { } server)
+            return null;
+
+        var key = new OperationKey(Type, server, connector.ConnectorName, request.Id);
+        return new OperationRequest(key, connector.ConnectKey, EffectOf(connector, request).Describe())
+        {
+            Hash = OperationRequest.HashOf(request),
+            IsRemembered = true,
+        };
+    }
+
     /// <param name="connector">The desired connector.</param>
-    /// <returns>Null if there is no request, or if it must not be applied.</returns>
+    /// <returns>Null if there is no request, or if the status lists it.</returns>
     public static OffsetRequest? FindPending(KafkaConnector connector, KubeObject? live) =>
         connector.Spec.Offsets is { } request
         && live?.ObservedGeneration > 0
@@ -35,6 +57,18 @@ public static class OffsetRequests
         return status with { OffsetRequests = [.. others, new HandledOffsetRequest { Id = id, Applied = isApplied }] };
     }
 
+    internal static bool IsConcluded(KafkaConnector connector, ObservedState observed) =>
+        connector.Spec.Offsets is not null
+        && RequestOf(connector, observed.FindIfObserved(ResourceKinds.ObjectOf(connector.ConnectKey))) is { } request
+        && request.IsConcludedBy(request.FindRecord(observed));
+
+    internal static ConnectorEffect.ChangeConnectorOffsets EffectOf(KafkaConnector connector, OffsetRequest request) =>
+        new(
+            connector.ConnectorName,
+            request.Id,
+            request.Action == OffsetAction.Alter ? request.Offsets?.Count ?? 0 : null
+        );
+
     /// <summary>
     /// Returns the status from which the next one is derived. The first one records a skipped request.
     /// </summary>
@@ -46,4 +80,15 @@ public static class OffsetRequests
             ? Record(status, request.Id, isApplied: false)
             : status;
     }
+
+    /// <summary>The offsets belong to the group of the workers. The REST API does not report that group.</summary>
+    private static string? ServerOf(KubeObject connect) =>
+        LiveRelatedResources.Read(connect) switch
+        {
+            KafkaConnect { Spec.ClusterRef: { } cluster } own =>
+                $"{connect.Key.Namespace}/{cluster.Name}/{own.GroupId}",
+            KafkaConnect own => $"{own.Spec.BootstrapServers}/{own.GroupId}",
+            IServerResource external => external.Identity.Address,
+            _ => null,
+        };
 }

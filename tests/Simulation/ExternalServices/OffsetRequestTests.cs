@@ -57,6 +57,23 @@ public sealed class OffsetRequestTests : ServiceScenario
             Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Import));
         });
 
+    [Fact]
+    public void Recreated_resource_does_not_apply_an_earlier_id() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync("");
+            await CommitConnectorAsync(Reset);
+            await CommitAsync(Service(Legacy));
+            await CommitConnectorAsync("");
+            Advance(9);
+
+            await CommitConnectorAsync(Reset);
+
+            Assert.Equal(("9", "RUNNING"), (Offsets, Connect.Connectors[Import.Name].State));
+            Assert.Equal("Succeeded", Assert.Single(EventsOf<PlatformEvent.OperationDecided>(Import)).Decision);
+            await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+        });
+
     /// <summary>The simulated API server does not apply this default of the CRD.</summary>
     [Fact]
     public void Resource_with_the_default_status_records_its_request_as_skipped()
