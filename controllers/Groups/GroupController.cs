@@ -30,6 +30,8 @@ internal sealed class GroupController(
 
     public override string Kind => KafkaGroup.KindName;
 
+    public override ChangeRun CreateRun(RunContext context, DesiredResource desired) => new GroupRun(context, desired);
+
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaGroup)desired.Value).ClusterKey;
 
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
@@ -56,7 +58,7 @@ internal sealed class GroupController(
     }
 
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken) =>
-        status.WriteAsync(run.Resource, live => UnsettledStatusOf(run, live, health), cancellationToken);
+        status.WriteAsync(run.Resource, live => GroupStatus.Of(live, health, status.Now), cancellationToken);
 
     public object StatusOf(KubeObject live, Health health, DateTimeOffset now) => GroupStatus.Of(live, health, now);
 
@@ -120,12 +122,6 @@ internal sealed class GroupController(
             : run.Complete(observed);
     }
 
-    private KafkaGroupStatus UnsettledStatusOf(Run run, KubeObject live, Health health)
-    {
-        var next = GroupStatus.Of(live, health, status.Now);
-        return run is ChangeRun change ? next with { PendingReset = resetter.FindPending(change, live) } : next;
-    }
-
     private async Task<StepResult> ConfigureAsync(
         ChangeRun run,
         GroupEffect.ConfigureGroup effect,
@@ -143,7 +139,11 @@ internal sealed class GroupController(
         var health = new Health.Progressing("Progressing", "the configuration is being changed");
         await status.WriteAsync(
             run.Resource,
-            live => UnsettledStatusOf(run, live, health) with { ConfigKeys = GroupPlanning.ManagedKeysOf(group, live) },
+            live =>
+                GroupStatus.Of(live, health, status.Now) with
+                {
+                    ConfigKeys = GroupPlanning.ManagedKeysOf(group, live),
+                },
             cancellationToken
         );
         await admin.AlterGroupConfigAsync(effect.Group, effect.Changes, cancellationToken);

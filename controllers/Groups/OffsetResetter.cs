@@ -24,7 +24,8 @@ internal sealed class OffsetResetter(
     TimeProvider time
 ) : OperationHandler
 {
-    private const string GroupActive = nameof(GroupActive);
+    public const string GroupActive = nameof(GroupActive);
+
     private const int CoordinatorLoading = 14;
     private const int GroupAuthorizationFailed = 30;
 
@@ -38,27 +39,8 @@ internal sealed class OffsetResetter(
 
     public override string Type => GroupResets.Type;
 
-    public override bool IsRequested(KafkaOperation record, KubeObject live) => IdIn(live) == record.Spec.Request;
-
-    public override DateTimeOffset? RequestTimeOf(ChangeRun run) =>
-        run.Resource.Live is { } live ? FindPending(run, live)?.RequestedAt : null;
-
-    /// <summary>
-    /// Returns the reset without a result. It has no record until Kafka may be written, so the status keeps its time.
-    /// Otherwise a later commit would make an old reset look new.
-    /// </summary>
-    public PendingReset? FindPending(ChangeRun run, KubeObject live)
-    {
-        var status = GroupStatus.Read(live);
-        if (IdIn(live) is not { } id || id == status?.OffsetReset?.Id)
-            return null;
-        if (status?.PendingReset is { } known && known.Id == id)
-            return known;
-
-        // Only an earlier release has waited without this field.
-        var isResumed = status?.PendingReset is null && live.FindCondition("Ready")?.Reason == GroupActive;
-        return new PendingReset { Id = id, RequestedAt = isResumed ? run.StartedAt : base.RequestTimeOf(run) };
-    }
+    public override bool IsRequested(KafkaOperation record, KubeObject live) =>
+        live.At("spec", "offsetReset")?.Text("id") == record.Spec.Request;
 
     public override async Task<KafkaOperationStatus?> ReadEarlierAsync(
         ChangeRun run,
@@ -72,7 +54,8 @@ internal sealed class OffsetResetter(
             $"{MetadataKeys.Cluster}={ResetLedger.ClusterLabel}",
             cancellationToken
         );
-        return GroupResets.FindEarlier(group, run.Resource.Live, ledgers.Items);
+        return GroupResets.FindEarlier(group, run.Resource.Live, ledgers.Items)
+            ?? (run is GroupRun { ResumesWait: true } ? new KafkaOperationStatus() : null);
     }
 
     public override Task SettleAsync(TrackedOperation operation, CancellationToken cancellationToken) =>
@@ -120,8 +103,6 @@ internal sealed class OffsetResetter(
             return new StepResult.Replan();
         }
     }
-
-    private static string? IdIn(KubeObject live) => live.At("spec", "offsetReset")?.Text("id");
 
     private async Task<StepResult> StartAsync(
         ChangeRun run,

@@ -23,14 +23,4 @@ internal abstract class OperationHandler
     /// </summary>
     public virtual Task<KafkaOperationStatus?> ReadEarlierAsync(ChangeRun run, CancellationToken cancellationToken) =>
         Task.FromResult<KafkaOperationStatus?>(null);
-
-    /// <summary>Returns when the request was made, or null if that is unknown.</summary>
-    public virtual DateTimeOffset? RequestTimeOf(ChangeRun run)
-    {
-        if (run.Desired.IsUnmanaged)
-            return run.Resource.Live is { Generation: <= 1 } live ? OperationHistory.CreationOf(live) : run.StartedAt;
-
-        var cause = run.Request.Cause;
-        return cause.IsCausedByCommit && cause.Commit.Time != default ? cause.Commit.Time : null;
-    }
 }

@@ -14,8 +14,7 @@ namespace GitOpsKafka.Controllers.Operations;
 internal sealed class OperationLoop(
     IEnumerable<OperationHandler> handlers,
     IKubernetesApi kubernetes,
-    OperationStore store,
-    OperationHistory history
+    OperationStore store
 ) : ControlLoop
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
@@ -53,7 +52,7 @@ internal sealed class OperationLoop(
 
     private async Task CheckAsync(TrackedOperation operation, ObservedState cached, CancellationToken cancellationToken)
     {
-        await operation.ReviewAsync(history.FindDoubt(operation.Record), cancellationToken);
+        await operation.ReviewAsync(cancellationToken);
 
         // A type without a handler belongs to a later release.
         var record = operation.Record;
@@ -62,18 +61,14 @@ internal sealed class OperationLoop(
             return;
 
         var key = ResourceKinds.ObjectOf(record.Resource);
-        var age = store.Now - record.Status.UpdatedAt;
         if (IsRequestedBy(cached.Find(key)) || IsRequestedBy(await kubernetes.GetAsync(key, cancellationToken)))
-        {
-            var needsConfirmation = record is { IsWaiting: true, Spec.Remembered: true, MissingApproval: null };
-            if (needsConfirmation && age >= OperationHistory.ConfirmationInterval)
-                await operation.SaveAsync(record.Status, cancellationToken);
-        }
-        else if (record.IsWaiting)
+            return;
+
+        if (record.IsWaiting)
         {
             await operation.FinishAsync(OperationPhase.Withdrawn, $"{key} no longer requests it", cancellationToken);
         }
-        else if (age >= SettleDelay)
+        else if (store.Now - record.Status.UpdatedAt >= SettleDelay)
         {
             if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(record.Parent), cancellationToken) is null)
                 await operation.FinishAsync(

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
@@ -14,11 +16,14 @@ namespace GitOpsKafka.Controllers.Operations;
 internal sealed class OperationTracker(
     IKubernetesApi kubernetes,
     OperationStore store,
-    OperationHistory history,
+    WatchCaches caches,
     DeletionGate gate
 )
 {
     private const string RecordUnavailable = nameof(RecordUnavailable);
+
+    /// <summary>The unfinished records that this worker has advanced. Any other may come from a restore.</summary>
+    private readonly ConcurrentDictionary<ObjectKey, bool> _followed = new();
 
     /// <summary>Takes a step of an operation, unless it has a result, is canceled or lacks an approval.</summary>
     /// <param name="step">Continues from the record. Its result is ignored if it finishes the operation.</param>
@@ -37,13 +42,16 @@ internal sealed class OperationTracker(
             if (wait is not null)
                 return (wait, null);
 
-            await operation.ReviewAsync(history.FindDoubt(operation.Record), cancellationToken);
+            _followed[operation.Record.Key] = true;
+            await operation.ReviewAsync(cancellationToken);
             if (operation.Record.MissingApproval is { } missing)
                 return (new StepResult.Requeue(KafkaOperation.ApprovalRequired, missing), null);
 
             var result = operation.Record.IsFinished ? null : await TakeStepAsync(operation, step, cancellationToken);
             if (!operation.Record.IsFinished)
                 return (result, null);
+
+            _followed.TryRemove(operation.Record.Key, out _);
 
             // A change that is delivered again lists its operation again, because its outcome was not published.
             if (operation.Status.Phase == OperationPhase.Succeeded && operation.Status.Change == run.Request.ChangeId)
@@ -121,11 +129,12 @@ internal sealed class OperationTracker(
     )
     {
         var key = request.Key.Under(request.Parent);
+        var doubt = request.IsRemembered ? await FindDoubtAsync(run, key, cancellationToken) : null;
         try
         {
             if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)
             {
-                var first = await handler.ReadEarlierAsync(run, cancellationToken) ?? await NewAttemptAsync(null);
+                var first = await handler.ReadEarlierAsync(run, cancellationToken) ?? NewAttempt(null);
                 if (first is { Reason: { } unreadable, Message: { } remedy })
                     return new StepResult.Requeue(unreadable, remedy);
                 return await SaveAsync(new KafkaOperation { Spec = SpecOf(run, request), Status = first });
@@ -137,14 +146,10 @@ internal sealed class OperationTracker(
             stored = await store.PublishAsync(stored, cancellationToken);
             if (request.IsConcludedBy(stored))
                 return Track(stored);
-            if (stored.IsFinished || (stored.IsWaiting && stored.Spec.Hash != request.Hash))
-                return await SaveAsync(
-                    stored with
-                    {
-                        Spec = SpecOf(run, request),
-                        Status = await NewAttemptAsync(stored),
-                    }
-                );
+
+            var mayBeRestored = doubt is not null && stored.MissingApproval is null && !_followed.ContainsKey(key);
+            if (stored.IsFinished || (stored.IsWaiting && (mayBeRestored || stored.Spec.Hash != request.Hash)))
+                return await SaveAsync(stored with { Spec = SpecOf(run, request), Status = NewAttempt(stored) });
             if (stored.Resource == run.Desired.Key && stored.Parent == request.Parent)
                 return Track(stored);
 
@@ -160,13 +165,11 @@ internal sealed class OperationTracker(
         }
 
         // Neither an edit nor a revert ends a doubt about the history of an ID.
-        async Task<KafkaOperationStatus> NewAttemptAsync(KafkaOperation? previous) =>
+        KafkaOperationStatus NewAttempt(KafkaOperation? previous) =>
             new()
             {
                 Attempt = (previous?.Status.Attempt ?? 0) + 1,
-                ApprovalReason = previous?.Status.ApprovalReason
-                    ?? await history.FindDoubtAsync(run, request, handler.RequestTimeOf(run), cancellationToken)
-                    ?? request.ApprovalReason,
+                ApprovalReason = previous?.Status.ApprovalReason ?? doubt ?? request.ApprovalReason,
             };
 
         Awaited<TrackedOperation> Track(KafkaOperation record) =>
@@ -178,6 +181,17 @@ internal sealed class OperationTracker(
             await tracked.Value.SaveAsync(record.Status, cancellationToken);
             return tracked;
         }
+    }
+
+    /// <summary>Returns why a request may have run although its record does not say so, or null.</summary>
+    private async Task<string?> FindDoubtAsync(ChangeRun run, ObjectKey key, CancellationToken cancellationToken)
+    {
+        if (!run.Request.HasNewRequest)
+            return "the reconciler has not seen it arrive, so it may have run before a restore or a rebuild";
+
+        await caches.WaitForSyncAsync(cancellationToken);
+        var isElsewhere = caches.Find(key.Type)?.Snapshot.Keys.Any(other => other.Name == key.Name && other != key);
+        return isElsewhere == true ? "it has a record in another namespace" : null;
     }
 
     private static KafkaOperationSpec SpecOf(ChangeRun run, OperationRequest request)

@@ -59,9 +59,8 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             ? SaveAsync(Status with { Reason = reason, Message = message }, cancellationToken)
             : Task.CompletedTask;
 
-    /// <summary>Applies a new doubt about a waiting operation, and the decisions that people have made.</summary>
-    /// <param name="doubt">Why the record may be outdated, or null.</param>
-    public async Task ReviewAsync(string? doubt, CancellationToken cancellationToken)
+    /// <summary>Applies the decisions that people have made about a waiting operation.</summary>
+    public async Task ReviewAsync(CancellationToken cancellationToken)
     {
         if (!Record.IsWaiting)
             return;
@@ -70,11 +69,6 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
         {
             var author = Record.AuthorOf(KafkaOperation.CancelAnnotation);
             await FinishAsync(OperationPhase.Canceled, $"{author} canceled it", cancellationToken);
-        }
-        else if (doubt is not null)
-        {
-            var next = Status with { Attempt = Status.Attempt + 1, ApprovalReason = doubt, ApprovedBy = null };
-            await SaveAsync(next, cancellationToken);
         }
         else if (
             Record.MissingApproval is not null

@@ -106,6 +106,12 @@ public abstract record PlatformEvent
         public bool IsHeadUnknown { get; init; }
 
         /// <summary>
+        /// Whether the reconciler has seen the one-time request of the manifest arrive. Absent from the JSON when false.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool HasNewRequest { get; init; }
+
+        /// <summary>
         /// For a deletion, whether its cluster was removed from Git too. Absent from the JSON when false.
         /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -47,6 +47,9 @@ public sealed record KafkaOperation
 
     public bool IsFinished => !IsWaiting && !IsRunning;
 
+    /// <summary>Whether no edit or return of the request starts another attempt.</summary>
+    public bool IsFinal => IsFinished && Status.Phase is not (OperationPhase.Rejected or OperationPhase.Withdrawn);
+
     public bool IsCancelRequested => Live?.Annotation(CancelAnnotation) == "true";
 
     /// <summary>Why the operation waits for a person, with the way out; null if it does not.</summary>

@@ -10,7 +10,7 @@ public sealed record KafkaOperationStatus
     [Description("Waiting, Running or the result.")]
     public OperationPhase Phase { get; init; }
 
-    [Description("Increases when the request is edited or returns. An approval is valid for one attempt.")]
+    [Description("Increases when the request is edited, returns or may have run. An approval is for one attempt.")]
     public int Attempt { get; init; } = 1;
 
     [Description("What the operation waits for, as one word.")]
@@ -22,7 +22,7 @@ public sealed record KafkaOperationStatus
     [Description("Time at which the phase or the reason last changed.")]
     public DateTimeOffset Since { get; init; }
 
-    [Description("Time at which a worker last confirmed this status.")]
+    [Description("Time at which a worker last wrote this status.")]
     public DateTimeOffset UpdatedAt { get; init; }
 
     [Description("Why a person must approve the operation. Absent if it needs no approval.")]

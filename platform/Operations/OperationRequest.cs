@@ -28,10 +28,6 @@ public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, stri
 
     /// <summary>Returns whether a record has the final result of this request.</summary>
     public bool IsConcludedBy(KafkaOperation? record) =>
-        record?.Status.Phase switch
-        {
-            null or OperationPhase.Waiting or OperationPhase.Running or OperationPhase.Withdrawn => false,
-            OperationPhase.Rejected => record.Spec.Hash == Hash,
-            _ => true,
-        };
+        record is not null
+        && (record.IsFinal || (record.Status.Phase == OperationPhase.Rejected && record.Spec.Hash == Hash));
 }

@@ -17,6 +17,9 @@ internal sealed record ChangeAttempt(Change Change, Change Planned)
     /// <summary>Whether the newest commit of the source is unread or rejected.</summary>
     public bool IsHeadUnknown { get; init; }
 
+    /// <summary>Whether <see cref="RequestArrivals"/> has seen the one-time request of the manifest arrive.</summary>
+    public bool HasNewRequest { get; init; }
+
     /// <summary>Whether an earlier event of the same change has reported all of its drift.</summary>
     public bool IsDriftReported { get; init; }
 

@@ -24,6 +24,7 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
     private readonly Dictionary<ResourceKey, OpenChange> _changes = [];
     private readonly List<Change> _withdrawals = [];
     private readonly CommitOrigins _origins = new();
+    private readonly RequestArrivals _arrivals = new();
     private ObservedState _observed = ObservedState.Unknown;
 
     /// <summary>The resources for which a worker may have a reverted request of an earlier process.</summary>
@@ -40,6 +41,7 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
     {
         _observed = observed;
         _origins.Update(revision, observed);
+        _arrivals.Update(revision, observed);
         _withdrawals.Clear();
         if (_changes.Count == 0)
             return;
@@ -155,9 +157,14 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
         var open = FindContinued(change);
         // Once the resource is written, the rules have no earlier version to compare it with.
         var violations = AdmissionPreview.IsUpdateFromGit(change) ? admission.Of(change) : open?.Violations ?? [];
-        var isUnknown = _observed.Head != HeadState.Current;
+        var attempt = new ChangeAttempt(change, change)
+        {
+            Violations = violations,
+            IsHeadUnknown = _observed.Head != HeadState.Current,
+            HasNewRequest = _arrivals.HasNewRequest(change),
+        };
         if (open is null)
-            return new ChangeAttempt(WithOrigin(change), change) { Violations = violations, IsHeadUnknown = isUnknown };
+            return attempt with { Change = WithOrigin(change) };
 
         var hasNewDrift = open.Cause is Cause.FromDrift && change.Cause is Cause.FromDrift && !open.HasDeltasOf(change);
         var continued = change with
@@ -168,13 +175,7 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
             // The worker selects its queries by the deltas, so those of the plan must not be lost.
             Deltas = hasNewDrift ? change.Deltas : [.. change.Deltas.UnionBy(open.Deltas, delta => delta.Path)],
         };
-        return new ChangeAttempt(continued, change)
-        {
-            EarlierRequests = open.Requests,
-            IsHeadUnknown = isUnknown,
-            IsDriftReported = !hasNewDrift,
-            Violations = violations,
-        };
+        return attempt with { Change = continued, EarlierRequests = open.Requests, IsDriftReported = !hasNewDrift };
     }
 
     public void RecordPublished(IEnumerable<ChangeAttempt> attempts)

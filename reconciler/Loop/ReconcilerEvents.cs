@@ -72,6 +72,7 @@ internal static class ReconcilerEvents
                 Hold = change.Hold,
                 EarlierRequests = attempt.EarlierRequests,
                 IsHeadUnknown = attempt.IsHeadUnknown,
+                HasNewRequest = attempt.HasNewRequest,
                 IsParentRemoved = change.IsParentRemoved,
                 File = change.Desired is { } desired ? ManifestOrigin.FileOf(desired, cause.Commit) : null,
                 Warnings = MessagesOf(attempt, Severity.Warn),

@@ -15,7 +15,6 @@ public sealed class WorkingCopy
 
     private readonly GitCommand _git;
     private int _commitCount;
-    private bool _hasOffsetRequest;
 
     internal WorkingCopy(GitCommand git, string folder)
     {
@@ -48,10 +47,6 @@ public sealed class WorkingCopy
             await WriteAsync(Path.Combine(Folder, path), text, cancellationToken);
         }
 
-        _hasOffsetRequest |= files.Values.Any(text =>
-            text?.Contains("offsetReset:", StringComparison.Ordinal) == true
-            || text?.Contains("offsets:", StringComparison.Ordinal) == true
-        );
         _ = await GitAsync(cancellationToken, "add", "--all");
         _ = await _git.RunAsync(
             Folder,
@@ -116,12 +111,9 @@ public sealed class WorkingCopy
     private Dictionary<string, string?> NextCommitEnvironment(string author)
     {
         var parts = author.TrimEnd('>').Split(" <", 2);
-
-        // An offset request needs an approval unless it is newer than its cluster, which a test may still be creating.
-        var time = _hasOffsetRequest
-            ? TimeProvider.System.GetUtcNow().AddMinutes(5)
-            : FirstDate.AddMinutes(_commitCount++);
-        var date = time.ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+        var date = FirstDate
+            .AddMinutes(_commitCount++)
+            .ToString("yyyy-MM-dd'T'HH:mm:ss'Z'", CultureInfo.InvariantCulture);
         return new(StringComparer.Ordinal)
         {
             ["GIT_AUTHOR_NAME"] = parts[0],

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Connectors.Rules;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.ExternalServices.Rules;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -14,7 +15,12 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>The definition of <see cref="KafkaConnector"/>, a connector in Kafka Connect.</summary>
-public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlannedKind, IHeldKind, ITenantKind
+public sealed class ConnectorKind
+    : KindDefinition<KafkaConnector>,
+        ILocallyPlannedKind,
+        IHeldKind,
+        ITenantKind,
+        IOneTimeRequestKind
 {
     private ConnectorKind()
         : base("kafkaconnectors") { }
@@ -143,6 +149,11 @@ public sealed class ConnectorKind : KindDefinition<KafkaConnector>, ILocallyPlan
         UncheckedChanges.SetsSpec(change, "class", "offsets")
             ? ["the installed plugins and the earlier offset requests"]
             : [];
+
+    (ResourceKey Parent, string Target, string Request)? IOneTimeRequestKind.RequestIn(Resource resource) =>
+        resource is KafkaConnector { Spec.Offsets: { } request } connector
+            ? (connector.ConnectKey, connector.ConnectorName, request.Id)
+            : null;
 
     protected override bool IsDeletionProtected(KafkaConnector resource) => resource.Spec.DeletionProtection;
 

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -13,7 +14,7 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
 /// <summary>The definition of <see cref="KafkaGroup"/>. See decision 0077.</summary>
-public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfiledKind
+public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfiledKind, IOneTimeRequestKind
 {
     private GroupKind()
         : base("kafkagroups") { }
@@ -98,6 +99,11 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
         previous is not null && change.Effects.OfType<GroupEffect.ResetGroupOffsets>().Any()
             ? ["whether an earlier reset had the same ID"]
             : [];
+
+    (ResourceKey Parent, string Target, string Request)? IOneTimeRequestKind.RequestIn(Resource resource) =>
+        resource is KafkaGroup { Spec.OffsetReset: { } request } group
+            ? (group.ClusterKey, group.GroupId, request.Id)
+            : null;
 
     protected override bool IsDeletionProtected(KafkaGroup resource) => false;
 

@@ -68,7 +68,6 @@ public static class GroupStatus
             ConfigKeys =
                 group.Spec.Config.Count == 0 ? null : [.. group.Spec.Config.Keys.Order(StringComparer.Ordinal)],
             OffsetReset = reset,
-            PendingReset = null,
         };
     }
 

@@ -56,9 +56,6 @@ public sealed record KafkaGroupStatus : ResourceStatus
     [Description("The configuration keys that GitOpsKafka has set.")]
     public IReadOnlyList<string>? ConfigKeys { get; init; }
 
-    [Description("The reset that has no result yet.")]
-    public PendingReset? PendingReset { get; init; }
-
     [Description("The result of the reset in spec.offsetReset. Absent until it has one.")]
     public OffsetResetStatus? OffsetReset { get; init; }
 }

@@ -89,15 +89,6 @@ public sealed record OffsetResetStatus
     public IReadOnlyList<TopicReset>? Previous { get; init; }
 }
 
-public sealed record PendingReset
-{
-    [Description("The value of spec.offsetReset.id.")]
-    public string Id { get; init; } = "";
-
-    [Description("Time of the commit or the edit with which the resource got this ID. Absent if it is unknown.")]
-    public DateTimeOffset? RequestedAt { get; init; }
-}
-
 public enum ResetState
 {
     /// <summary>The targets are chosen, and Kafka may or may not have them. A status never has this state.</summary>

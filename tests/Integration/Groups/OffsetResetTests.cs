@@ -60,6 +60,7 @@ public sealed class OffsetResetTests(CrashServers servers, ITestOutputHelper out
         {
             var name = scenario.Name;
             scenario.Environment.CreateWorker().Start();
+            await scenario.WaitForClusterAsync();
             await scenario.PushAsync(scenario.Reset("new", "to: latest", isShareGroup: true));
             Assert.Null((await scenario.WaitForAsync("GroupReady")).OffsetReset!.Previous);
             var reset = scenario.Reset("back", $"to: '{scenario.Time}'", isShareGroup: true);

@@ -72,23 +72,56 @@ public sealed class ResetHistoryTests
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
         });
 
+    /// <summary>A restore that brings back a waiting record looks the same as a restart of both processes.</summary>
     [Theory]
-    [InlineData(false, AtStart)]
-    [InlineData(true, Untouched)]
-    public void Waiting_reset_continues_after_a_restart_unless_its_record_is_old(bool isRestored, string offsets) =>
+    [InlineData("worker", "GroupReady", AtStart)]
+    [InlineData("reconciler", "GroupReady", AtStart)]
+    [InlineData("reconciler worker", "ApprovalRequired", Untouched)]
+    public void Waiting_reset_continues_while_one_process_has_followed_it(
+        string killed,
+        string reason,
+        string offsets
+    ) =>
         Run(async group =>
         {
             group.StartMember();
             await group.PushAsync(Reset("first"));
-            await WaitAsync(group, minutes: 22);
+            await WaitAsync(group, minutes: 1);
 
-            group.Platform.Kill("worker");
-            if (isRestored)
-                await BackdateAsync(group);
+            foreach (var process in killed.Split(' '))
+            {
+                group.Platform.Kill(process);
+                await WaitAsync(group, minutes: 1);
+
+                // A completed change is not delivered again after a restore, so the next one must be a new request.
+                await group.PushAsync(
+                    $"config: {{consumer.session.timeout.ms: {50_000 + process.Length}}}, {Reset("first")}"
+                );
+                await WaitAsync(group, minutes: 1);
+            }
+
             group.StopMember();
             await WaitAsync(group, minutes: 7);
 
-            Assert.Equal(offsets, group.Offsets);
+            Assert.Equal((reason, offsets), (group.Reason, group.Offsets));
+        });
+
+    [Fact]
+    public void Reset_needs_an_approval_after_a_restore_to_the_time_before_its_commit() =>
+        Run(async group =>
+        {
+            await group.CommitAsync(Reset("first"));
+            var files = group.Platform.Environment.Repository.Files;
+            group.Consume(50, 50, 50);
+            await group.CommitAsync("");
+            await group.Platform.Environment.Kubernetes.DeleteAsync(RecordOf(group).Key, null, default);
+
+            group.Platform.Kill("reconciler");
+            group.Platform.Kill("worker");
+            group.Platform.RestoreCommits([files]);
+            await WaitAsync(group, minutes: 3);
+
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
         });
 
     [Fact]

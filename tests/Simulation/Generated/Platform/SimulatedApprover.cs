@@ -5,8 +5,8 @@ using GitOpsKafka.Simulation.Kubernetes;
 namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
 
 /// <summary>
-/// The administrator of a new installation, who approves the requests that came with their cluster. Any other wait for
-/// an approval remains, so that the oracles report it.
+/// The administrator who approves the requests that the reconciler has not seen arrive. Any other wait for an approval
+/// remains, so that the oracles report it.
 /// </summary>
 internal static class SimulatedApprover
 {

@@ -1,0 +1,81 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Reconciler.Loop;
+
+/// <summary>
+/// Knows which one-time requests this process has seen arrive. It stores nothing, because a restore of Kubernetes would
+/// bring back stored state together with the outdated records. Not thread-safe. See decision 0079.
+/// </summary>
+internal sealed class RequestArrivals
+{
+    private readonly HashSet<(ResourceKey Parent, string Target, string Request)> _mayHaveRun = [];
+    private ObservedState _observed = ObservedState.Unknown;
+    private Revision? _revision;
+    private bool _hasReadHead;
+
+    public void Update(Revision revision, ObservedState observed)
+    {
+        foreach (var kind in ResourceKinds.All.Where(candidate => candidate is IOneTimeRequestKind))
+        {
+            if (!ReferenceEquals(revision, _revision))
+                AddDeclared(revision.OfKind(kind.Name), observed);
+
+            // Outside Git, a new resource looks the same as one that another tool creates again in a rebuild.
+            foreach (var (_, before, after) in ChangesOf(kind.Type, observed))
+            {
+                if (
+                    after is not null
+                    && before?.Uid != after.Uid
+                    && UnmanagedResources.IsUnmanaged(after)
+                    && ResourceKinds.ParentOf(after) is not null
+                    && RequestIn(UnmanagedResources.DesiredOf(after)) is { } request
+                )
+                    _mayHaveRun.Add(request);
+            }
+        }
+
+        foreach (var (_, _, live) in ChangesOf(ResourceType.KafkaOperations, observed))
+        {
+            if (live is not null && KafkaOperation.Read(live) is { Spec.Remembered: true, IsFinal: true } record)
+                _mayHaveRun.Add((record.Parent, record.Spec.Target, record.Spec.Request));
+        }
+
+        // The last valid commit of a restored source can precede requests that have run.
+        _hasReadHead |= observed.Head == HeadState.Current;
+        _revision = revision;
+        _observed = observed;
+    }
+
+    public bool HasNewRequest(Change change) =>
+        change.Blocked is null && RequestIn(change.Desired) is { } request && !_mayHaveRun.Contains(request);
+
+    private static (ResourceKey Parent, string Target, string Request)? RequestIn(DesiredResource? desired) =>
+        desired is not null && ResourceKinds.Get(desired.Key.Kind) is IOneTimeRequestKind kind
+            ? kind.RequestIn(desired.Value)
+            : null;
+
+    private void AddDeclared(IEnumerable<DesiredResource> resources, ObservedState observed)
+    {
+        foreach (var desired in resources)
+        {
+            // A server that is added with a request may have a history in another installation.
+            if (
+                RequestIn(desired) is { } request
+                && (!_hasReadHead || observed.Find(ResourceKinds.ObjectOf(request.Parent)) is null)
+            )
+                _mayHaveRun.Add(request);
+        }
+    }
+
+    private IEnumerable<(ObjectKey Key, KubeObject? Before, KubeObject? After)> ChangesOf(
+        ResourceType type,
+        ObservedState observed
+    ) =>
+        SnapshotChanges.Between(
+            _observed.Objects.GetValueOrDefault(type, []),
+            observed.Objects.GetValueOrDefault(type, [])
+        );
+}
