@@ -6,7 +6,6 @@ using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -28,11 +27,6 @@ internal sealed class OffsetResetter(
 
     private const int CoordinatorLoading = 14;
     private const int GroupAuthorizationFailed = 30;
-
-    /// <summary>
-    /// After this time, a waiting change frees its slot in the worker, and the reconciler requests it again.
-    /// </summary>
-    private const int MaxWaitMinutes = 30;
 
     /// <summary>How long a reset waits for a topic or a partition, which the same commit may create.</summary>
     private static readonly TimeSpan PartitionTimeout = TimeSpan.FromMinutes(5);
@@ -96,7 +90,7 @@ internal sealed class OffsetResetter(
             catch (ServerApiException invalid) when (invalid.Reason == GroupStatus.InvalidReset)
             {
                 if (ResetTargets.IsMissingPartition(invalid))
-                    return Wait(run, GroupStatus.InvalidReset, invalid.Message);
+                    return operations.Wait(run, GroupStatus.InvalidReset, invalid.Message);
                 await operation.FinishAsync(OperationPhase.Rejected, invalid.Message, cancellationToken);
             }
 
@@ -112,11 +106,6 @@ internal sealed class OffsetResetter(
     {
         var group = (KafkaGroup)run.Desired.Value;
         var reset = group.Spec.OffsetReset!;
-
-        // Unlike other changes, a reset can wait for long, and nothing has been written yet.
-        if (run.Resource.Live is { } live && Suspension.IsAnnotated(live))
-            return Wait(run, Suspension.BlockCode, $"the reset is held; run: {Suspension.ResumeCommand(group.Key)}");
-
         var admin = kafka.For(group.ClusterKey);
         if (await ConfirmMovesAsync(run, group, cancellationToken) is not { } moves)
             return WaitForMembers(run, group);
@@ -215,16 +204,9 @@ internal sealed class OffsetResetter(
         );
 
     private StepResult.Requeue WaitForMembers(ChangeRun run, KafkaGroup group) =>
-        Wait(
+        operations.Wait(
             run,
             GroupActive,
             $"waiting for the members of group {group.GroupId} to leave; stop its consumers until the reset is applied"
         );
-
-    private StepResult.Requeue Wait(ChangeRun run, string reason, string message) =>
-        new(reason, message)
-        {
-            Progress = $"{Math.Min((int)(time.GetUtcNow() - run.StartedAt).TotalMinutes, MaxWaitMinutes)}",
-            IsQueued = true,
-        };
 }

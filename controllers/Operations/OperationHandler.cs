@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 
@@ -9,6 +10,9 @@ internal abstract class OperationHandler
 {
     /// <summary>The value of <see cref="OperationKey.Type"/>. It is stored, so it must not change.</summary>
     public abstract string Type { get; }
+
+    /// <summary>Selects what keeps the operation from starting. It must include approvals.</summary>
+    public virtual EffectClass StartEffect => EffectClass.IrreversibleUpdate;
 
     /// <summary>Returns whether a change of the live resource would still advance the operation.</summary>
     public abstract bool IsRequested(KafkaOperation record, KubeObject live);

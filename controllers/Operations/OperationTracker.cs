@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -22,10 +23,13 @@ internal sealed class OperationTracker(
 {
     private const string RecordUnavailable = nameof(RecordUnavailable);
 
+    /// <summary>After this time, a change frees its slot in the worker, and the reconciler requests it again.</summary>
+    private const int MaxWaitMinutes = 30;
+
     /// <summary>The unfinished records that this worker has advanced. Any other may come from a restore.</summary>
     private readonly ConcurrentDictionary<ObjectKey, bool> _followed = new();
 
-    /// <summary>Takes a step of an operation, unless it has a result, is canceled or lacks an approval.</summary>
+    /// <summary>Takes a step of an operation, unless it has a result or the gate denies its start.</summary>
     /// <param name="step">Continues from the record. Its result is ignored if it finishes the operation.</param>
     /// <returns>Either the result of the step, or the finished record.</returns>
     public async Task<(StepResult? Step, KafkaOperation? Finished)> AdvanceAsync(
@@ -44,10 +48,9 @@ internal sealed class OperationTracker(
 
             _followed[operation.Record.Key] = true;
             await operation.ReviewAsync(cancellationToken);
-            if (operation.Record.MissingApproval is { } missing)
-                return (new StepResult.Requeue(KafkaOperation.ApprovalRequired, missing), null);
-
-            var result = operation.Record.IsFinished ? null : await TakeStepAsync(operation, step, cancellationToken);
+            var result = operation.Record.IsFinished
+                ? null
+                : await TakeStepAsync(run, handler, operation, step, cancellationToken);
             if (!operation.Record.IsFinished)
                 return (result, null);
 
@@ -68,6 +71,14 @@ internal sealed class OperationTracker(
             return (new StepResult.Replan(), null);
         }
     }
+
+    /// <summary>Returns a wait that may outlast the timeout for a dependency.</summary>
+    public StepResult.Requeue Wait(ChangeRun run, string reason, string message) =>
+        new(reason, message)
+        {
+            Progress = $"{Math.Min((int)(store.Now - run.StartedAt).TotalMinutes, MaxWaitMinutes)}",
+            IsQueued = true,
+        };
 
     /// <summary>Passes the gate for an irreversible update, and marks the operation as running.</summary>
     public async Task StartAsync(TrackedOperation operation, object? state, CancellationToken cancellationToken)
@@ -97,16 +108,24 @@ internal sealed class OperationTracker(
         ];
     }
 
-    private static async Task<StepResult> TakeStepAsync(
+    private async Task<StepResult> TakeStepAsync(
+        ChangeRun run,
+        OperationHandler handler,
         TrackedOperation operation,
         Func<TrackedOperation, Task<StepResult>> step,
         CancellationToken cancellationToken
     )
     {
+        // The gate of the write adds the other facts. It ignores a suspension from Git, which must hold an operation.
+        var facts = run.Resource.Live is { } live ? Suspension.FactsOf(live) : GateFacts.None;
+        var obstacle = operation.Record.IsWaiting ? operation.Decide(handler.StartEffect, facts) : null;
+        if (obstacle is { Blocker: Blocker.Approval })
+            return new StepResult.Requeue(KafkaOperation.ApprovalRequired, obstacle.Message);
+
         try
         {
-            var result = await step(operation);
-            if (result is StepResult.Requeue wait && !operation.Record.IsFinished)
+            var result = obstacle is null ? await step(operation) : Wait(run, Suspension.BlockCode, obstacle.Message);
+            if (result is StepResult.Requeue wait && operation.Record is { IsFinished: false, MissingApproval: null })
             {
                 var reason = wait.Deadline is null ? wait.Reason : "Progressing";
                 await operation.ReportAsync(reason, wait.Message, cancellationToken);

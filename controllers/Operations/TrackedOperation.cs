@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Operations;
 
 namespace GitOpsKafka.Controllers.Operations;
@@ -14,6 +15,17 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
     public KafkaOperation Record { get; private set; } = record;
 
     public KafkaOperationStatus Status => Record.Status;
+
+    /// <summary>Asks the gate, with the cancellation and the approval of the record added to the facts.</summary>
+    public Denial? Decide(EffectClass effect, GateFacts facts) =>
+        EffectGate.Decide(
+            effect,
+            facts with
+            {
+                IsCanceled = Record.IsCancelRequested,
+                MissingApproval = Record.MissingApproval,
+            }
+        );
 
     /// <summary>
     /// Records that a write follows, which has passed the gate. A cancellation since the record was read causes a
@@ -65,7 +77,7 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
         if (!Record.IsWaiting)
             return;
 
-        if (Record.IsCancelRequested)
+        if (Decide(EffectClass.IrreversibleUpdate, GateFacts.None) is { Blocker: Blocker.Cancellation })
         {
             var author = Record.AuthorOf(KafkaOperation.CancelAnnotation);
             await FinishAsync(OperationPhase.Canceled, $"{author} canceled it", cancellationToken);

@@ -1,6 +1,6 @@
-using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -11,7 +11,7 @@ namespace GitOpsKafka.Controllers.Runner;
 /// does not know the request, and a suspension blocks the withdrawal. The reconciler requests the update again if Git
 /// still has it. Thread-safe.
 /// </summary>
-internal sealed class WaitingUpdateGuard(LeaderFence fence, CachedReader cache, IKubernetesApi kubernetes)
+internal sealed class WaitingUpdateGuard(LeaderFence fence, WriteGate gate, IKubernetesApi kubernetes)
 {
     /// <returns>The result of the step; null if the change may proceed.</returns>
     public async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
@@ -34,23 +34,5 @@ internal sealed class WaitingUpdateGuard(LeaderFence fence, CachedReader cache, 
     private static bool HasOtherManifest(KubeObject? live, ChangeRun run) =>
         live is not null && live.Annotation(MetadataKeys.DesiredHash) != run.Desired.Hash;
 
-    private bool IsSuspended(ChangeRun run)
-    {
-        // A suspended source can still be updated, and an update can remove an annotation that is from Git.
-        if (
-            ResourceKinds.Get(run.Desired.Key.Kind).Category != KindCategory.Source
-            && FindCached(run.Resource.Key) is { } live
-            && Suspension.IsAnnotated(live)
-            && !Suspension.IsAnnotatedInGit(live)
-        )
-            return true;
-        var source = run.Request.Cause.ActiveCommit.Source;
-        if (FindCached(ResourceKinds.ObjectOf(source)) is { } liveSource)
-            return Suspension.IsActive(liveSource);
-        return FindCached(RepositoryConfigMap.KeyIn(source.Namespace)) is { } configMap
-            && RepositoryConfigMap.SourceNameOf(configMap) == source.Name
-            && Suspension.IsAnnotated(configMap);
-    }
-
-    private KubeObject? FindCached(ObjectKey key) => cache.TryGet(key, out var cached) ? cached : null;
+    private bool IsSuspended(ChangeRun run) => EffectGate.Decide(EffectClass.NewChange, gate.FactsOf(run)) is not null;
 }

@@ -74,7 +74,7 @@ public static class Suspension
         };
 
     /// <summary>Returns only the suspension of the resource itself.</summary>
-    internal static GateFacts FactsOf(KubeObject live) =>
+    public static GateFacts FactsOf(KubeObject live) =>
         new() { SuspendedResource = IsAnnotated(live) ? ResourceKinds.ResourceOf(live.Key) : null };
 
     /// <summary>Returns the block for all changes of a source, or null if the source has no annotation.</summary>
