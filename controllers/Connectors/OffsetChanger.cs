@@ -53,6 +53,10 @@ internal sealed class OffsetChanger(
             return step!;
 
         var result = finished.Status.Phase;
+        var failure = result == OperationPhase.Succeeded ? null : $"{result}: {finished.Status.Message}";
+        if (request.Reuses(finished))
+            failure = "its id was applied with other offsets";
+
         var health = new Health.Progressing("Progressing", $"the offset request has the result {result}");
         await status.WriteAsync(
             run.Resource,
@@ -60,7 +64,8 @@ internal sealed class OffsetChanger(
                 OffsetRequests.Record(
                     ConnectorStatus.Of(live, health, status.Now),
                     request.Key.Request,
-                    isApplied: result == OperationPhase.Succeeded
+                    isApplied: failure is null,
+                    failure
                 ),
             cancellationToken
         );

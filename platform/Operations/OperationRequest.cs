@@ -10,6 +10,8 @@ namespace GitOpsKafka.Platform.Operations;
 /// <param name="Description">One line for people. It must contain no secret.</param>
 public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, string Description)
 {
+    public const string ResetIdReused = nameof(ResetIdReused);
+
     /// <summary>The result of <see cref="HashOf"/>. A new value ends an approval and a rejection.</summary>
     public string Hash { get; init; } = "";
 
@@ -19,12 +21,19 @@ public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, stri
     /// <summary>Why a person must approve the operation, as a phrase that follows "because"; otherwise null.</summary>
     public string? ApprovalReason { get; init; }
 
+    public static BlockReason DescribeReuse(string id) =>
+        new(ResetIdReused, $"reset {id} already has a result for another target; give it a new id, or revert the edit");
+
     public static string HashOf<T>(T parameters) =>
         CanonicalJson.Hash(JsonSerializer.SerializeToElement(parameters, ResourceJson.Options))[..16];
 
     /// <returns>Null if there is no record, or if it was not observed. Only a worker can rely on its absence.</returns>
     public KafkaOperation? FindRecord(ObservedState observed) =>
         observed.FindIfObserved(Key.Under(Parent)) is { } live ? KafkaOperation.Read(live) : null;
+
+    /// <summary>Returns whether the ID has succeeded with other parameters, so that this request never runs.</summary>
+    public bool Reuses(KafkaOperation? record) =>
+        record is { Status.Phase: OperationPhase.Succeeded } && record.Spec.Hash != Hash;
 
     /// <summary>Returns whether a record has the final result of this request.</summary>
     public bool IsConcludedBy(KafkaOperation? record) =>

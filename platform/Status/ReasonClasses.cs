@@ -61,7 +61,9 @@ public static class ReasonClasses
             or "CredentialNotPropagated"
             or "DeletionUnconfirmed"
             or "KafkaRequestFailed"
+            or "OffsetChangeFailed"
             or "PluginNotFound"
+            or "QuotasNotSet"
             or "ReplicasBehind"
             or "ShardUnavailable"
             or "SourceUnread"
@@ -70,6 +72,7 @@ public static class ReasonClasses
             or "UpdateUnconfirmed"
             or "UpgradeWaits"
             or "WaitingForCluster"
+            or "WaitingForOwner"
             or "WaitingForSecret" => ReasonClass.Interruption,
             _ when reason.EndsWith("Unreachable", StringComparison.Ordinal) => ReasonClass.Interruption,
             _ when DeletionDelays.IsCauseOf(reason) => ReasonClass.Interruption,
@@ -78,7 +81,7 @@ public static class ReasonClasses
         };
 
     /// <summary>
-    /// Returns whether a user must act on a condition that is often false in normal operation, such as CaughtUp.
+    /// Returns whether a user must act on a reason of Ready, or of a condition that is often false, such as CaughtUp.
     /// </summary>
     public static bool NeedsUserDespiteReady(string reason, KubeObject live) =>
         reason switch
@@ -88,6 +91,7 @@ public static class ReasonClasses
             or "GroupTypeUnsupported"
             or "MirrorStalled"
             or "NoTopicsSelected"
+            or "OffsetRequestFailed"
             or "RecordsSkipped"
             or "SourceTopicRecreated" => true,
             // Without gaps, the check is still pending.

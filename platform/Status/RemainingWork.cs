@@ -36,6 +36,8 @@ public sealed record RemainingWork(BlockReason Reason, ReasonClass Class)
             cause = live.FindCondition("Ready");
         if (cause is { } condition)
             return OfCondition(condition, live);
+        if (live.FindCondition("Ready") is { } ready && ReasonClasses.NeedsUserDespiteReady(ready.Reason, live))
+            return Of(new BlockReason(ready.Reason, ready.Message));
         // A plan lacks a block while its server is not observed, but the block may also have just ended.
         if (ReportedBlock.Of(live) is { } block)
             return Of(block.Reason).AsPossiblyOutdated();

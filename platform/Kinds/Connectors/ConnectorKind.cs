@@ -161,7 +161,7 @@ public sealed class ConnectorKind
         ResourceDifference difference,
         KafkaConnector resource,
         ObservedState observed
-    ) => ConnectorPlanning.Plan(difference, resource, observed);
+    ) => OffsetRequests.BlockReuse(ConnectorPlanning.Plan(difference, resource, observed), resource, observed);
 
     /// <summary>Returns what a worker deletes during the teardown, or that the connector stays.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaConnector resource, ObservedState observed) =>

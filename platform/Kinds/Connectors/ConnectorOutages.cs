@@ -99,6 +99,7 @@ public static class ConnectorOutages
         && status.Conditions.FirstOrDefault(condition => condition.Type == "Ready")?.Reason
             is ConnectorStatus.ConnectorReady
                 or ConnectorStatus.ConnectorFailed
+                or ConnectorStatus.OffsetRequestFailed
                 or ReconcileProgress.TasksNotReady
                 or ReconcileProgress.NoTasks
                 or ConnectUnreachable;

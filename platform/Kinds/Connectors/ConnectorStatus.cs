@@ -17,6 +17,9 @@ public static class ConnectorStatus
 
     internal const string ConnectorReady = nameof(ConnectorReady);
 
+    /// <summary>The reason of a connector that is in its desired state, but maybe not at the requested offsets.</summary>
+    internal const string OffsetRequestFailed = nameof(OffsetRequestFailed);
+
     /// <summary>How long a running connector may take to generate its tasks, which includes a rebalance.</summary>
     private static readonly TimeSpan TaskGenerationGrace = TimeSpan.FromMinutes(1);
 
@@ -67,6 +70,11 @@ public static class ConnectorStatus
                         + "Kafka Connect reports the cause only in the log of its worker"
                 )
                 : HealthOf(Redact(live, view), willRestart);
+        if (health is Health.Ready && OffsetRequests.FindFailure(live) is { } failure)
+            health = new Health.Ready(
+                OffsetRequestFailed,
+                $"spec.offsets has failed ({failure}); check the offsets, and remove the request or give it a new id"
+            );
         return FromView(live, view, health, restarts, now);
     }
 

@@ -48,4 +48,7 @@ public sealed record HandledOffsetRequest
 
     [Description("False if the request was canceled or is unconfirmed, or if the resource was created with it.")]
     public bool Applied { get; init; }
+
+    [Description("Why the request failed. Absent if it was applied, or if the resource was created with it.")]
+    public string? Failure { get; init; }
 }

@@ -51,16 +51,51 @@ public static class OffsetRequests
         && ResourceJson.TryRead<KafkaConnector>(ForeignFields.RemoveFrom(live).Json) is { } connector
         && FindPending(connector, live) is not null;
 
-    public static KafkaConnectorStatus Record(KafkaConnectorStatus status, string id, bool isApplied)
+    public static KafkaConnectorStatus Record(
+        KafkaConnectorStatus status,
+        string id,
+        bool isApplied,
+        string? failure = null
+    )
     {
         var others = (status.OffsetRequests ?? []).Where(handled => handled.Id != id).TakeLast(MaxRecorded - 1);
-        return status with { OffsetRequests = [.. others, new HandledOffsetRequest { Id = id, Applied = isApplied }] };
+        return status with
+        {
+            OffsetRequests =
+            [
+                .. others,
+                new HandledOffsetRequest
+                {
+                    Id = id,
+                    Applied = isApplied,
+                    Failure = failure,
+                },
+            ],
+        };
     }
 
     internal static bool IsConcluded(KafkaConnector connector, ObservedState observed) =>
         connector.Spec.Offsets is not null
         && RequestOf(connector, observed.FindIfObserved(ResourceKinds.ObjectOf(connector.ConnectKey))) is { } request
         && request.IsConcludedBy(request.FindRecord(observed));
+
+    /// <summary>Blocks a change that gives an applied request other offsets, because it would change none.</summary>
+    internal static Change? BlockReuse(Change? change, KafkaConnector connector, ObservedState observed) =>
+        change is { Blocked: null }
+        && connector.Spec.Offsets is not null
+        && RequestOf(connector, observed.FindIfObserved(ResourceKinds.ObjectOf(connector.ConnectKey))) is { } request
+        && request.Reuses(request.FindRecord(observed))
+            ? change with
+            {
+                Blocked = OperationRequest.DescribeReuse(request.Key.Request),
+            }
+            : change;
+
+    /// <summary>Returns why the request in the spec has failed, or null.</summary>
+    internal static string? FindFailure(KubeObject live) =>
+        LiveRelatedResources.Read(live) is KafkaConnector { Spec.Offsets: { } request } connector
+            ? connector.Status?.OffsetRequests?.FirstOrDefault(handled => handled.Id == request.Id)?.Failure
+            : null;
 
     internal static ConnectorEffect.ChangeConnectorOffsets EffectOf(KafkaConnector connector, OffsetRequest request) =>
         new(

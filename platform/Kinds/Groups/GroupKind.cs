@@ -111,7 +111,7 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
         ResourceDifference difference,
         KafkaGroup resource,
         ObservedState observed
-    ) => ReusedResetId.Check(GroupPlanning.Plan(difference, resource, observed), difference, resource);
+    ) => GroupResets.BlockReuse(GroupPlanning.Plan(difference, resource, observed), difference, resource, observed);
 
     protected override IEnumerable<Effect> PlanDeletion(KafkaGroup resource, ObservedState observed) =>
         [GroupPlanning.PlanDeletion(resource, observed)];

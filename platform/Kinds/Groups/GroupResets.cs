@@ -18,7 +18,7 @@ public static class GroupResets
         var description = new GroupEffect.ResetGroupOffsets(group.GroupId, reset).Describe();
         return new OperationRequest(new(Type, clusterId, group.GroupId, reset.Id), group.ClusterKey, description)
         {
-            Hash = OperationRequest.HashOf(reset),
+            Hash = HashOfTarget(reset),
             IsRemembered = true,
         };
     }
@@ -38,18 +38,31 @@ public static class GroupResets
         if (group.Spec.OffsetReset is null)
             return false;
 
-        if (
-            observed.FindIfObserved(ResourceKinds.ObjectOf(group.ClusterKey)) is { } cluster
-            && LiveRelatedResources.Read(cluster) is IServerResource { Identity.ClusterId: { } clusterId }
-            && RequestOf(group, clusterId) is var request
-            && request.FindRecord(observed) is { } record
-        )
+        if (FindRequest(group, observed) is { } request && request.FindRecord(observed) is { } record)
             return !request.IsConcludedBy(record);
 
         var ledgers = observed.Objects.ContainsKey(ResourceType.ConfigMaps)
             ? observed.InNamespace(ResourceType.ConfigMaps, group.ClusterKey.Namespace)
             : [];
         return FindEarlier(group, live, ledgers)?.Phase is null or OperationPhase.Waiting or OperationPhase.Running;
+    }
+
+    /// <summary>Blocks a change that gives an applied reset another target, because it would move no offset.</summary>
+    internal static Change? BlockReuse(
+        Change? change,
+        ResourceDifference difference,
+        KafkaGroup group,
+        ObservedState observed
+    )
+    {
+        if (change is not { Blocked: null } || group.Spec.OffsetReset is not { } reset)
+            return change;
+
+        var isReused =
+            FindRequest(group, observed) is { } request && request.FindRecord(observed) is { } record
+                ? request.Reuses(record)
+                : !change.IsUnmanaged && HasOtherTarget(difference.Previous, reset);
+        return isReused ? change with { Blocked = OperationRequest.DescribeReuse(reset.Id) } : change;
     }
 
     /// <param name="reported">The result in the status, which keeps the offsets of an expired record.</param>
@@ -75,4 +88,29 @@ public static class GroupResets
             ResetState.Canceled => OperationPhase.Canceled,
             _ => OperationPhase.Unconfirmed,
         };
+
+    private static OperationRequest? FindRequest(KafkaGroup group, ObservedState observed) =>
+        observed.FindIfObserved(ResourceKinds.ObjectOf(group.ClusterKey)) is { } cluster
+        && LiveRelatedResources.Read(cluster) is IServerResource { Identity.ClusterId: { } clusterId }
+            ? RequestOf(group, clusterId)
+            : null;
+
+    /// <summary>An offline plan has no records, and neither has a reset of an earlier release.</summary>
+    private static bool HasOtherTarget(KubeObject? live, OffsetReset reset) =>
+        live is not null
+        && LiveRelatedResources.Read(live)
+            is KafkaGroup { Spec.OffsetReset: { } earlier, Status.OffsetReset: { } result }
+        && result.State is not (ResetState.Expired or ResetState.Unconfirmed or ResetState.Canceled)
+        && result.Id == reset.Id
+        && earlier.Id == reset.Id
+        && HashOfTarget(earlier) != HashOfTarget(reset);
+
+    private static string HashOfTarget(OffsetReset reset) =>
+        OperationRequest.HashOf(
+            reset with
+            {
+                Until = "",
+                Topics = [.. reset.Topics.OrderBy(topic => topic.Name, StringComparer.Ordinal)],
+            }
+        );
 }

@@ -36,12 +36,18 @@ public static class GroupStatus
         DateTimeOffset now
     )
     {
-        var reset = finished is null ? null : GroupResets.ResultOf(finished, Read(live)?.OffsetReset);
+        // The planner cannot block an edit that arrives while the reset is running.
+        var isReused = finished is not null && GroupResets.RequestOf(group, finished.Spec.Server).Reuses(finished);
+        var reset = finished is null || isReused ? null : GroupResets.ResultOf(finished, Read(live)?.OffsetReset);
         Health health = reset?.State switch
         {
+            null when isReused => new Health.Stalled(
+                OperationRequest.ResetIdReused,
+                OperationRequest.DescribeReuse(finished!.Spec.Request).Explanation
+            ),
             null when finished is not null => new Health.Stalled(
                 InvalidReset,
-                $"{finished.Status.Message}; edit or remove spec.offsetReset"
+                $"{finished.Status.Message}; correct spec.offsetReset, give it a new id, or remove it"
             ),
             ResetState.Canceled => new Health.Stalled(
                 ResetCanceled,
@@ -77,5 +83,5 @@ public static class GroupStatus
 
     /// <summary>Returns whether a reason of Stalled is final until the manifest changes.</summary>
     internal static bool IsResultOfReset(string? reason) =>
-        reason is ResetExpired or ResetUnconfirmed or ResetCanceled or InvalidReset;
+        reason is ResetExpired or ResetUnconfirmed or ResetCanceled or InvalidReset or OperationRequest.ResetIdReused;
 }

@@ -132,6 +132,43 @@ public sealed class OffsetRequestTests : ServiceScenario
             Assert.Equal(("", "RUNNING"), (Offsets, Connect.Connectors[Import.Name].State));
         });
 
+    [Fact]
+    public void Used_id_with_other_offsets_is_blocked() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync("");
+            await CommitConnectorAsync(Reset);
+
+            await CommitConnectorAsync("offsets: {id: first, action: alter, offsets: [{partition: {table: orders}}]}");
+
+            await AssertReasonAsync(Import, "Blocked", "ResetIdReused");
+        });
+
+    [Fact]
+    public void Canceled_request_needs_a_user_until_it_is_removed() =>
+        Platform.Run(async () =>
+        {
+            var api = Platform.Environment.Kubernetes;
+            await CommitConnectorAsync("");
+            await CommitConnectorAsync(Reset);
+            await CommitAsync(Service(Legacy));
+            await CommitConnectorAsync("");
+            Advance(9);
+
+            // Without its record, the request waits for an approval.
+            var record = Assert.Single(api.Store.List(ResourceType.KafkaOperations, null).Items).Key;
+            await api.DeleteAsync(record, null, default);
+            await CommitConnectorAsync(Reset);
+            var cancel = JsonNode.Parse("""{"metadata": {"annotations": {"gitopskafka.io/cancel": "true"}}}""");
+            await api.PatchAsync(record, cancel!.AsObject(), "kubectl", default);
+            await Platform.WaitAsync(minutes: 7);
+
+            var work = RemainingWork.ReportedBy((await Platform.FindAsync(Import))!)!;
+            Assert.Equal(("9", "OffsetRequestFailed", ReasonClass.UserAction), (Offsets, work.Reason.Code, work.Class));
+            await CommitConnectorAsync("");
+            await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+        });
+
     private void Advance(int row) =>
         Connect.Offsets[Import.Name] = [
             new ConnectorOffset(

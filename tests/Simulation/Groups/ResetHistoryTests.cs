@@ -140,6 +140,19 @@ public sealed class ResetHistoryTests
         });
 
     [Fact]
+    public void Earlier_id_with_another_target_is_a_finding() =>
+        Run(async group =>
+        {
+            await group.CommitAsync(Reset("first"));
+            await group.CommitAsync("");
+
+            await group.CommitAsync(Reset("first", to: "latest"));
+
+            Assert.Equal(AtStart, group.Offsets);
+            Assert.Contains("ResetIdReused", string.Concat(await group.Platform.FindProblemsAsync()));
+        });
+
+    [Fact]
     public void Rejected_reset_runs_only_after_an_edit() =>
         Run(async group =>
         {

@@ -213,6 +213,11 @@ internal static class ReasonsPage
             "If the error persists, correct or remove the request.",
         ],
         [
+            "OffsetRequestFailed",
+            "The request in `spec.offsets` of a ready connector was canceled, or its result is unknown.",
+            "Check the offsets. Then remove the request, or give it a new ID.",
+        ],
+        [
             "PluginNotFound",
             "Kafka Connect cannot find a class that the connector uses. The worker waits 10 seconds, because "
                 + "the same commit may add the plugin.",
