@@ -106,7 +106,7 @@ public abstract record PlatformEvent
         public bool IsHeadUnknown { get; init; }
 
         /// <summary>
-        /// Whether the reconciler has seen the one-time request of the manifest arrive. Absent from the JSON when false.
+        /// Whether the reconciler has seen the manifest's one-time request arrive. Absent from the JSON when false.
         /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool HasNewRequest { get; init; }

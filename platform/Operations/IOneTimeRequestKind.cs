@@ -8,6 +8,6 @@ namespace GitOpsKafka.Platform.Operations;
 /// </summary>
 public interface IOneTimeRequestKind
 {
-    /// <returns>The same values as in the <see cref="OperationRequest"/>; null if the resource has no request.</returns>
+    /// <returns>The values of the <see cref="OperationRequest"/>; null if the resource has no request.</returns>
     (ResourceKey Parent, string Target, string Request)? RequestIn(Resource resource);
 }

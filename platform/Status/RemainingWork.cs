@@ -58,13 +58,11 @@ public sealed record RemainingWork(BlockReason Reason, ReasonClass Class)
             return isOutdated ? work.AsPossiblyOutdated() : work with { IsRejected = isStalled };
         }
 
-        // Failing pods, failing tasks and paused restarts keep the reason of normal progress.
+        // Failing attempts and tasks keep the reason of normal progress.
         var isInterrupted =
             isStalled
             || live.IsConditionTrue(FailedAttempt.ConditionType)
-            || PodCauses.FindIn(condition.Message) is not null
-            || (condition.Reason == ReconcileProgress.TasksNotReady && live.IsCondition("Ready", "False"))
-            || condition.Message.Contains($"annotation {MetadataKeys.Prefix}", StringComparison.Ordinal);
+            || (condition.Reason == ReconcileProgress.TasksNotReady && live.IsCondition("Ready", "False"));
         return isInterrupted ? work with { Class = ReasonClass.Interruption } : work;
     }
 }

@@ -169,7 +169,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
             return;
         }
 
-        var remaining = new RevisionComparison(planned, observed, declared: null).FindRemaining();
+        var remaining = new RevisionComparison(planned, observed, declared: null, time.GetUtcNow()).FindRemaining();
         if (!_stalls.IsStalled(planned.Revision.Commit.Sha, remaining.Values))
             return;
         foreach (var key in findings.Unfinished)

@@ -72,7 +72,7 @@ internal sealed class ReconcileRequests(
             return new HandledRequest { RequestedAt = request };
 
         var observed = new ObservedState(caches.Observe());
-        var remaining = new RevisionComparison(planned, observed, tracker.Declared).FindRemaining();
+        var remaining = new RevisionComparison(planned, observed, tracker.Declared, time.GetUtcNow()).FindRemaining();
         foreach (var (key, server) in _drift.FindUnreachable(revision))
         {
             var message = $"the reconciler cannot read {server}, so the state is unknown; see the reconciler's log";

@@ -11,9 +11,15 @@ namespace GitOpsKafka.Reconciler.Sources;
 
 /// <summary>Finds the resources that are not known to match a revision, from its plan and the statuses. Pure.</summary>
 /// <param name="declared">Null to treat every creation as in progress.</param>
-internal sealed class RevisionComparison(PlannedRevision planned, ObservedState observed, DeclaredResources? declared)
+internal sealed class RevisionComparison(
+    PlannedRevision planned,
+    ObservedState observed,
+    DeclaredResources? declared,
+    DateTimeOffset now
+)
 {
     private readonly ObserveMode _mode = new(planned.Revision, observed);
+    private HashSet<ResourceKey>? _interrupted;
 
     /// <returns>Without the deletions that wait for their delay, because the commit has requested that delay.</returns>
     public Dictionary<ResourceKey, RemainingWork> FindRemaining()
@@ -48,12 +54,27 @@ internal sealed class RevisionComparison(PlannedRevision planned, ObservedState 
         return remaining;
     }
 
-    private static RemainingWork OfBlock(BlockReason block, KubeObject? live, bool isNew)
+    private RemainingWork OfBlock(BlockReason block, KubeObject? live, bool isNew)
     {
         var work = RemainingWork.Of(block);
         if (work.IsObstacle)
             return work with { IsRejected = true, IsFinal = isNew && work.Class == ReasonClass.UserAction };
-        return live is { IsTerminating: true } ? RemainingWork.ReportedBy(live) ?? work : work;
+        return live is { IsTerminating: true } ? ReportedBy(live) ?? work : work;
+    }
+
+    private RemainingWork? ReportedBy(KubeObject live)
+    {
+        var work = RemainingWork.ReportedBy(live);
+        if (work is not { Class: ReasonClass.Progress } || work == RemainingWork.InProgress)
+            return work;
+
+        _interrupted ??= InterruptedRollouts.Find(planned.Plan.Changes, observed, now);
+        return _interrupted.Contains(ResourceKinds.ResourceOf(live.Key))
+            ? work with
+            {
+                Class = ReasonClass.Interruption,
+            }
+            : work;
     }
 
     private RemainingWork? OfStatus(KubeObject live)
@@ -63,7 +84,7 @@ internal sealed class RevisionComparison(PlannedRevision planned, ObservedState 
                 new BlockReason(OrderingBlocks.ParentChangePending, "the switch to the mode Manage is not complete")
             );
 
-        var work = RemainingWork.ReportedBy(live);
+        var work = ReportedBy(live);
         return work is { Class: ReasonClass.Interruption } && IsParentInProgress(live)
             ? work with
             {
@@ -76,7 +97,7 @@ internal sealed class RevisionComparison(PlannedRevision planned, ObservedState 
     private bool IsParentInProgress(KubeObject live) =>
         ResourceKinds.ParentOf(live) is { } key
         && observed.Find(ResourceKinds.ObjectOf(key)) is { } parent
-        && RemainingWork.ReportedBy(parent) is { Class: ReasonClass.Progress };
+        && ReportedBy(parent) is { Class: ReasonClass.Progress };
 
     private void AddUnwritten(List<Change> changes, Dictionary<ResourceKey, RemainingWork> remaining)
     {

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
@@ -259,7 +261,8 @@ public abstract record ClusterEffect : Effect
     public sealed record RestartNodes(ImmutableArray<string> Pods, ImmutableArray<string> Reasons)
         : ClusterEffect,
             IProgressEffect,
-            IRestartEffect
+            IRestartEffect,
+            IPausableEffect
     {
         /// <summary>
         /// The reasons that each pod itself reveals, by pod name. They are empty if only the template is newer.
@@ -275,6 +278,11 @@ public abstract record ClusterEffect : Effect
         public override RiskClass Risk => RiskClass.Restart;
 
         public override IEnumerable<string> ListRestartedPods() => Pods;
+
+        public bool IsPausedBy(KubeObject? live) =>
+            Pods.All(pod =>
+                EffectGate.Decide(EffectClass.Restart, GateFacts.None.WithAnnotations(live), pod) is not null
+            );
     }
 
     /// <summary>Changes the configuration of running brokers without a restart.</summary>

@@ -17,7 +17,7 @@ public static class ConnectorStatus
 
     internal const string ConnectorReady = nameof(ConnectorReady);
 
-    /// <summary>The reason of a connector that is in its desired state, but maybe not at the requested offsets.</summary>
+    /// <summary>The reason of a connector in its desired state, but maybe not at the requested offsets.</summary>
     internal const string OffsetRequestFailed = nameof(OffsetRequestFailed);
 
     /// <summary>How long a running connector may take to generate its tasks, which includes a rebalance.</summary>

@@ -46,6 +46,26 @@ public sealed class ReconcileWaitTests
         Assert.Contains("Unreachable]: ", run.Output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Paused_restart_fails_before_the_timeout()
+    {
+        var history = new WrittenHistory("group");
+        var paused = history.Edit("KafkaCluster", cluster =>
+        {
+            cluster["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/paused"] = "true" };
+            cluster["spec"]!["image"] = $"mirror.example.com/kafka:{cluster["spec"]!["version"]}";
+        });
+
+        var run = SimulatedPlatform.Run(1, async platform =>
+        {
+            await HistoryRunner.RecordAsync(paused.Build(), platform);
+            using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(4), platform.Environment.Clock);
+            return await platform.ReconcileAsync(timeout.Token);
+        });
+
+        Assert.Equal(1, run.Code);
+    }
+
     private static Action<JsonNode> Reset(string to, string until = "2035-03-31", string topic = "legacy.orders") =>
         group =>
             group["spec"]!["offsetReset"] = JsonNode.Parse(

@@ -1,0 +1,10 @@
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>An effect that an annotation can delay without blocking its change.</summary>
+public interface IPausableEffect
+{
+    /// <summary>Returns whether the annotations of the live resource stop all that remains of the effect.</summary>
+    bool IsPausedBy(KubeObject? live);
+}

@@ -1,0 +1,35 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Reconciler.Sources;
+
+/// <summary>Finds the resources with failing pods or paused restarts, whose reason is that of progress. Pure.</summary>
+internal static class InterruptedRollouts
+{
+    public static HashSet<ResourceKey> Find(IEnumerable<Change> changes, ObservedState observed, DateTimeOffset now)
+    {
+        var failing =
+            from statefulSet in observed.Objects.GetValueOrDefault(ResourceType.StatefulSets, []).Values
+            where HasFailingPod(statefulSet, observed, now)
+            from owner in OwnerReference.AllOf(statefulSet)
+            where owner.IsResource
+            select ResourceKey.TryOf(owner.Kind, statefulSet.Key.Namespace, owner.Name);
+        var paused = changes.Where(change => IsPaused(change, observed)).Select(change => change.Key);
+        return [.. failing.OfType<ResourceKey>(), .. paused];
+    }
+
+    private static bool IsPaused(Change change, ObservedState observed) =>
+        change
+            .Effects.OfType<IPausableEffect>()
+            .Any(effect => effect.IsPausedBy(observed.Find(ResourceKinds.ObjectOf(change.Key))));
+
+    /// <summary>A pod that stays missing while no other is starting was denied, for example by a quota.</summary>
+    private static bool HasFailingPod(KubeObject statefulSet, ObservedState observed, DateTimeOffset now)
+    {
+        var pods = StatefulSetMembers.PodsOf(statefulSet).Select(observed.Find).ToList();
+        return pods.Exists(pod => PodProblems.Find(pod, observed, now) is not null)
+            || (pods.Contains(null) && pods.TrueForAll(pod => pod?.IsConditionTrue("Ready") != false));
+    }
+}
