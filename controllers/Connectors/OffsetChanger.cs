@@ -27,6 +27,8 @@ internal sealed class OffsetChanger(
 
     public override string Type => OffsetRequests.Type;
 
+    public override bool RepeatsWrite => true;
+
     public override bool IsRequested(KafkaOperation record, KubeObject live) =>
         live.At("spec", "offsets")?.Text("id") == record.Spec.Request && OffsetRequests.IsAwaited(live);
 

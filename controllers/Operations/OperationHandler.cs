@@ -14,6 +14,12 @@ internal abstract class OperationHandler
     /// <summary>Selects what keeps the operation from starting. It must include approvals.</summary>
     public virtual EffectClass StartEffect => EffectClass.IrreversibleUpdate;
 
+    /// <summary>
+    /// Whether an interrupted operation sends its write again, because the server has no evidence of it. A running
+    /// record that may come from a restore then needs an approval.
+    /// </summary>
+    public virtual bool RepeatsWrite => false;
+
     /// <summary>Returns whether a change of the live resource would still advance the operation.</summary>
     public abstract bool IsRequested(KafkaOperation record, KubeObject live);
 

@@ -166,13 +166,16 @@ internal sealed class OperationTracker(
             if (request.IsConcludedBy(stored))
                 return Track(stored);
 
-            var mayBeRestored = doubt is not null && stored.MissingApproval is null && !_followed.ContainsKey(key);
-            if (stored.IsFinished || (stored.IsWaiting && (mayBeRestored || stored.Spec.Hash != request.Hash)))
+            if (stored.IsFinished || (stored.IsWaiting && stored.Spec.Hash != request.Hash))
                 return await SaveAsync(stored with { Spec = SpecOf(run, request), Status = NewAttempt(stored) });
-            if (stored.Resource == run.Desired.Key && stored.Parent == request.Parent)
+
+            // The request is the same, so the record keeps the commit that made it.
+            var renamed = stored.Spec with { Resource = $"{run.Desired.Key}", Parent = $"{request.Parent}" };
+            if (doubt is not null && MayRepeat(stored, handler))
+                return await SaveAsync(stored with { Spec = renamed, Status = NewAttempt(stored) });
+            if (renamed == stored.Spec)
                 return Track(stored);
 
-            var renamed = stored.Spec with { Resource = $"{run.Desired.Key}", Parent = $"{request.Parent}" };
             return Track(await store.WriteAsync(stored with { Spec = renamed }, cancellationToken));
         }
         catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
@@ -201,6 +204,11 @@ internal sealed class OperationTracker(
             return tracked;
         }
     }
+
+    /// <summary>Returns whether an unfinished record would repeat its write if it came from a restore.</summary>
+    private bool MayRepeat(KafkaOperation stored, OperationHandler handler) =>
+        !_followed.ContainsKey(stored.Key)
+        && (stored.IsWaiting ? !stored.NeedsApproval : handler.RepeatsWrite && !stored.IsCancelRequested);
 
     /// <summary>Returns why a request may have run although its record does not say so, or null.</summary>
     private async Task<string?> FindDoubtAsync(ChangeRun run, ObjectKey key, CancellationToken cancellationToken)

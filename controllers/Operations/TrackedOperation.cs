@@ -82,10 +82,7 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             var author = Record.AuthorOf(KafkaOperation.CancelAnnotation);
             await FinishAsync(OperationPhase.Canceled, $"{author} canceled it", cancellationToken);
         }
-        else if (
-            Record.MissingApproval is not null
-            && Record.Live?.Annotation(KafkaOperation.ApproveAnnotation) == $"{Status.Attempt}"
-        )
+        else if (Record is { MissingApproval: not null, NeedsApproval: false })
         {
             var author = Record.AuthorOf(KafkaOperation.ApproveAnnotation);
             var message = $"{author} approved it, which was required because {Status.ApprovalReason}";

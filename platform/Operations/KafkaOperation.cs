@@ -52,6 +52,10 @@ public sealed record KafkaOperation
 
     public bool IsCancelRequested => Live?.Annotation(CancelAnnotation) == "true";
 
+    /// <summary>Whether a person must still approve. A worker may not have stored a given approval yet.</summary>
+    public bool NeedsApproval =>
+        MissingApproval is not null && Live?.Annotation(ApproveAnnotation) != $"{Status.Attempt}";
+
     /// <summary>Why the operation waits for a person, with the way out; null if it does not.</summary>
     public string? MissingApproval =>
         IsWaiting && Status is { ApprovalReason: { } reason, ApprovedBy: null }

@@ -169,6 +169,27 @@ public sealed class OffsetRequestTests : ServiceScenario
             await AssertReasonAsync(Import, "Ready", "ConnectorReady");
         });
 
+    [Fact]
+    public void Record_that_is_restored_as_running_does_not_repeat_its_write() =>
+        Platform.Run(async () =>
+        {
+            var api = Platform.Environment.Kubernetes;
+            await CommitConnectorAsync("");
+            await CommitConnectorAsync(Reset);
+            await CommitAsync(Service(Legacy));
+            await CommitConnectorAsync("state: stopped");
+            Advance(9);
+
+            // With this time, the worker does not settle the record before its request is back.
+            var running = JsonNode.Parse("""{"status": {"phase": "Running", "updatedAt": "2099-01-01T00:00:00Z"}}""");
+            var record = Assert.Single(api.Store.List(ResourceType.KafkaOperations, null).Items).Key;
+            await api.PatchAsync(record, running!.AsObject(), "restore", default);
+            await CommitConnectorAsync($"state: stopped, {Reset}");
+
+            Assert.Equal("9", Offsets);
+            Assert.Equal("ApprovalRequired", (await api.GetAsync(record, default))!.At("status")?.Text("reason"));
+        });
+
     private void Advance(int row) =>
         Connect.Offsets[Import.Name] = [
             new ConnectorOffset(
