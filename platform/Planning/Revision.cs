@@ -38,6 +38,9 @@ public sealed record Revision(
     /// </summary>
     public ImmutableArray<PastCommit> History { get; init; } = [];
 
+    /// <summary>The resources whose one-time request seems to have been in Git before this process started.</summary>
+    public ImmutableArray<ResourceKey> ReturnedRequests { get; init; } = [];
+
     /// <summary>
     /// For a revision with errors, the last valid head of the branch, which stays active in its place. Null if that
     /// head is unknown or no longer valid, in which case no revision is active.

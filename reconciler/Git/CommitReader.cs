@@ -43,6 +43,7 @@ internal sealed class CommitReader<TFile>(
     private readonly FirstParentCounter _commitCounter = new();
     private readonly HistoryReader _history = new();
     private readonly RemovalHistory _removals = new(options);
+    private readonly RemovedRequests _requests = new(options);
     private Revision? _lastUsable;
     private string? _lastUsedSha;
     private Revision? _previous;
@@ -79,7 +80,11 @@ internal sealed class CommitReader<TFile>(
         _isRetryable = false;
         var revision = ReadHead(repository, tip);
         if (revision.IsValid)
+        {
+            revision = _requests.MarkReturned(revision, repository);
             Guard.Accept(repository, tip);
+        }
+
         _lastUsable = revision.IsValid ? revision : _lastUsable ?? ReadLastActive(repository, tip);
         _lastUsedSha = _lastUsable?.Commit.Sha ?? _lastUsedSha;
         _files.EvictUnusedRenders();

@@ -21,7 +21,7 @@ internal sealed class RequestArrivals
         foreach (var kind in ResourceKinds.All.Where(candidate => candidate is IOneTimeRequestKind))
         {
             if (!ReferenceEquals(revision, _revision))
-                AddDeclared(revision.OfKind(kind.Name), observed);
+                AddDeclared(revision, kind.Name, observed);
 
             // Outside Git, a new resource looks the same as one that another tool creates again in a rebuild.
             foreach (var (_, before, after) in ChangesOf(kind.Type, observed))
@@ -57,14 +57,18 @@ internal sealed class RequestArrivals
             ? kind.RequestIn(desired.Value)
             : null;
 
-    private void AddDeclared(IEnumerable<DesiredResource> resources, ObservedState observed)
+    private void AddDeclared(Revision revision, string kind, ObservedState observed)
     {
-        foreach (var desired in resources)
+        foreach (var desired in revision.OfKind(kind))
         {
             // A server that is added with a request may have a history in another installation.
             if (
                 RequestIn(desired) is { } request
-                && (!_hasReadHead || observed.Find(ResourceKinds.ObjectOf(request.Parent)) is null)
+                && (
+                    !_hasReadHead
+                    || revision.ReturnedRequests.Contains(desired.Key)
+                    || observed.Find(ResourceKinds.ObjectOf(request.Parent)) is null
+                )
             )
                 _mayHaveRun.Add(request);
         }
