@@ -291,7 +291,7 @@ internal static class RuleCatalog
     private static RuleInfo WorkerMetadata() =>
         Error(
             "GEN-147",
-            "Only workers and administrators write the annotations, labels and field managers of workers",
+            "Only workers and administrators write the annotations, labels, field managers and records of workers",
             "They record what was checked and applied, so the webhook does not accept them from other users."
         );
 

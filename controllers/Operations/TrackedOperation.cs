@@ -52,8 +52,15 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
         string? message,
         IReadOnlyList<string>? details,
         CancellationToken cancellationToken
-    ) =>
-        SaveAsync(
+    )
+    {
+        if (Record.IsRunning && Record.IsCancelRequested)
+        {
+            var request = $"{Record.AuthorOf(KafkaOperation.CancelAnnotation)} requested its cancellation";
+            message = message is null ? request : $"{message}; {request}";
+        }
+
+        return SaveAsync(
             Status with
             {
                 Phase = result,
@@ -64,6 +71,7 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             },
             cancellationToken
         );
+    }
 
     /// <summary>Stores a wait or progress, at a limited rate.</summary>
     public Task ReportAsync(string reason, string message, CancellationToken cancellationToken) =>

@@ -21,6 +21,12 @@ public sealed record KafkaOperation
     /// <summary>The annotation with which a person cancels the operation. Its value is <c>true</c>.</summary>
     public const string CancelAnnotation = MetadataKeys.Prefix + "cancel";
 
+    /// <summary>The annotation in which the webhook records the value of an approval, a colon and its user.</summary>
+    public const string ApprovedByAnnotation = MetadataKeys.Prefix + "approved-by";
+
+    /// <summary>Like <see cref="ApprovedByAnnotation"/>, for a cancellation.</summary>
+    public const string CanceledByAnnotation = MetadataKeys.Prefix + "canceled-by";
+
     public const string ApprovalRequired = nameof(ApprovalRequired);
 
     [Required]
@@ -123,10 +129,20 @@ public sealed record KafkaOperation
             [.. Status.Details ?? []]
         );
 
-    /// <summary>Returns the field managers that have set an annotation of a stored record.</summary>
+    /// <summary>Returns the annotation that has the user of an approval or of a cancellation.</summary>
+    public static string UserAnnotationOf(string annotation) =>
+        annotation == ApproveAnnotation ? ApprovedByAnnotation : CanceledByAnnotation;
+
+    /// <summary>Returns who has approved or canceled a stored record. Only the webhook knows the user.</summary>
     public string AuthorOf(string annotation)
     {
-        var owners = FieldOwners.Of(Live!, [new FieldDelta($"metadata.annotations[{annotation}]", null, null)]);
-        return owners.IsEmpty ? "an unknown client" : string.Join(", ", owners.Select(owner => owner.Manager));
+        var recorded = Live!.Annotation(UserAnnotationOf(annotation))?.Split(':', 2);
+        if (recorded is [var value, var user] && value == Live.Annotation(annotation))
+            return $"user {user}";
+
+        var owners = FieldOwners.Of(Live, [new FieldDelta($"metadata.annotations[{annotation}]", null, null)]);
+        return owners.IsEmpty
+            ? "an unknown client"
+            : string.Join(", ", owners.Select(owner => $"field manager {owner.Manager}"));
     }
 }

@@ -28,7 +28,7 @@ public sealed record KafkaOperationStatus
     [Description("Why a person must approve the operation. Absent if it needs no approval.")]
     public string? ApprovalReason { get; init; }
 
-    [Description("The field manager that approved this attempt.")]
+    [Description("The user who approved this attempt or, without the webhook, the field manager.")]
     public string? ApprovedBy { get; init; }
 
     [Description("The ID of the change that last advanced the operation.")]

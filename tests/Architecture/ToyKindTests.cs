@@ -90,7 +90,7 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
         await DecideFlashAsync("second", KafkaOperation.ApproveAnnotation, "1", "Succeeded");
 
         var approval = await _wait.EventAsync<PlatformEvent.OperationDecided>(found => found.Decision == "Approved");
-        Assert.StartsWith("ada approved it", approval.Message, StringComparison.Ordinal);
+        Assert.StartsWith("field manager ada approved it", approval.Message, StringComparison.Ordinal);
         Assert.Equal("second", Assert.Single(_platform.Boards.Flashes));
     }
 

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Webhook.Admission;
@@ -115,10 +116,16 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
 
     /// <summary>A tenant may have every permission in its own namespace, but has none in the installation's.</summary>
     private AccessReview AdministratorAccess(ReviewRequest request) =>
-        new(request.User, request.Groups, "patch", request.KnownKind!.Type, InstallNamespace)
+        new(
+            request.User,
+            request.Groups,
+            request.KnownKind is null ? "create" : "patch",
+            request.KnownKind?.Type ?? ResourceType.KafkaOperations,
+            InstallNamespace
+        )
         {
             IsLocal = true,
-            Subresource = "status",
+            Subresource = request.KnownKind is null ? "" : "status",
             Extra = request.UserExtra.ValueKind == JsonValueKind.Object ? request.UserExtra.Clone() : null,
         };
 
@@ -140,7 +147,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         var needsAccess =
             requester == Requester.User
             && !decision.IsAllowed
-            && request.KnownKind is not null
+            && (request.KnownKind is not null || OperationRecords.IsWrittenBy(request))
             && (
                 MayBeRenamedWorker(request)
                 || decision.Violations.Any(violation => violation.RuleId == WorkerMetadata.RuleId)
@@ -154,8 +161,8 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
     private static ReviewResponse Mutate(ReviewRequest request, List<JsonObject> reverts)
     {
         var patch = AdmissionDefaults.PatchFor(request);
-        foreach (var revert in reverts)
-            (patch ??= []).Add((JsonNode)revert);
+        foreach (var edit in reverts.Concat(OperationRecords.RecordUser(request)))
+            (patch ??= []).Add((JsonNode)edit);
         var summary = new ReviewSummary(
             request.Operation,
             KindLabel(request),

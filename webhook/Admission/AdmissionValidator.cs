@@ -23,6 +23,8 @@ internal sealed class AdmissionValidator(
             return new ScaleRequestValidator(related, preview, time).Decide(request);
         if (request.SubResource.Length > 0)
             return AdmissionDecision.Allow;
+        if (OperationRecords.IsWrittenBy(request))
+            return new AdmissionDecision(requester == Requester.User ? OperationRecords.FindWrites(request) : [], []);
         return request.KnownKind is { } kind
             ? Decide(request, kind)
             : AdmissionDecision.AllowWithWarning(

@@ -1,5 +1,6 @@
 # Adds replication defaults to a KafkaCluster that is created outside Git, and drops the worker's annotations from
-# exported resources. To disable both, delete this object. See docs/guides/kubectl.md.
+# exported resources. It also records who approves or cancels an operation.
+# To disable all of that, delete this object. See docs/guides/kubectl.md.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:

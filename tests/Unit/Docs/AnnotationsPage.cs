@@ -30,7 +30,13 @@ internal static class AnnotationsPage
             "KafkaOperation",
             "[Approves](../guides/operations.md#approve-or-cancel-an-operation) the attempt in `status.attempt`.",
         ],
-        ["gitopskafka.io/cancel", "KafkaOperation", "`true` cancels an operation that is waiting."],
+        ["gitopskafka.io/cancel", "KafkaOperation", "`true` cancels an operation."],
+        [
+            "gitopskafka.io/approved-by",
+            "KafkaOperation",
+            "The webhook records the attempt and the user who approves it.",
+        ],
+        ["gitopskafka.io/canceled-by", "KafkaOperation", "The webhook records the user who cancels the operation."],
         [
             "gitopskafka.io/cascade",
             "A resource that others refer to",

@@ -103,7 +103,7 @@ public sealed partial class InstallManifestTests
             .Select(kind => $"{kind.Type.Plural}/scale");
 
         Assert.Equal(
-            ResourceKinds.All.Select(kind => kind.Type.Plural).Concat(scales).Order(),
+            ResourceKinds.All.Select(kind => kind.Type.Plural).Concat(scales).Append("kafkaoperations").Order(),
             Assert.Single(configuration.Webhooks).Rules.SelectMany(rule => rule.Resources).Order()
         );
     }

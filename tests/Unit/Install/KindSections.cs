@@ -54,8 +54,9 @@ internal static class KindSections
             [
                 .. WebhookRule(Plurals(_ => true), "CREATE, UPDATE, DELETE"),
                 .. WebhookRule(Plurals(kind => kind.Scale is not null, "/scale"), "UPDATE"),
+                .. RecordRule("CREATE, UPDATE"),
             ],
-            ["mutating-rules"] = WebhookRule(Plurals(_ => true), "CREATE, UPDATE"),
+            ["mutating-rules"] = [.. WebhookRule(Plurals(_ => true), "CREATE, UPDATE"), .. RecordRule("UPDATE")],
         };
 
     private static bool IsSource(KindDefinition kind) => kind.Category == KindCategory.Source;
@@ -84,9 +85,16 @@ internal static class KindSections
             $"  verbs: [{verbs}]",
         ];
 
-    private static string[] WebhookRule(IEnumerable<string> resources, string operations) =>
+    private static string[] RecordRule(string operations) =>
+        WebhookRule([ResourceType.KafkaOperations.Plural], operations, ResourceType.KafkaOperations.Group);
+
+    private static string[] WebhookRule(
+        IEnumerable<string> resources,
+        string operations,
+        string group = ResourceKinds.Group
+    ) =>
         [
-            $"- apiGroups: [{ResourceKinds.Group}]",
+            $"- apiGroups: [{group}]",
             $"  apiVersions: [{ResourceKinds.Version}]",
             $"  resources: [{string.Join(", ", resources)}]",
             $"  operations: [{operations}]",

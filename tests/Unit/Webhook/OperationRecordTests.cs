@@ -1,0 +1,55 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Webhook.Admission;
+
+namespace GitOpsKafka.Tests.Unit.Webhook;
+
+public sealed class OperationRecordTests
+{
+    private const string Approval = """ "gitopskafka.io/approve": "1" """;
+
+    [Fact]
+    public void Approval_gets_the_authenticated_user()
+    {
+        var review = Encoding.UTF8.GetBytes(Update(RecordOf(Approval)));
+
+        var response = AdmissionReviewer.ReviewForDefaults(new ReadOnlySequence<byte>(review)).ResponseJson();
+
+        Assert.Equal(
+            """[{"op":"add","path":"/metadata/annotations/gitopskafka.io~1approved-by","value":"1:ada"}]""",
+            JsonNode.Parse(response.GetProperty("patch").GetBytesFromBase64())!.ToJsonString()
+        );
+    }
+
+    [Theory]
+    [InlineData("1:ada", "Waiting", true)]
+    [InlineData("1:bob", "Waiting", false)]
+    [InlineData("1:ada", "Succeeded", false)]
+    public void User_may_write_only_their_own_decision(string user, string phase, bool isAllowed)
+    {
+        var updated = RecordOf($"""{Approval}, "gitopskafka.io/approved-by": "{user}" """, phase);
+
+        Assert.Equal(isAllowed, Reviews.Submit(Update(updated)).IsAllowed());
+    }
+
+    [Theory]
+    [InlineData("ada", false)]
+    [InlineData("system:serviceaccount:gitopskafka:gitopskafka-worker", true)]
+    public void Only_a_worker_may_create_a_record(string user, bool isAllowed) =>
+        Assert.Equal(
+            isAllowed,
+            Reviews.Submit(Adapt(Reviews.Create(RecordOf(""), "KafkaOperation"), user)).IsAllowed()
+        );
+
+    private static string Update(string updated) =>
+        Adapt(Reviews.Update(RecordOf(""), updated, "KafkaOperation"), "ada");
+
+    private static string Adapt(string review, string user) =>
+        review
+            .Replace("\"gitopskafka.io\"", "\"operations.gitopskafka.io\"", StringComparison.Ordinal)
+            .Replace("\"ada\"", $"\"{user}\"", StringComparison.Ordinal);
+
+    private static string RecordOf(string annotations, string phase = "Waiting") =>
+        $$"""{"metadata": {"annotations": { {{annotations}} } }, "spec": {}, "status": {"phase": "{{phase}}"} }""";
+}
