@@ -55,6 +55,7 @@ internal static class RootCommandFactory
         );
         root.AddGroup(
             "Operate",
+            OperationsCommand.Create(services),
             ReconcileCommand.Create(services),
             SuspendCommands.CreateSuspend(services),
             SuspendCommands.CreateResume(services),

@@ -48,9 +48,11 @@ internal sealed class ResourceArguments
 
     /// <summary>Returns the value of <c>--namespace</c>, or null if it is not set.</summary>
     /// <exception cref="CommandException">The value cannot be a namespace.</exception>
-    public string? ReadNamespace(ParseResult parsed)
+    public string? ReadNamespace(ParseResult parsed) => CheckNamespace(parsed.GetValue(_namespace));
+
+    /// <inheritdoc cref="ReadNamespace"/>
+    public static string? CheckNamespace(string? value)
     {
-        var value = parsed.GetValue(_namespace);
         if (value is not null && (value.Length == 0 || value.Contains('/', StringComparison.Ordinal)))
             throw new CommandException($"--namespace \"{value}\": expected the name of a namespace");
         return value;

@@ -30,4 +30,8 @@ internal static class CommandPath
     /// <summary>Returns the subcommand with this name or alias, or null if there is none.</summary>
     public static Command? FindSubcommand(Command command, string word) =>
         command.Subcommands.FirstOrDefault(subcommand => subcommand.Name == word || subcommand.Aliases.Contains(word));
+
+    /// <summary>Returns whether a command only groups other commands.</summary>
+    public static bool NeedsSubcommand(Command command) =>
+        command is RootCommand or { Subcommands.Count: > 0, Action: null };
 }

@@ -68,7 +68,7 @@ internal static class GlobalOptions
         }
 
         // Without a complete command, the options would only hide the real error.
-        if (command.Subcommands.Count > 0)
+        if (CommandPath.NeedsSubcommand(command))
             moved.Clear();
         return [.. kept, .. moved, .. args[index..]];
     }

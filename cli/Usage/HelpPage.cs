@@ -59,7 +59,7 @@ internal static class HelpPage
     {
         var words = new List<string> { CommandPath.AsTyped(command) };
         if (command.Subcommands.Count > 0)
-            words.Add("COMMAND");
+            words.Add(CommandPath.NeedsSubcommand(command) ? "COMMAND" : "[COMMAND]");
         foreach (var argument in command.Arguments)
         {
             var name = argument.Arity.MaximumNumberOfValues > 1 ? $"{argument.Name}..." : argument.Name;

@@ -66,9 +66,12 @@ public sealed record KafkaOperation
     public string? MissingApproval =>
         IsWaiting && Status is { ApprovalReason: { } reason, ApprovedBy: null }
             ? $"request {Spec.Request} needs an approval, because {reason}; remove the request, or approve it: "
-                + $"kubectl -n {Key.Namespace} annotate --overwrite kafkaoperation/{Key.Name} "
-                + $"{ApproveAnnotation}={Status.Attempt}"
+                + ApproveCommand
             : null;
+
+    /// <summary>It names the attempt, so that it cannot approve a request that was edited after it was shown.</summary>
+    public string ApproveCommand =>
+        $"gitopskafka operations approve {Key.Name} -n {Key.Namespace} --attempt {Status.Attempt}";
 
     /// <returns>Null if the object is not a valid record, or if its name is not the one of its key.</returns>
     public static KafkaOperation? Read(KubeObject live)

@@ -77,6 +77,12 @@ public static class MetadataKeys
     /// </summary>
     public const string SuspendManager = "gitopskafka-cli-suspend";
 
+    /// <summary>The field manager of the CLI's approval of an operation.</summary>
+    public const string ApproveManager = "gitopskafka-cli-approve";
+
+    /// <summary>The field manager of the CLI's cancellation of an operation.</summary>
+    public const string CancelManager = "gitopskafka-cli-cancel";
+
     /// <summary>The field manager of <see cref="ReconcileRequestedAt"/>.</summary>
     public const string ReconcileManager = "gitopskafka-cli-reconcile";
 

@@ -24,8 +24,9 @@ public sealed class OwnershipCheckTests
         // They only send dry runs.
         "ClusterLookup",
         "InstallationChecks",
-        // They annotate the resource or source that the user names, or remove the finalizer of GitOpsKafka.
+        // They annotate the resource, source or record that the user names, or remove the finalizer of GitOpsKafka.
         "ClusterRequester",
+        "DecisionHandler",
         "ReconcileHandler",
         "SuspendHandler",
         "RemoveFinalizersCommand",

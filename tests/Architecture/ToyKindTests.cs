@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Cli.Demo;
+using GitOpsKafka.Cli.Operations;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -8,6 +9,7 @@ using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Operations;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Standalone.Demo;
 using GitOpsKafka.Tests.Architecture.ToyKind;
@@ -107,6 +109,10 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
             _stop.Token
         );
         Assert.Empty(_platform.Boards.Flashes);
+
+        var item = new OperationItem(KafkaOperation.Read((await _platform.Kubernetes.GetAsync(key, _stop.Token))!)!);
+        var shown = string.Join('\n', OperationLines.Of(item, item.Since));
+        Assert.Matches($"(?s)^Waiting.*flash {id}.*operations approve {key.Name}.*revert commit", shown);
 
         var metadata = new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } };
         await _platform.Simulated.PatchAsync(key, new JsonObject { ["metadata"] = metadata }, "ada", _stop.Token);

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
@@ -158,6 +159,54 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
                 StringComparison.Ordinal
             );
             await GetWarningsAsync(null, "delete", "kafkacluster", "fees", "--wait=false");
+        });
+
+    [SkippableFact]
+    public Task Approval_is_recorded_with_the_authenticated_user() =>
+        RunOnPlatformAsync(async () =>
+        {
+            var waiting = new KafkaOperation
+            {
+                Spec = new()
+                {
+                    Type = "flash",
+                    Server = "main",
+                    Target = "news",
+                    Request = "first",
+                    Hash = "0123456789abcdef",
+                    Description = "flash the news",
+                    Cause = "commit",
+                    Resource = "KafkaTopic/streaming/news",
+                    Parent = "KafkaCluster/streaming/main",
+                },
+                Status = new() { ApprovalReason = "it is risky" },
+            };
+            var key = (await Platform.Api.ApplyAsync(waiting.ToObject(), new("gitopskafka"), default)).Key;
+            var approve =
+                $"--as=ada --as-group=system:masters -n streaming annotate kafkaoperation {key.Name} "
+                + "gitopskafka.io/approve=1 -o json";
+            await ApplyAsync(Platform.Webhook.MutatingConfiguration, mustPass: true);
+            try
+            {
+                await Eventually.TrueAsync(
+                    async () =>
+                        (await Platform.Kubectl.GetAsync(default, $"{approve} --dry-run=server".Split(' '))).Contains(
+                            "1:ada",
+                            StringComparison.Ordinal
+                        ),
+                    "the API server to call the webhook"
+                );
+
+                await Platform.Kubectl.GetAsync(default, approve.Split(' '));
+
+                var approved = KafkaOperation.Read((await Platform.Api.GetAsync(key, default))!)!;
+                Assert.Equal("user ada", approved.AuthorOf(KafkaOperation.ApproveAnnotation));
+            }
+            finally
+            {
+                await Platform.Kubectl.GetAsync(default, "delete", "mutatingwebhookconfiguration", "gitopskafka");
+                await Platform.Api.DeleteAsync(key, null, default);
+            }
         });
 
     [SkippableFact]

@@ -112,6 +112,40 @@ public sealed class OffsetResetTests(CrashServers servers, ITestOutputHelper out
             Assert.Null(await scenario.Kafka.FindTopicAsync("typo"));
         });
 
+    [SkippableFact]
+    public Task Reset_that_comes_with_its_cluster_runs_after_an_approval() =>
+        RunAsync(servers, output, "reset-approved", async scenario =>
+        {
+            // The reconciler reads the reset before a worker can create the cluster.
+            await scenario.CommitAsync();
+            await scenario.PushAsync(scenario.Reset("INC-4711", $"to: '{scenario.Time}'"));
+            await Eventually.TrueAsync(
+                async () =>
+                    (await scenario.Environment.AuditLog.ReadEventsAsync()).Any(envelope =>
+                        envelope.Data is PlatformEvent.RevisionObserved read
+                        && read.Commit.Sha == scenario.Environment.Head
+                    ),
+                "the reconciler to read the commit"
+            );
+            scenario.Environment.CreateWorker().Start();
+            var waiting = ReadyOf(await scenario.WaitForAsync("ApprovalRequired"))!;
+            Assert.Equal(Committed, await scenario.ReadOffsetsAsync());
+
+            string[] command =
+            [
+                Checkout.GetProgramPath("cli"),
+                .. waiting.Message.Split("approve it: gitopskafka ")[1].Split(' ')[..5],
+                $"--kubeconfig={servers.Plane.KubeconfigPath}",
+            ];
+            (await ToolRun.RunAsync("dotnet", command, default)).EnsureSuccess();
+
+            await scenario.WaitForAsync("GroupReady");
+            Assert.Equal(OffsetsAtTime, await scenario.ReadOffsetsAsync());
+            Assert.Contains(await scenario.Environment.AuditLog.ReadEventsAsync(), envelope =>
+                envelope.Data is PlatformEvent.OperationDecided { Decision: "Approved" }
+            );
+        });
+
     private static async Task ResetKillAndRecreateAsync(GroupScenario scenario, string killAt)
     {
         var reset = scenario.Reset("INC-4711", $"to: '{scenario.Time}'");

@@ -383,6 +383,8 @@ internal static class AnnotationsPage
         ["gitopskafka-cli-reconcile", "The annotation `gitopskafka.io/reconcile-requested-at` when the CLI sets it."],
         ["gitopskafka-cli-replace", "The annotation `gitopskafka.io/replace` when the CLI sets it."],
         ["gitopskafka-cli-run", "The annotation `gitopskafka.io/run-heartbeat`."],
+        ["gitopskafka-cli-approve", "The annotation `gitopskafka.io/approve` when the CLI sets it."],
+        ["gitopskafka-cli-cancel", "The annotation `gitopskafka.io/cancel` when the CLI sets it."],
         ["gitopskafka-cli-suspend", "The annotation `gitopskafka.io/suspend` when the CLI sets it."],
         [
             "gitopskafka-replace",

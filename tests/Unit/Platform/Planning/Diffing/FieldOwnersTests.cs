@@ -76,6 +76,8 @@ public sealed class FieldOwnersTests
         Assert.Equal(
             [
                 "gitopskafka-cli",
+                "gitopskafka-cli-approve",
+                "gitopskafka-cli-cancel",
                 "gitopskafka-cli-reconcile",
                 "gitopskafka-cli-replace",
                 "gitopskafka-cli-run",

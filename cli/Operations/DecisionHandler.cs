@@ -1,0 +1,98 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Operations;
+
+namespace GitOpsKafka.Cli.Operations;
+
+/// <summary>
+/// Annotates a record with a decision, which a worker applies and publishes. The response to the write shows whether the
+/// decision was in time, because a worker starts an operation only from the newest version of its record.
+/// </summary>
+internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, ObjectKey key, string format)
+{
+    private const string NotFound = "was not found; list the operations with 'gitopskafka operations -A'";
+
+    public async Task<int> ApproveAsync(int? reviewed, CancellationToken cancellationToken)
+    {
+        if (await api.GetAsync(key, cancellationToken) is not { } live)
+            return Fail(NotFound);
+
+        var operation = Parse(live);
+        var attempt = reviewed ?? operation.Status.Attempt;
+        if (FindObstacle(operation, attempt) is null && operation.NeedsApproval)
+        {
+            var patch = PatchOf(live, KafkaOperation.ApproveAnnotation, $"{attempt}");
+            operation = Parse(await api.ApplyAsync(patch, new(MetadataKeys.ApproveManager), cancellationToken));
+        }
+
+        Print(operation);
+        return FindObstacle(operation, attempt) is { } obstacle ? Fail(obstacle) : Succeed("is approved");
+    }
+
+    public async Task<int> CancelAsync(CancellationToken cancellationToken)
+    {
+        if (await api.GetAsync(key, cancellationToken) is not { } live)
+            return Fail(NotFound);
+
+        var operation = Parse(live);
+        if (operation is { IsFinished: false, IsCancelRequested: false })
+        {
+            var patch = PatchOf(live, KafkaOperation.CancelAnnotation, "true");
+            operation = Parse(await api.ApplyAsync(patch, new(MetadataKeys.CancelManager), cancellationToken));
+        }
+
+        Print(operation);
+        return operation.Status.Phase switch
+        {
+            OperationPhase.Waiting or OperationPhase.Canceled => Succeed("is canceled"),
+            OperationPhase.Running => Succeed(
+                "has started, so the worker stops it only if that is safe; follow it with 'gitopskafka operations'"
+            ),
+            _ => Fail($"already has the result {operation.Status.Phase}"),
+        };
+    }
+
+    private static string? FindObstacle(KafkaOperation operation, int attempt) =>
+        operation switch
+        {
+            { IsFinished: true } => $"already has the result {operation.Status.Phase}",
+            { IsCancelRequested: true } => "is being canceled; make a new request",
+            { Status.ApprovalReason: null } => "needs no approval",
+            _ when operation.Status.Attempt != attempt =>
+                $"is at attempt {operation.Status.Attempt}, not {attempt}; review it, and approve that attempt",
+            _ => null,
+        };
+
+    private static KafkaOperation Parse(KubeObject live) =>
+        KafkaOperation.Read(live)
+        ?? throw new CommandException($"{live.Key} is not a valid record; inspect it with kubectl");
+
+    private static KubeObject PatchOf(KubeObject live, string annotation, string value) =>
+        live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } });
+
+    private void Print(KafkaOperation operation)
+    {
+        var item = new OperationItem(operation);
+        if (format == "text")
+            services.Console.Write(OperationLines.Of(item, services.Time.GetUtcNow()));
+        else
+            services.Console.WriteData(DocumentSerializer.Serialize(format, item));
+    }
+
+    private int Succeed(string text)
+    {
+        services.Console.Note($"operation {key.Namespace}/{key.Name} {text}");
+        return ExitCode.Success;
+    }
+
+    private int Fail(string text)
+    {
+        services.Console.NoteError($"operation {key.Namespace}/{key.Name} {text}");
+        return ExitCode.Findings;
+    }
+}
