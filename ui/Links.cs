@@ -12,6 +12,7 @@ public static class Links
     public const string Live = $"{Api}/live";
     public const string Overview = "/";
     public const string Attention = "/attention";
+    public const string Operations = "/operations";
     public const string Search = "/search";
     public const string Clusters = "/clusters";
     public const string Topics = "/topics";

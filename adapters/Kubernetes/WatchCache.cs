@@ -45,6 +45,9 @@ public sealed class WatchCache
     /// <summary>Whether the first list of every namespace has completed.</summary>
     public bool IsSynced => Array.TrueForAll(_reflectors, reflector => reflector.IsSynced);
 
+    /// <summary>Whether those lists have succeeded. An optional type also counts as synced if it is unavailable.</summary>
+    public bool IsListed => Array.TrueForAll(_reflectors, reflector => reflector.CachedVersion is not null);
+
     /// <summary>
     /// The oldest time of last contact with the API server among the namespaces; null before the first list.
     /// </summary>

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Hosting;
 
@@ -35,6 +36,13 @@ public sealed class WatchCacheRelay(WatchCaches caches, LiveUpdates updates) : B
             updates.Publish(kind.Name, key.Namespace);
             return;
         }
+
+        if (
+            key.Type == ResourceType.KafkaOperations
+            && caches.Find(key.Type)?.Snapshot.GetValueOrDefault(key) is { } live
+            && KafkaOperation.Read(live) is { } operation
+        )
+            updates.Publish(operation.Resource.Kind, operation.Resource.Namespace);
 
         // A generated object, such as a pod, appears on the pages of the kinds that watch its type.
         foreach (var owner in ResourceKinds.All.Where(owner => owner.WatchedTypes.Contains(key.Type)))

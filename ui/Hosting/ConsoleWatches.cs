@@ -10,7 +10,7 @@ public static class ConsoleWatches
 {
     /// <summary>The types of the generated objects that the pages show, of those that planning watches.</summary>
     public static ImmutableArray<ResourceType> GeneratedTypes { get; } =
-    [ResourceType.ConfigMaps, ResourceType.Pods, ResourceType.StatefulSets];
+    [ResourceType.ConfigMaps, ResourceType.Pods, ResourceType.StatefulSets, ResourceType.KafkaOperations];
 
     /// <param name="namespace">The namespaces to watch, separated by commas; null for all namespaces.</param>
     public static IEnumerable<WatchScope> Scopes(string? @namespace) =>

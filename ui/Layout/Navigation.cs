@@ -13,6 +13,7 @@ internal static class Navigation
                 new("Overview", Links.Overview, IconName.Overview, 'o', "/sources"),
                 new("Clusters", Links.Clusters, IconName.Cluster, 'l'),
                 new("Needs attention", Links.Attention, IconName.Warning, 'n'),
+                new("Operations", Links.Operations, IconName.Clock, 'r'),
             ]
         ),
         new(

@@ -9,6 +9,7 @@ internal static partial class ConsoleViews
     [
         "/",
         "/attention",
+        "/operations",
         "/search",
         "/clusters",
         "/clusters/{ns}/{name}",

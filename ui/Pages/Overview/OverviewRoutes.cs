@@ -1,3 +1,4 @@
+using GitOpsKafka.Queries.Operations;
 using GitOpsKafka.Queries.Overview;
 using GitOpsKafka.Ui.Views;
 using Microsoft.AspNetCore.Routing;
@@ -14,6 +15,7 @@ internal static class OverviewRoutes
     {
         services.AddSingleton<ProcessMonitor>().AddSingleton<AttentionScanner>();
         services.AddSingleton<AttentionQuery>();
+        services.AddSingleton<OperationListQuery>();
         services.AddSingleton<OverviewQuery>();
         services.AddSingleton<SearchQuery>();
     }
@@ -25,6 +27,9 @@ internal static class OverviewRoutes
         );
         routes.MapView<AttentionPage, AttentionQuery, AttentionView>(Links.Attention, (query, request) =>
             query.Run(request.Viewer, request.List, request.Query("type"))
+        );
+        routes.MapView<OperationsPage, OperationListQuery, OperationList>(Links.Operations, (query, request) =>
+            query.Run(request.Viewer, request.List, request.Query("phase"))
         );
         routes.MapView<SearchPage, SearchQuery, SearchView>(Links.Search, (query, request) =>
             query.Run(request.Viewer, request.List, request.Query("kind"))

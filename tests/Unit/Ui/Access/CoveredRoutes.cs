@@ -34,6 +34,7 @@ internal static class CoveredRoutes
         {
             ["/"] = ["/"],
             ["/attention"] = List("/attention", "type=blocked"),
+            ["/operations"] = List("/operations", "phase=Waiting"),
             ["/search"] = [$"/search?q={name}", $"/search?q={team.Commit.Sha[..8]}", "/search?q=subject"],
             ["/clusters"] = List("/clusters"),
             ["/usage"] = ["/usage", $"/usage?cluster={name}/{name}", "/usage?label=owner"],

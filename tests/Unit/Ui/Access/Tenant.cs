@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -96,6 +97,19 @@ internal sealed class Tenant
         foreach (var kind in ResourceKinds.All)
             await ApplyAsync(console, kind.Name, "failed");
         await StartKafkaAsync(console);
+        var operation = new KafkaOperation
+        {
+            Spec = new()
+            {
+                Type = "flash",
+                Description = $"{Marker}-KafkaGroup flash",
+                Resource = $"{KeyOf("KafkaGroup")}",
+                Parent = $"{Cluster}",
+                Commit = Commit.Sha,
+            },
+            Status = new() { Since = console.Time.GetUtcNow(), ApprovalReason = "it is risky" },
+        };
+        await WaitForCacheAsync(console, await console.Kubernetes.ApplyAsync(operation.ToObject(), Options, default));
         _records.ForEach(console.Get<AuditIndex>().Add);
     }
 
@@ -179,6 +193,11 @@ internal sealed class Tenant
     private static async Task SetStatusAsync(HostedConsole console, KubeObject live, JsonObject status)
     {
         live = await console.Kubernetes.ApplyStatusAsync(live.ToApplyPatch("status", status), Options, default);
+        await WaitForCacheAsync(console, live);
+    }
+
+    private static async Task WaitForCacheAsync(HostedConsole console, KubeObject live)
+    {
         var cache = console.Get<WatchCaches>().Of(live.Key.Type);
         var version = cache.Version;
         while (cache.Snapshot.GetValueOrDefault(live.Key)?.ResourceVersion != live.ResourceVersion)
