@@ -23,6 +23,7 @@ internal sealed record PlanBase(string Name, Revision Revision, ObservedState St
                 $"this plan assumes that {Name} is applied and healthy; only a live plan knows drift, unfinished "
                     + "changes, other sources, backups and the contents of the servers",
                 .. History.DescribeGap(),
+                .. notices.Notes,
             ],
             Unchecked = [.. Unchecked, .. notices.Unchecked, .. AssumedFacts.Of(plan, revision, State)],
         };

@@ -34,7 +34,7 @@ internal sealed record PlanNotices(
             select (entry.Value.Server, $"{entry.Key}: {entry.Value.Rejection}"),
         ];
 
-    /// <summary>What limits the plan as a whole. A note meets no condition of <c>--fail-on</c>.</summary>
+    /// <summary>What limits or delays the plan. A note meets no condition of <c>--fail-on</c>.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Those of the <see cref="Warnings"/> that the plan does not cause, which are only counted.</summary>

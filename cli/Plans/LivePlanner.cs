@@ -41,7 +41,7 @@ internal sealed class LivePlanner(CliServices services)
         var writes = new WritePreview(kubernetes.Api, notes.Add);
         previews = await writes.AddToAsync(previews, plan, observed, cancellationToken);
         var preview = PreviewedPlan.Of(plan, revision, observed, unknown, previews);
-        return preview with { Notices = preview.Notices with { Notes = notes } };
+        return preview with { Notices = preview.Notices with { Notes = [.. notes, .. preview.Notices.Notes] } };
     }
 
     /// <param name="onMissing">Receives the notice that the source of <c>--source</c> is not installed.</param>

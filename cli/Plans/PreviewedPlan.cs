@@ -1,6 +1,7 @@
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
@@ -29,6 +30,7 @@ internal sealed record PreviewedPlan(Plan Plan, Revision Revision, ObservedState
                 .. ExternalPreview.FindDeferredRisks(plan, revision, observed),
                 .. retention.FindWarnings(),
             ],
+            Notes = [.. ApprovalPreview.Of(plan, observed)],
             Unchecked = [.. notices.Unchecked, .. retention.FindUnchecked()],
         };
         return new PreviewedPlan(plan, revision, observed, notices);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 
@@ -28,8 +29,10 @@ public abstract record GroupEffect : Effect
                 : RiskClass.Safe;
     }
 
-    public sealed record ResetGroupOffsets(string Group, OffsetReset Reset) : GroupEffect
+    public sealed record ResetGroupOffsets(string Group, OffsetReset Reset) : GroupEffect, IOneTimeEffect
     {
+        string IOneTimeEffect.Request => Reset.Id;
+
         public override string Describe()
         {
             var targets = Reset.Topics.Select(topic =>

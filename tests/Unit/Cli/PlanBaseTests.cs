@@ -43,6 +43,30 @@ public sealed class PlanBaseTests : IDisposable
 
     public void Dispose() => _harness.Dispose();
 
+    [Theory]
+    [InlineData("main", false)]
+    [InlineData("added", true)]
+    public async Task Reset_needs_an_approval_if_it_comes_with_its_cluster(string cluster, bool needsApproval)
+    {
+        _harness.Write("kafka/added.yaml", Cluster.Replace("name: main", "name: added", StringComparison.Ordinal));
+        _harness.Write(
+            "kafka/group.yaml",
+            $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaGroup
+            metadata: {name: billing, namespace: streaming}
+            spec:
+              clusterRef: {name: {{cluster}} }
+              offsetReset: {id: replay, until: '2026-03-10', topics: [{name: orders, to: earliest}]}
+            """
+        );
+
+        var result = await _harness.RunAsync("plan", "kafka", "--base", "HEAD");
+
+        Assert.Contains("reset the offsets", result.Output, StringComparison.Ordinal);
+        Assert.Equal(needsApproval, result.Error.Contains("replay needs an approval", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Unchanged_manifests_make_no_claim_about_the_live_state()
     {
