@@ -166,7 +166,7 @@ internal sealed class OperationTracker(
             if (request.IsConcludedBy(stored))
                 return Track(stored);
 
-            if (stored.IsFinished || (stored.IsWaiting && stored.Spec.Hash != request.Hash))
+            if (stored.IsFinished || (stored.Spec.Hash != request.Hash && WillWrite(stored, handler)))
                 return await SaveAsync(stored with { Spec = SpecOf(run, request), Status = NewAttempt(stored) });
 
             // The request is the same, so the record keeps the commit that made it.
@@ -205,10 +205,13 @@ internal sealed class OperationTracker(
         }
     }
 
+    /// <summary>Returns whether the next step sends what the manifest requests now, which may be an edit.</summary>
+    private static bool WillWrite(KafkaOperation stored, OperationHandler handler) =>
+        stored.IsWaiting || (handler.RepeatsWrite && !stored.IsCancelRequested);
+
     /// <summary>Returns whether an unfinished record would repeat its write if it came from a restore.</summary>
     private bool MayRepeat(KafkaOperation stored, OperationHandler handler) =>
-        !_followed.ContainsKey(stored.Key)
-        && (stored.IsWaiting ? !stored.NeedsApproval : handler.RepeatsWrite && !stored.IsCancelRequested);
+        !_followed.ContainsKey(stored.Key) && !stored.NeedsApproval && WillWrite(stored, handler);
 
     /// <summary>Returns why a request may have run although its record does not say so, or null.</summary>
     private async Task<string?> FindDoubtAsync(ChangeRun run, ObjectKey key, CancellationToken cancellationToken)

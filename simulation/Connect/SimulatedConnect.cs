@@ -34,6 +34,9 @@ public sealed class SimulatedConnect : IConnectApi
     /// <summary>Whether requests to restart failed connectors and tasks fail.</summary>
     public bool FailsRestarts { get; set; }
 
+    /// <summary>Whether connectors refuse new offsets, which Connect reports like a temporary failure.</summary>
+    public bool FailsOffsetChanges { get; set; }
+
     /// <summary>The message with which new connectors are rejected with status 400; null to accept them.</summary>
     public string? Rejection { get; set; }
 
@@ -88,6 +91,8 @@ public sealed class SimulatedConnect : IConnectApi
                 {
                     Code = 400,
                 };
+            if (FailsOffsetChanges)
+                throw TransientFailure($"Connector {name} refuses the offsets");
             var kept = Offsets
                 .GetValueOrDefault(name, [])
                 .Where(stored =>

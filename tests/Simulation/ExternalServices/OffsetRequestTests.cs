@@ -133,6 +133,26 @@ public sealed class OffsetRequestTests : ServiceScenario
         });
 
     [Fact]
+    public void Request_that_the_connector_refuses_can_be_corrected_under_its_id() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync("");
+            Advance(7);
+            Connect.FailsOffsetChanges = true;
+            await CommitConnectorAsync(Reset);
+
+            await CommitConnectorAsync(
+                "offsets: {id: first, action: alter, offsets: [{partition: {table: orders}, offset: {row: 3}}]}"
+            );
+            Connect.FailsOffsetChanges = false;
+            await Platform.WaitAsync(minutes: 10);
+
+            Assert.Equal(("3", "RUNNING"), (Offsets, Connect.Connectors[Import.Name].State));
+            Assert.Equal(2, Assert.Single(EventsOf<PlatformEvent.OperationDecided>(Import)).Attempt);
+            await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+        });
+
+    [Fact]
     public void Used_id_with_other_offsets_is_blocked() =>
         Platform.Run(async () =>
         {
