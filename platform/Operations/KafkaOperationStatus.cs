@@ -29,7 +29,11 @@ public sealed record KafkaOperationStatus
     public string? ApprovalReason { get; init; }
 
     [Description("The user who approved this attempt or, without the webhook, the field manager.")]
-    public string? ApprovedBy { get; init; }
+    public string? ApprovedBy
+    {
+        get;
+        init => field = string.IsNullOrEmpty(value) ? null : value;
+    }
 
     [Description("The ID of the change that last advanced the operation.")]
     public string? Change { get; init; }

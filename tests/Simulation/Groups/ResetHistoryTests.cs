@@ -44,6 +44,24 @@ public sealed class ResetHistoryTests
         });
 
     [Fact]
+    public void New_attempt_ends_an_approval_that_another_field_manager_owns() =>
+        Run(async group =>
+        {
+            group.HasCluster = true;
+            await group.PushAsync(Reset("old", to: "latest"));
+            await WaitAsync(group, minutes: 1);
+            group.StartMember();
+            await PatchAsync(group, "status", new JsonObject { ["approvedBy"] = "user alice" });
+
+            await group.PushAsync(Reset("old"));
+            await WaitAsync(group, minutes: 1);
+            group.StopMember();
+            await WaitAsync(group, minutes: 2);
+
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+        });
+
+    [Fact]
     public void Switch_to_Manage_does_not_make_an_old_reset_new() =>
         Run(async group =>
         {
