@@ -28,7 +28,7 @@ internal abstract class OperationHandler
         operation.FinishAsync(OperationPhase.Unconfirmed, "its request was removed after its start", cancellationToken);
 
     /// <summary>
-    /// Returns what an earlier release has stored about a request that has no record, or null. A status with a reason
+    /// Returns what an earlier release has stored about the request of a change, or null. A status with a reason
     /// is not stored: it reports that this state is unreadable, and the operation waits.
     /// </summary>
     public virtual Task<KafkaOperationStatus?> ReadEarlierAsync(ChangeRun run, CancellationToken cancellationToken) =>

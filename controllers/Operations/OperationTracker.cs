@@ -166,6 +166,10 @@ internal sealed class OperationTracker(
             if (request.IsConcludedBy(stored))
                 return Track(stored);
 
+            // During an upgrade or after a rollback, a worker that knows no records may have applied the request.
+            if (!stored.IsRunning && await FindEarlierResultAsync(run, handler, request, cancellationToken) is { } done)
+                return await SaveAsync(done with { Live = stored.Live });
+
             if (stored.IsFinished || (stored.Spec.Hash != request.Hash && WillWrite(stored, handler)))
                 return await SaveAsync(stored with { Spec = SpecOf(run, request), Status = NewAttempt(stored) });
 
@@ -203,6 +207,21 @@ internal sealed class OperationTracker(
             await tracked.Value.SaveAsync(record.Status, cancellationToken);
             return tracked;
         }
+    }
+
+    /// <summary>Returns the final result that an earlier release has stored, as an unsaved record, or null.</summary>
+    private static async Task<KafkaOperation?> FindEarlierResultAsync(
+        ChangeRun run,
+        OperationHandler handler,
+        OperationRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        if (await handler.ReadEarlierAsync(run, cancellationToken) is not { } status)
+            return null;
+
+        var earlier = new KafkaOperation { Spec = SpecOf(run, request), Status = status };
+        return earlier.IsFinal ? earlier : null;
     }
 
     /// <summary>Returns whether the next step sends what the manifest requests now, which may be an edit.</summary>
