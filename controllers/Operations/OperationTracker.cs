@@ -184,6 +184,10 @@ internal sealed class OperationTracker(
         }
         catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
         {
+            // A manifest can keep a finished request for long, which must not block its other changes.
+            if (await FindEarlierResultAsync(run, handler, request, cancellationToken) is { } finished)
+                return Track(finished);
+
             return new StepResult.Requeue(
                 RecordUnavailable,
                 $"the worker cannot store {key}: {failure.Message}; apply the CRDs and the roles of this release"
