@@ -47,7 +47,7 @@ internal static class WaitsPage
             "The change can lose data, and a policy has `acknowledgeDataLoss`.",
             "Acknowledge the loss as the message describes, or revert the commit.",
         ],
-        [Blocker.Approval] = ["approval", "The operation needs an approval.", "Run the command in the message."],
+        [Blocker.Approval] = ["approval", "The operation needs an approval.", "Approve it as the message describes."],
         [Blocker.Pause] = ["pause", "The cluster has `gitopskafka.io/paused`.", "Remove the annotation."],
         [Blocker.Hold] = ["hold", "`gitopskafka.io/hold` names the pod.", "Remove the pod from the annotation."],
         [Blocker.ErrorBudget] =
@@ -82,8 +82,20 @@ internal static class WaitsPage
 
         string[] Row(EffectClass effect)
         {
-            var names = blockers.Where(effect.IsStoppedBy).Select(blocker => Rows[blocker][0]);
+            var names = blockers.Where(effect.IsStoppedBy).Select(blocker => NameOf(blocker, effect)).OfType<string>();
             return [effect.Description, string.Join(", ", names.DefaultIfEmpty("nothing"))];
         }
+    }
+
+    /// <summary>Users decide only about work that has a record. A finalization has an approval of its own.</summary>
+    /// <returns>Null if nothing can cause the blocker for this class.</returns>
+    private static string? NameOf(Blocker blocker, EffectClass effect)
+    {
+        var name = Rows[blocker][0];
+        if (blocker is not (Blocker.Cancellation or Blocker.Approval))
+            return name;
+        if (effect == EffectClass.IrreversibleUpdate)
+            return $"{name} (offsets only)";
+        return blocker == Blocker.Approval && effect.IsFinalization ? name : null;
     }
 }
