@@ -18,8 +18,13 @@ internal sealed class SimulatedQuotas
             .Keys.Where(entity => entity is { User.Value: not null, ClientId: null })
             .Select(entity => entity.User!.Value!);
 
+    /// <summary>Whether every write is denied, as by a broken authorizer.</summary>
+    public bool AreWritesDenied { get; set; }
+
     public bool Set(QuotaEntity entity, QuotaLimits limits)
     {
+        if (AreWritesDenied)
+            throw TopicRules.Rejection("Cluster authorization failed.");
         var (isClientEntity, isIpEntity) = (entity is not { User: null, ClientId: null }, entity.Ip is not null);
         if (isClientEntity == isIpEntity)
             throw TopicRules.Rejection(

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Ports;
+
 namespace GitOpsKafka.Controllers.Clusters.Configuration;
 
 /// <summary>Sets <c>spec.quotas</c>. It delays no later step, which may be what makes Kafka respond.</summary>
@@ -14,7 +16,7 @@ internal sealed class QuotaStep(QuotaWriter writer) : IClusterStep
         var waitingFor =
             snapshot.Nodes.Roles[^1].Ready == 0
                 ? "a broker to accept the quotas"
-                : await writer.WriteAsync(run, snapshot.Observed, cancellationToken);
+                : await WriteAsync(run, snapshot, cancellationToken);
         if (waitingFor is null)
         {
             run.AreQuotasSet = true;
@@ -23,5 +25,22 @@ internal sealed class QuotaStep(QuotaWriter writer) : IClusterStep
 
         run.RepairWaits.Add(waitingFor);
         return new ClusterStepResult.Continue(snapshot);
+    }
+
+    private async Task<string?> WriteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await writer.WriteAsync(run, snapshot.Observed, cancellationToken);
+        }
+        catch (ServerApiException rejection) when (rejection.IsRejection)
+        {
+            // Failing the change would stop its drains and restarts, and a restart may repair a broken authorizer.
+            return $"Kafka to accept spec.quotas ({rejection.Message})";
+        }
     }
 }

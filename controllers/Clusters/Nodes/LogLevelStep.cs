@@ -17,14 +17,21 @@ internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver o
     )
     {
         var change = snapshot.Change;
+        var waits = run.RepairWaits.Count;
         if (!run.AreLogLevelsCompared && run.Requests<SetLogLevels>())
         {
-            var view = await observer.PreviewAsync(run.Cluster.Key, snapshot.Observed, cancellationToken);
-            change = run.Plan(snapshot.Observed.WithView(run.Cluster.Key, view));
+            try
+            {
+                var view = await observer.PreviewAsync(run.Cluster.Key, snapshot.Observed, cancellationToken);
+                change = run.Plan(snapshot.Observed.WithView(run.Cluster.Key, view));
+            }
+            catch (ServerApiException failure)
+            {
+                run.RepairWaits.Add($"the nodes to report their log levels ({failure.Message})");
+            }
         }
 
         var effects = (change?.Effects ?? []).OfType<SetLogLevels>().ToList();
-        var waits = run.RepairWaits.Count;
         foreach (var effect in effects)
             await ApplyAsync(run, effect, snapshot.Observed, cancellationToken);
         if (run.RepairWaits.Count > waits)

@@ -60,6 +60,26 @@ public sealed class QuotaTests
         });
 
     [Fact]
+    public void Rejected_quota_stops_no_restart_and_is_retried() => OperatedCluster.Run(Brokers, async cluster =>
+        {
+            var pods = cluster.UidsOf(ResourceType.Pods);
+            cluster.Kafka.Quotas.AreWritesDenied = true;
+
+            await cluster.PushAsync(
+                "brokers: {replicas: 3, logging: {format: json}}, quotas: [{user: <default>, producerByteRate: 1Mi}]"
+            );
+            await cluster.WaitUntilAsync(() =>
+                cluster.UidsOf(ResourceType.Pods).Except(pods, StringComparer.Ordinal).Skip(2).Any()
+            );
+            Assert.Empty(cluster.Kafka.Quotas.All);
+
+            cluster.Kafka.Quotas.AreWritesDenied = false;
+            await cluster.AssertConvergesAsync();
+
+            Assert.Equal(DefaultUser, Assert.Single(cluster.Kafka.Quotas.All).Key);
+        });
+
+    [Fact]
     public void Quotas_of_an_external_cluster_are_planned_and_audited()
     {
         const string Quotas = """[{"clientId": "etl", "requestPercentage": 25}]""";
