@@ -74,8 +74,8 @@ internal sealed class LogLevelStep(IKafkaAdminProvider kafka, LogLevelObserver o
 
     private static async Task SetLevelsAsync(IKafkaAdmin admin, NodeLogLevels node, CancellationToken cancellationToken)
     {
-        // The first round may set only the root.
-        for (var round = 0; round < 2; round++)
+        // A new level also reaches the loggers that inherit it, so each nested declaration may need another round.
+        for (var round = 0; round < node.Desired.Levels.Length + 2; round++)
         {
             var changes = node.NextChanges(await admin.DescribeLoggersAsync(node.Node, cancellationToken));
             if (changes.Count == 0)
