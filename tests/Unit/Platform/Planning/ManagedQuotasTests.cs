@@ -16,4 +16,14 @@ public sealed class ManagedQuotasTests
 
         Assert.Equal(count, ManagedQuotas.Of(world.GetLive(cluster.Key)).Count);
     }
+
+    [Theory]
+    [InlineData("1048577", 1_048_577L)]
+    [InlineData("999999999999999999", 1_000_000_000_000_000_000L)]
+    public void Byte_rate_has_the_precision_of_the_protocol(string declared, long reported)
+    {
+        var quota = new ClientQuota { ProducerByteRate = new(declared) };
+
+        Assert.Equal(reported, quota.ToLimits().ProducerByteRate);
+    }
 }
