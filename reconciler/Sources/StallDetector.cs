@@ -12,6 +12,9 @@ internal sealed class StallDetector(TimeProvider time)
 
     private static readonly TimeSpan RecoveryTime = TimeSpan.FromMinutes(1);
 
+    /// <summary>Another source or operator may be creating a dependency, and consumers take time to leave.</summary>
+    private static readonly TimeSpan DependencyTime = TimeSpan.FromMinutes(2);
+
     /// <summary>The kubelet updates a mounted Secret only with its periodic sync.</summary>
     private static readonly TimeSpan SecretPropagationTime = TimeSpan.FromMinutes(2.5);
 
@@ -43,8 +46,12 @@ internal sealed class StallDetector(TimeProvider time)
         work switch
         {
             { IsFinal: true } => TimeSpan.Zero,
+            { IsRejected: false } when IsWaitForOthers(work.Reason.Code) => DependencyTime,
             { Class: ReasonClass.UserAction } => RetryTime,
             { Reason.Code: "WaitingForSecret" } => SecretPropagationTime,
             _ => RecoveryTime,
         };
+
+    private static bool IsWaitForOthers(string reason) =>
+        reason is "CertificateNotFound" or "ClusterNotFound" or "GroupActive" or "PasswordNotFound" or "SecretNotFound";
 }

@@ -69,7 +69,9 @@ public sealed class ProgressAssessorTests
         HasTopic("Reconciling", reason);
 
         Assert.Equal("pending", Assess());
-        _time.Advance(TimeSpan.FromMinutes(2));
+        _time.Advance(TimeSpan.FromMinutes(1));
+        Assert.Equal("pending", Assess());
+        _time.Advance(TimeSpan.FromMinutes(1));
         Assert.Equal(expected, Assess());
     }
 
