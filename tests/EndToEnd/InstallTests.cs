@@ -339,7 +339,7 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
         var unused = granted.Except(used).Except(RbacPermission.ForEventCluster).Except(RbacPermission.ForRareCases);
         Assert.All(unused, permission =>
             Assert.True(
-                IsForSchemas(permission) || IsForExternalServers(permission),
+                IsForSchemas(permission) || IsForExternalServers(permission) || IsForOffsetResets(permission),
                 $"{permission} is granted but not used"
             )
         );
@@ -356,6 +356,11 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
     /// <summary>Returns whether the permission is for a kind such as ExternalKafkaCluster. The test has none.</summary>
     private static bool IsForExternalServers(RbacPermission permission) =>
         permission.Resource.StartsWith("external", StringComparison.Ordinal);
+
+    /// <summary>Returns whether only a group or an operation needs the permission. The test has neither.</summary>
+    private static bool IsForOffsetResets(RbacPermission permission) =>
+        permission is { Account: "gitopskafka-worker", Verb: not ("list" or "watch") }
+        && permission.Resource.Split('.')[0] is "kafkagroups" or "kafkaoperations";
 
     private Task<string> KubectlAsync(params IEnumerable<string> arguments) =>
         platform.Cluster.Kubectl.GetAsync(None, ["--namespace", Namespace, .. arguments]);
