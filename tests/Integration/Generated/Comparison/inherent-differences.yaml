@@ -11,6 +11,13 @@
     - 'kubernetes/External\w+/\S+ metadata\.annotations\.gitopskafka\.io/desired-hash: \w+ → \w+'
     - 'kubernetes/ConfigMap/\S+-baseline data\.baseline\.v1\.server: http\S+ → http://127\.0\.0\.1:'
 
+- reason: >-
+    The name of a record has a hash of the loopback address of Kafka Connect. The offsets and the result in the status
+    of the connector are still compared.
+  patterns:
+    - 'kubernetes/KafkaOperation/\S+/connector-offsets-\w+: (exists → absent|absent → exists)'
+    - 'only \w+: write create kubernetes/KafkaOperation/\S+/connector-offsets-'
+
 - reason: The registry is shared by the histories, and never reuses the ID of a deleted schema.
   patterns: ['kubernetes/Schema/\S+ status\.(ids\[\d+\]\.)?id: \d+ → \d+']
 
