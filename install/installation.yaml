@@ -214,6 +214,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - operations.gitopskafka.io
+  resources:
+  - kafkaoperations
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - gitopskafka.io
   resources:
   - gitsources
@@ -262,6 +269,14 @@ rules:
   - kafkabackups
   - kafkarestores
   - kafkamirrors
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - operations.gitopskafka.io
+  resources:
+  - kafkaoperations
   verbs:
   - get
   - list
@@ -467,6 +482,17 @@ rules:
   verbs:
   - list
   - watch
+- apiGroups:
+  - operations.gitopskafka.io
+  resources:
+  - kafkaoperations
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
 - apiGroups:
   - ""
   resources:
@@ -1214,6 +1240,15 @@ webhooks:
     - kafkarestores
     - kafkamirrors
     scope: Namespaced
+  - apiGroups:
+    - operations.gitopskafka.io
+    apiVersions:
+    - v1alpha1
+    operations:
+    - UPDATE
+    resources:
+    - kafkaoperations
+    scope: Namespaced
   sideEffects: None
   timeoutSeconds: 5
 ---
@@ -1276,6 +1311,16 @@ webhooks:
     - schemaregistries/scale
     - kafkaconnects/scale
     - restproxies/scale
+    scope: Namespaced
+  - apiGroups:
+    - operations.gitopskafka.io
+    apiVersions:
+    - v1alpha1
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - kafkaoperations
     scope: Namespaced
   sideEffects: NoneOnDryRun
   timeoutSeconds: 5

@@ -284,13 +284,14 @@ spec:
                       - name
                     x-kubernetes-list-type: atomic
                   state:
-                    description: Applied, Expired, or Unconfirmed if it is unknown whether Kafka stored the offsets.
+                    description: Applied, Expired, Canceled, or Unconfirmed if it is unknown whether Kafka stored the offsets.
                     type: string
                     enum:
                     - Started
                     - Applied
                     - Expired
                     - Unconfirmed
+                    - Canceled
                   time:
                     description: Time at which the reset got this state.
                     type: string

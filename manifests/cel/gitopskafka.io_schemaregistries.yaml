@@ -715,6 +715,9 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              loadBalancerClass:
+                description: Class of the existing load balancer, if it differs from spec.expose.class. Empty if it has none.
+                type: string
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer

@@ -21,6 +21,9 @@ rules:
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [list, watch]
+  - apiGroups: [operations.gitopskafka.io]
+    resources: [kafkaoperations]
+    verbs: [list, watch]
   # END generated
   # The Kafka clients read from a cluster resource how to connect to it.
   - apiGroups: [gitopskafka.io]

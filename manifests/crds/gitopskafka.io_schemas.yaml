@@ -288,6 +288,17 @@ spec:
               onlyObserved:
                 description: True from the mode Observe until the subject is adopted in Manage. Such a subject is never deleted.
                 type: boolean
+              rejectedAtLevel:
+                description: Compatibility level of the registry when it rejected the schema. Another level causes a retry.
+                type: string
+                enum:
+                - NONE
+                - BACKWARD
+                - BACKWARD_TRANSITIVE
+                - FORWARD
+                - FORWARD_TRANSITIVE
+                - FULL
+                - FULL_TRANSITIVE
               schemaHash:
                 description: Hash of the schema that was registered with the ID in status.id.
                 type: string

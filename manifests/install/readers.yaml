@@ -11,4 +11,7 @@ rules:
   - apiGroups: [gitopskafka.io]
     resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
     verbs: [get, list, watch]
+  - apiGroups: [operations.gitopskafka.io]
+    resources: [kafkaoperations]
+    verbs: [get, list, watch]
   # END generated

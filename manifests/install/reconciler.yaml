@@ -34,6 +34,9 @@ rules:
   - apiGroups: [route.openshift.io]
     resources: [routes]
     verbs: [list, watch]
+  - apiGroups: [operations.gitopskafka.io]
+    resources: [kafkaoperations]
+    verbs: [list, watch]
   # END generated
   # It reads a GitSource to remove fields from its status, and records an event if the API server rejects the status.
   - apiGroups: [gitopskafka.io]

@@ -40,6 +40,9 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims, pods]
     verbs: [list, watch]
+  - apiGroups: [operations.gitopskafka.io]
+    resources: [kafkaoperations]
+    verbs: [get, list, watch, create, patch, delete]
   # END generated
   # The worker expands PVCs if their StorageClass allows it. It deletes the PVCs of a deleted cluster if their
   # reclaimPolicy is Delete.

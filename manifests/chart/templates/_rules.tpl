@@ -8,6 +8,9 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 - apiGroups: [gitopskafka.io]
   resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
   verbs: [get, list, watch]
+- apiGroups: [operations.gitopskafka.io]
+  resources: [kafkaoperations]
+  verbs: [get, list, watch]
 # END generated
 {{- end }}
 
@@ -36,6 +39,9 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   verbs: [list, watch]
 - apiGroups: [route.openshift.io]
   resources: [routes]
+  verbs: [list, watch]
+- apiGroups: [operations.gitopskafka.io]
+  resources: [kafkaoperations]
   verbs: [list, watch]
 # END generated
 - {apiGroups: [gitopskafka.io], resources: [gitsources], verbs: [get]}
@@ -93,6 +99,9 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 - apiGroups: [""]
   resources: [persistentvolumeclaims, pods]
   verbs: [list, watch]
+- apiGroups: [operations.gitopskafka.io]
+  resources: [kafkaoperations]
+  verbs: [get, list, watch, create, patch, delete]
 # END generated
 - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [create, patch, delete]}
 - {apiGroups: [""], resources: [secrets], verbs: [get, create, patch, delete]}
@@ -147,6 +156,9 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   verbs: [list, watch]
 - apiGroups: [apps]
   resources: [statefulsets]
+  verbs: [list, watch]
+- apiGroups: [operations.gitopskafka.io]
+  resources: [kafkaoperations]
   verbs: [list, watch]
 # END generated
 - {apiGroups: [gitopskafka.io], resources: [kafkaclusters, externalkafkaclusters], verbs: [get]}
@@ -207,6 +219,11 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   resources: [kafkaclusters/scale, schemaregistries/scale, kafkaconnects/scale, restproxies/scale]
   operations: [UPDATE]
   scope: Namespaced
+- apiGroups: [operations.gitopskafka.io]
+  apiVersions: [v1alpha1]
+  resources: [kafkaoperations]
+  operations: [CREATE, UPDATE]
+  scope: Namespaced
 # END generated
 {{- end }}
 
@@ -216,6 +233,11 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   apiVersions: [v1alpha1]
   resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
   operations: [CREATE, UPDATE]
+  scope: Namespaced
+- apiGroups: [operations.gitopskafka.io]
+  apiVersions: [v1alpha1]
+  resources: [kafkaoperations]
+  operations: [UPDATE]
   scope: Namespaced
 # END generated
 {{- end }}

@@ -27,6 +27,11 @@ webhooks:
         resources: [gitsources, kafkaclusters, externalkafkaclusters, kafkatopics, kafkausers, kafkagroups, schemaregistries, externalschemaregistries, schemas, kafkaconnects, externalkafkaconnects, kafkaconnectors, restproxies, kafkabackups, kafkarestores, kafkamirrors]
         operations: [CREATE, UPDATE]
         scope: Namespaced
+      - apiGroups: [operations.gitopskafka.io]
+        apiVersions: [v1alpha1]
+        resources: [kafkaoperations]
+        operations: [UPDATE]
+        scope: Namespaced
       # END generated
     # If the webhook is unavailable, the cluster is created unchanged, and rule KC-016 warns about the missing settings.
     failurePolicy: Ignore

@@ -34,6 +34,11 @@ webhooks:
         resources: [kafkaclusters/scale, schemaregistries/scale, kafkaconnects/scale, restproxies/scale]
         operations: [UPDATE]
         scope: Namespaced
+      - apiGroups: [operations.gitopskafka.io]
+        apiVersions: [v1alpha1]
+        resources: [kafkaoperations]
+        operations: [CREATE, UPDATE]
+        scope: Namespaced
       # END generated
     failurePolicy: Fail
     matchPolicy: Equivalent

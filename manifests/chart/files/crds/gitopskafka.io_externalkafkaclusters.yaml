@@ -348,7 +348,7 @@ spec:
                     maxItems: 256
                     x-kubernetes-list-type: atomic
                   userPrefixes:
-                    description: Name prefixes of the users that can be managed, without "User:". Omit it for all users, or use [] for none. It limits whose ACLs are managed, but not the resources that those ACLs name. If it is set, undeclared quotas without a user name are not reported.
+                    description: Name prefixes of the users that can be managed, without "User:". Omit it for all users, or use [] for none. It limits whose ACLs are managed, but not the resources that those ACLs name. If it is set, quotas without a user name are not written, and undeclared ones are not reported.
                     type: array
                     items:
                       type: string

@@ -345,16 +345,35 @@ spec:
                 type: object
                 properties:
                   blockedChanges:
-                    description: Number of changes that are blocked.
+                    description: Number of changes that are blocked or have failed.
                     type: integer
                     format: int32
+                  final:
+                    description: False while this result is still updated, because changes, retries or the drift check are running.
+                    type: boolean
                   pendingChanges:
-                    description: Number of changes that are requested and not complete. The counts are updated until this number is 0.
+                    description: Number of changes that are requested and not complete.
                     type: integer
                     format: int32
                   requestedAt:
                     description: The value of the annotation gitopskafka.io/reconcile-requested-at that was handled.
                     type: string
+                  unapplied:
+                    description: The first 50 resources that are not known to match the commit.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        message:
+                          description: The explanation of a block or a failure. Absent while the change is pending.
+                          type: string
+                        reason:
+                          description: The reason of the block, the failure or the wait.
+                          type: string
+                        resource:
+                          description: The kind, namespace and name of the resource.
+                          type: string
+                    x-kubernetes-list-type: atomic
               lastReadAt:
                 description: Time of the last successful fetch, updated only when another status field changes. If fetching fails, it shows when the repository was last reachable.
                 type: string

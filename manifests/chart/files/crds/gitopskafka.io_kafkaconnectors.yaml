@@ -239,8 +239,11 @@ spec:
                   type: object
                   properties:
                     applied:
-                      description: False if the request was skipped, because the resource already had it when it was created.
+                      description: False if the request was canceled or is unconfirmed, or if the resource was created with it.
                       type: boolean
+                    failure:
+                      description: Why the request failed. Absent if it was applied, or if the resource was created with it.
+                      type: string
                     id:
                       description: The value of spec.offsets.id.
                       type: string
