@@ -14,6 +14,14 @@ internal static partial class Log
         string origin
     );
 
+    [LoggerMessage(
+        2086,
+        LogLevel.Warning,
+        "Cannot read the replica placement of {ResourceKey}: {Explanation}; "
+            + "retrying (a repeated error is logged once per hour)"
+    )]
+    public static partial void PlacementUnknown(this ILogger logger, ResourceKey resourceKey, string explanation);
+
     [LoggerMessage(2080, LogLevel.Information, "Changed the canary topic of {ResourceKey}: {Change}")]
     public static partial void CanaryTopicChanged(this ILogger logger, ResourceKey resourceKey, string change);
 

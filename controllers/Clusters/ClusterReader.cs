@@ -9,14 +9,22 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>
 /// Observes a cluster directly from the servers, because a cache may lag behind this worker's own writes. Thread-safe.
 /// </summary>
-internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvider kafka)
+internal sealed class ClusterReader(
+    IKubernetesApi kubernetes,
+    IKafkaAdminProvider kafka,
+    TimeProvider time,
+    ILogger<ClusterReader> logger
+)
 {
+    private readonly MessageDeduplicator _placementFailures = new(time);
+
     /// <summary>Observes a KafkaCluster, its generated objects and its pods. It does not query Kafka.</summary>
     public async Task<ObservedState> ObserveClusterAsync(ObjectKey key, CancellationToken cancellationToken)
     {
@@ -93,7 +101,7 @@ internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvid
         }
     }
 
-    /// <summary>Adds the placement of all replicas, or leaves it unknown if Kafka does not respond.</summary>
+    /// <summary>Adds the placement of all replicas, or leaves it unknown and logs why the request failed.</summary>
     /// <param name="rates">The rates that were measured earlier; null if there are none.</param>
     public async Task<ObservedState> WithPlacementIfKnownAsync(
         ObservedState observed,
@@ -105,10 +113,13 @@ internal sealed class ClusterReader(IKubernetesApi kubernetes, IKafkaAdminProvid
         try
         {
             var view = await kafka.For(cluster).DescribePlacementAsync(cancellationToken);
+            _placementFailures.Clear(ResourceKinds.ObjectOf(cluster));
             return observed.WithView(cluster, view with { Rates = rates ?? view.Rates });
         }
-        catch (ServerApiException)
+        catch (ServerApiException exception)
         {
+            if (_placementFailures.IsNew(ResourceKinds.ObjectOf(cluster), exception.Message))
+                logger.PlacementUnknown(cluster, exception.Message);
             return observed;
         }
     }

@@ -1,0 +1,39 @@
+using GitOpsKafka.Controllers.Clusters;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
+using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+
+namespace GitOpsKafka.Tests.Unit.Controllers;
+
+public sealed class ClusterReaderTests
+{
+    [Fact]
+    public async Task Cause_of_an_unknown_placement_is_logged_once()
+    {
+        var clock = new FakeTimeProvider();
+        var log = new MemoryLog<ClusterReader>();
+        await using var services = TestWorkerServices
+            .Create(new SimulatedKubernetes(clock, new Random(1)), new UnreachableKafka(), clock)
+            .AddSingleton<ILogger<ClusterReader>>(log)
+            .BuildServiceProvider();
+        var reader = services.GetRequiredService<ClusterReader>();
+        var cluster = ResourceKey.Parse("KafkaCluster/streaming/orders");
+        var observed = new World().Observed;
+
+        for (var pass = 0; pass < 2; pass++)
+            Assert.Same(observed, await reader.WithPlacementIfKnownAsync(observed, cluster, rates: null, default));
+
+        Assert.Contains($"{cluster}: connection refused", Assert.Single(log.Lines), StringComparison.Ordinal);
+    }
+
+    private sealed class UnreachableKafka : IKafkaAdminProvider
+    {
+        public IKafkaAdmin For(ResourceKey cluster) =>
+            throw new ServerApiException(isRejection: false, "connection refused");
+    }
+}
