@@ -164,14 +164,17 @@ public sealed class ScalingTests(RealPlatform platform, ITestOutputHelper output
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         await using var express = new ExpressCluster(platform, config);
-        await express.StartAsync(Version, brokers: brokers);
-        await CreateTopicAsync(express, Topic, Partitions, replicas: 3);
-        await BulkRecords.WriteAsync(express.Client, Topic, Partitions, RecordCount);
-        await scenario(express);
-        var report = await express.Load.StopAsync();
-        output.WriteLine($"{report}");
-        report.AssertIntactWithoutErrors();
-        await BulkRecords.AssertAllPresentAsync(express.Client, Topic, Partitions, RecordCount);
+        await platform.RunWithDiagnosticsAsync(output, async () =>
+        {
+            await express.StartAsync(Version, brokers: brokers);
+            await CreateTopicAsync(express, Topic, Partitions, replicas: 3);
+            await BulkRecords.WriteAsync(express.Client, Topic, Partitions, RecordCount);
+            await scenario(express);
+            var report = await express.Load.StopAsync();
+            output.WriteLine($"{report}");
+            report.AssertIntactWithoutErrors();
+            await BulkRecords.AssertAllPresentAsync(express.Client, Topic, Partitions, RecordCount);
+        });
     }
 
     /// <summary>

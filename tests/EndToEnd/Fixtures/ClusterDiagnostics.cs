@@ -13,7 +13,18 @@ internal sealed class ClusterDiagnostics(IKubernetes kubernetes, Kubectl kubectl
     /// <summary>A container may exit while its dependencies start, so only repeated exits count as a failure.</summary>
     private const int MaxRestarts = 2;
 
+    private const int MaxLinesPerText = 20;
+
     private const string StatusTemplate = """{range .items[*]}{.kind}/{.metadata.name}: {.status}{"\n"}{end}""";
+
+    /// <summary>Lines with these texts show whether a node knows the voters and the active controller.</summary>
+    private static readonly string[] QuorumLogTexts =
+    [
+        "Latest set of voters",
+        "Truncated to offset",
+        "Recorded new KRaft",
+        "ERROR",
+    ];
 
     /// <summary>Returns why a pod cannot start without an intervention, or null if there is no such pod.</summary>
     public async Task<string?> FindFailedPodAsync()
@@ -32,7 +43,7 @@ internal sealed class ClusterDiagnostics(IKubernetes kubernetes, Kubectl kubectl
         return null;
     }
 
-    /// <summary>Returns the pods, the warnings, the status of each resource and the end of each log.</summary>
+    /// <summary>Returns the pods, the warnings, the status of each resource and excerpts of each log.</summary>
     public async Task<string> DescribeAsync()
     {
         var kinds = string.Join(',', ResourceKinds.All.Select(kind => kind.Type.ToString()));
@@ -46,6 +57,8 @@ internal sealed class ClusterDiagnostics(IKubernetes kubernetes, Kubectl kubectl
             await AppendAsync(text, logs);
             if (GetContainers(pod).Any(container => container.RestartCount > 0))
                 await AppendAsync(text, [.. logs, "--previous"]);
+            if (pod.GetLabel(MetadataKeys.Role) is "broker" or "controller" or "combined")
+                await AppendQuorumLinesAsync(text, pod);
         }
 
         return text.ToString();
@@ -53,6 +66,22 @@ internal sealed class ClusterDiagnostics(IKubernetes kubernetes, Kubectl kubectl
 
     private static IEnumerable<V1ContainerStatus> GetContainers(V1Pod pod) =>
         [.. pod.Status.InitContainerStatuses ?? [], .. pod.Status.ContainerStatuses ?? []];
+
+    /// <summary>Searches the whole log, because a node joins the quorum long before a scenario fails.</summary>
+    private async Task AppendQuorumLinesAsync(StringBuilder text, V1Pod pod)
+    {
+        var run = await kubectl.RunAsync(CancellationToken.None, "logs", pod.Name(), $"--namespace={pod.Namespace()}");
+        var lines = run.Output.Split('\n');
+        // Each text has its own limit, so that a repeated error does not displace the other lines.
+        var matches = QuorumLogTexts.SelectMany(wanted =>
+            lines.Where(line => line.Contains(wanted, StringComparison.Ordinal)).Take(MaxLinesPerText)
+        );
+        var excerpt = string.Join('\n', lines.Intersect(matches, StringComparer.Ordinal));
+        text.Append(
+            CultureInfo.InvariantCulture,
+            $"The first quorum changes and errors of {pod.Name()}:\n{excerpt}\n{run.Error}\n"
+        );
+    }
 
     private async Task AppendAsync(StringBuilder text, params string[] arguments)
     {
