@@ -49,8 +49,8 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
             foreach (
                 var attempt in (Attempt[])
                     [
-                        new("create", "", Topic("refunds.v1", "partitions: 3"), "create", "-f", "-"),
-                        new("apply", "", Topic("refunds.v1", "partitions: 4"), "apply", "-f", "-"),
+                        new("create", "", Topic("credits.v1", "partitions: 3"), "create", "-f", "-"),
+                        new("apply", "", Topic("credits.v1", "partitions: 4"), "apply", "-f", "-"),
                         new(
                             "server-side apply",
                             "",
@@ -77,7 +77,7 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
                             Editor = "sed -i s/partitions:.6/partitions:\\ 7/",
                         },
                         new("label", "", null, "label", "kafkatopic", "receipts.v1", "team=payments"),
-                        new("delete", "", null, "delete", "kafkatopic", "refunds.v1", "--wait=false"),
+                        new("delete", "", null, "delete", "kafkatopic", "credits.v1", "--wait=false"),
                         new("create a cluster", "", Cluster("rebates", "3"), "create", "-f", "-"),
                         new("scale", "", null, "scale", "kafkacluster", "rebates", "--replicas=5"),
                         new("delete a cluster", "", null, "delete", "kafkacluster", "rebates", "--wait=false"),
@@ -233,7 +233,7 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
             async Task<string> DryRunConfigAsync() =>
                 (
                     await Platform.Kubectl.RunAsync(
-                        Cluster("refunds", "3"),
+                        Cluster("credits", "3"),
                         default,
                         "create",
                         "--dry-run=server",
