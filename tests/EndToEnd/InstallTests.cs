@@ -336,10 +336,17 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
 
         output.WriteLine($"{entries.Count} requests used {used.Count} of {granted.Count} permissions");
         Assert.Empty(used.Except(granted));
-        var unused = granted.Except(used).Except(RbacPermission.ForEventCluster).Except(RbacPermission.ForRareCases);
+        var unused = granted
+            .Except(used)
+            .Except(RbacPermission.ForEventCluster)
+            .Except(RbacPermission.ForRareCases)
+            .Except(RbacPermission.ForChecksAndRepairs);
         Assert.All(unused, permission =>
             Assert.True(
-                IsForSchemas(permission) || IsForExternalServers(permission) || IsForOffsetResets(permission),
+                IsForSchemas(permission)
+                    || IsForExternalServers(permission)
+                    || IsForOffsetResets(permission)
+                    || IsForRoutes(permission),
                 $"{permission} is granted but not used"
             )
         );
@@ -356,6 +363,10 @@ public sealed class InstallTests(RealPlatform platform, ITestOutputHelper output
     /// <summary>Returns whether the permission is for a kind such as ExternalKafkaCluster. The test has none.</summary>
     private static bool IsForExternalServers(RbacPermission permission) =>
         permission.Resource.StartsWith("external", StringComparison.Ordinal);
+
+    /// <summary>Returns whether the permission is for routes, whose CRDs the test does not install.</summary>
+    private static bool IsForRoutes(RbacPermission permission) =>
+        permission.Resource.Split('.')[0] is "routes" or "tlsroutes";
 
     /// <summary>Returns whether only a group or an operation needs the permission. The test has neither.</summary>
     private static bool IsForOffsetResets(RbacPermission permission) =>

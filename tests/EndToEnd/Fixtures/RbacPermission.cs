@@ -28,6 +28,16 @@ internal sealed record RbacPermission(string Account, string Verb, string Resour
         new("gitopskafka-webhook", "create", "localsubjectaccessreviews.authorization.k8s.io"),
     ];
 
+    /// <summary>The permissions for the pods and PVCs after a retired broker, and for the replacement of a node.</summary>
+    public static IReadOnlyList<RbacPermission> ForChecksAndRepairs { get; } =
+    [
+        new("gitopskafka-worker", "create", "persistentvolumeclaims"),
+        new("gitopskafka-worker", "create", "pods"),
+        new("gitopskafka-worker", "list", "nodes"),
+        new("gitopskafka-worker", "get", "persistentvolumes"),
+        new("gitopskafka-worker", "patch", "persistentvolumes"),
+    ];
+
     /// <summary>Returns all permissions that the role bindings grant to service accounts.</summary>
     /// <param name="yaml">The output of <c>kubectl kustomize</c>.</param>
     public static IReadOnlySet<RbacPermission> GrantedBy(string yaml)
