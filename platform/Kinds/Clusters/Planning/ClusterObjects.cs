@@ -39,7 +39,7 @@ internal sealed record ClusterObjects(
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => rendered.Compare(child, observed))
                     .Select(DetachedPods.RecreateIfDetaching)
-                    .Where(child => child.MustApply && (!HasOnlyEarlierScript(child) || NeedsVolumeReports(cluster)))
+                    .Where(child => child.MustApply && !HasOnlyEarlierScript(child, cluster))
                     .Where(child => !IsEarlierNetworkPolicy(child, cluster, observed))
                     .Where(child => changesSpec || !MissedRemovals.CanWait(child, cluster, observed)),
             ],
@@ -78,12 +78,12 @@ internal sealed record ClusterObjects(
     /// Returns whether a ConfigMap differs only by the start script of an earlier release. That script stays until the
     /// ConfigMap changes anyway, so that an upgrade changes no cluster.
     /// </summary>
-    private static bool HasOnlyEarlierScript(ChildDifference child) =>
+    private static bool HasOnlyEarlierScript(ChildDifference child, KafkaCluster cluster) =>
         child.Deltas.Length == 1
         && child.Desired.At("data", ConfigFiles.StartFile)?.GetString() is { } desired
         && child.Live?.At("data", ConfigFiles.StartFile)?.GetString() is { } live
         && live != desired
-        && StartScript.EarlierVersionsOf(desired).Contains(live);
+        && StartScript.EarlierVersionsOf(desired, NeedsVolumeReports(cluster)).Contains(live);
 
     /// <summary>Such a policy stays until it changes anyway, so that an upgrade changes no cluster.</summary>
     private static bool IsEarlierNetworkPolicy(ChildDifference child, KafkaCluster cluster, ObservedState observed) =>
@@ -96,7 +96,7 @@ internal sealed record ClusterObjects(
         && (child.Key.Type == ResourceType.StatefulSets || child.Key.Type == ResourceType.ConfigMaps)
         && child.Label(MetadataKeys.Role) == (role is ZooKeeperNodes ? "zookeeper" : "controller");
 
-    /// <summary>These features act on the termination messages of the current start script.</summary>
+    /// <summary>These features act on the termination messages of the start script.</summary>
     private static bool NeedsVolumeReports(KafkaCluster cluster) =>
         cluster.Spec.SelfHealing is not null || GrowingVolume.PoliciesOf(cluster).Any();
 

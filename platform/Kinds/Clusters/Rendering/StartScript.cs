@@ -33,7 +33,7 @@ internal static class StartScript
     public static string Render(NodeRoleView role) =>
         Compose(
             role,
-            FormatVolumesOf(role.Identity),
+            FormatVolumesOf(role.Identity) + QuorumScript.Text,
             ReportFullVolume
                 + (role.Spec.Storage is null ? "" : VolumeScript.Text)
                 + (role.IsZooKeeperBroker ? "" : RejoinQuorum(role.Identity))
@@ -41,16 +41,25 @@ internal static class StartScript
         );
 
     /// <summary>
-    /// Returns the script for the configuration hash. It omits the lines that only matter if a volume is full, lost
+    /// Returns the script for the configuration hash. It omits the lines that only matter if a volume is new, full, lost
     /// or replaced, so that no node restarts for them.
     /// </summary>
     public static string ForConfigHash(NodeRoleView role) => Compose(role, FormatVolumes, "");
 
     /// <summary>Returns a rendered script as each of the earlier releases rendered it.</summary>
-    public static string[] EarlierVersionsOf(string script)
+    /// <param name="needsVolumeReports">Whether to omit the versions that do not report full and failed volumes.</param>
+    public static string[] EarlierVersionsOf(string script, bool needsVolumeReports)
     {
-        var withFixedVolumes = script.Replace(VolumeScript.Text, "", StringComparison.Ordinal);
-        return [withFixedVolumes, withFixedVolumes.Replace(ReportFullVolume, "", StringComparison.Ordinal)];
+        var withoutWait = script.Replace(QuorumScript.Text, "", StringComparison.Ordinal);
+        if (needsVolumeReports)
+            return [withoutWait];
+        var withFixedVolumes = withoutWait.Replace(VolumeScript.Text, "", StringComparison.Ordinal);
+        return
+        [
+            withoutWait,
+            withFixedVolumes,
+            withFixedVolumes.Replace(ReportFullVolume, "", StringComparison.Ordinal),
+        ];
     }
 
     private static string Compose(NodeRoleView role, string format, string recovery) =>

@@ -30,6 +30,8 @@ internal sealed class StubContainer : IDisposable
                 + "\nfor folder in $(sed -n 's|^log.dirs=||p' \"$6\" | tr ',' ' '); "
                 + "do touch \"$folder/meta.properties\"; done"
         );
+        // Most tests are about other parts of the script, so this stub is not among the calls.
+        WriteScript("kafka-metadata-quorum.sh", "echo 'HighWatermark: 7'");
         foreach (
             var program in (string[])["kafka-server-start.sh", "zookeeper-server-start.sh", "connect-distributed.sh"]
         )
@@ -133,10 +135,13 @@ internal sealed class StubContainer : IDisposable
     /// <summary>
     /// Adds a program to the <c>PATH</c> that records its arguments and then runs the shell commands.
     /// </summary>
-    public void WriteProgram(string name, string commands)
+    public void WriteProgram(string name, string commands) =>
+        WriteScript(name, $"echo \"{name} $*\" >> {Resolve("calls")}\n{commands}");
+
+    private void WriteScript(string name, string commands)
     {
         var file = Resolve($"opt/kafka/bin/{name}");
-        File.WriteAllText(file, $"#!/bin/sh\necho \"{name} $*\" >> {Resolve("calls")}\n{commands}\n");
+        File.WriteAllText(file, $"#!/bin/sh\n{commands}\n");
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserExecute);
     }
