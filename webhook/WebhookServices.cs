@@ -107,6 +107,7 @@ internal static class WebhookServices
             provider.GetRequiredService<TimeProvider>()
         )
         {
+            Observe = provider.GetRequiredService<AdmissionCache>().Observe,
             InstallNamespace = provider.GetRequiredService<IOptions<WebhookOptions>>().Value.Namespace,
             WorkerUser = provider.GetRequiredService<IOptions<WebhookOptions>>().Value.WorkerUser,
         });

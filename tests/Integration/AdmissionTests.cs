@@ -91,6 +91,47 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
         });
 
     [SkippableFact]
+    public Task Tenant_can_edit_a_resource_that_a_worker_has_written_but_cannot_write_its_field_managers() =>
+        RunOnPlatformAsync(async () =>
+        {
+            const string Binding = """
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: RoleBinding
+                metadata: {name: editor, namespace: streaming}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
+                subjects: [{kind: User, name: editor}]
+                """;
+            const string Forged = """
+                {"metadata": {"managedFields": [{"manager": "gitopskafka", "operation": "Apply", "fieldsType": "FieldsV1",
+                  "apiVersion": "gitopskafka.io/v1alpha1", "fieldsV1": {"f:spec": {"f:partitions": {}}}}]}}
+                """;
+            string[] topic = ["-n", "streaming", "kafkatopic", "vouchers.v1"];
+            await ApplyAsync(Binding, mustPass: true);
+            await ApplyAsync(Topic("vouchers.v1", "partitions: 3"), mustPass: true);
+            await Platform.Kubectl.GetAsync(
+                default,
+                ["label", .. topic, "tier=gold", $"--field-manager={MetadataKeys.FieldManager}"]
+            );
+
+            await Eventually.TrueAsync(
+                async () =>
+                    (await Platform.Kubectl.RunAsync(default, ["label", .. topic, "team=shop", "--as=editor"])).ExitCode
+                    == 0,
+                "the tenant's edit to be admitted"
+            );
+            await Eventually.TrueAsync(
+                async () =>
+                    (
+                        await Platform.Kubectl.RunAsync(
+                            default,
+                            ["patch", .. topic, "--type=merge", "-p", Forged, "--as=editor", "--dry-run=server"]
+                        )
+                    ).Error.Contains("only a worker may use the field manager gitopskafka;", StringComparison.Ordinal),
+                "the forged field manager to be denied"
+            );
+        });
+
+    [SkippableFact]
     public Task Cluster_update_warns_about_restarts_and_moves() =>
         RunOnPlatformAsync(async () =>
         {

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Webhook.Admission;
@@ -29,6 +30,9 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
 
     /// <summary>The user name of the workers that run outside that namespace; empty if there are none.</summary>
     public string WorkerUser { get; init; } = "";
+
+    /// <summary>Returns the cached objects, or null if they may be stale.</summary>
+    public Func<ObservedState?> Observe { get; init; } = static () => null;
 
     /// <summary>
     /// Validates the object in a review. It never throws because of the review's content: an unreadable review gets
@@ -131,6 +135,11 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
 
     private ReviewResponse Decide(ReviewRequest request, Requester requester)
     {
+        if (requester == Requester.User && request is { Operation: Operation.Update, KnownKind: { } kind })
+            request = request with
+            {
+                CachedObject = Observe()?.Find(new ObjectKey(kind.Type, request.Namespace, request.Name)),
+            };
         var decision = new AdmissionValidator(getRelated(), preview, time, requester).Decide(request);
         var summary = new ReviewSummary(
             request.Operation,

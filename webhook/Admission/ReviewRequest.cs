@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Webhook.Admission;
@@ -63,6 +64,9 @@ internal sealed record ReviewRequest
 
     /// <summary>The old object. Undefined if there is none.</summary>
     public required JsonElement OldObject { get; init; }
+
+    /// <summary>The webhook's own copy of the old object, which can be of another version. Null if it has none.</summary>
+    public KubeObject? CachedObject { get; init; }
 
     /// <summary>The kind of the object, or null if it is not a GitOpsKafka kind.</summary>
     public ResourceKind? KnownKind => Group == ResourceKinds.Group ? ResourceKinds.Find(Kind) : null;

@@ -30,13 +30,7 @@ internal static class WorkerMetadata
                 .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
                 .. FindRemovedSource(request),
                 .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
-                .. FindManagers(request)
-                    .Select(manager =>
-                        Deny(
-                            FieldPath.Metadata.Field("managedFields"),
-                            $"only a worker may use the field manager {manager}; use another name"
-                        )
-                    ),
+                .. FindManagers(request).Select(detail => Deny(FieldPath.Metadata.Field("managedFields"), detail)),
             ];
 
     /// <summary>
@@ -100,21 +94,54 @@ internal static class WorkerMetadata
         Deny(FieldPath.Metadata.Field(map).Key(name), "only a worker may set it; remove it from the manifest");
 
     /// <summary>A client can also assign fields to a manager by writing <c>metadata.managedFields</c>.</summary>
-    private static IEnumerable<string> FindManagers(ReviewRequest request) =>
-        MetadataKeys.AutomatedManagers.Contains(request.FieldManager)
-            ? [request.FieldManager]
-            : OwnedFieldsOf(request.Object)
-                .Except(OwnedFieldsOf(request.OldObject))
-                .Select(field => field.Manager)
-                .Distinct(StringComparer.Ordinal);
+    /// <returns>The details of the denials.</returns>
+    private static IEnumerable<string> FindManagers(ReviewRequest request)
+    {
+        if (MetadataKeys.AutomatedManagers.Contains(request.FieldManager))
+            return [DescribeManager(request.FieldManager)];
+        var owned = OwnedFieldsOf(request.Object).ToList();
+        if (owned.Count == 0)
+            return [];
+        if (FindOldOwners(request) is not { } old)
+            return
+            [
+                "the API server omitted the previous field managers, and the webhook does not have them yet; try again",
+            ];
+        return owned
+            .Except(OwnedFieldsOf(old))
+            .Select(field => DescribeManager(field.Manager))
+            .Distinct(StringComparer.Ordinal);
+    }
+
+    /// <summary>
+    /// Returns the old object with its <c>managedFields</c>, which Kubernetes 1.20 omits from the review of an update.
+    /// Another version from the cache could list a worker for a field that a user has edited since.
+    /// </summary>
+    /// <returns>Null if the entries are unknown.</returns>
+    private static JsonElement? FindOldOwners(ReviewRequest request)
+    {
+        if (request.Operation == Operation.Create || request.OldObject.At("metadata", "managedFields") is not null)
+            return request.OldObject;
+        var version = TextAt(request.OldObject, "metadata", "resourceVersion");
+        return request.CachedObject is { } cached && cached.ResourceVersion == version ? cached.Json : null;
+    }
+
+    private static string DescribeManager(string manager) =>
+        $"only a worker may use the field manager {manager}; use another name";
 
     private static IEnumerable<(string Manager, string? Operation, string Path)> OwnedFieldsOf(JsonElement resource) =>
         from entry in resource.At("metadata", "managedFields").Items()
         let manager = TextAt(entry, "manager") ?? ""
         where MetadataKeys.AutomatedManagers.Contains(manager)
+        where !OwnsOnlyStatus(entry)
         let operation = TextAt(entry, "operation")
         from path in PathsOf(entry.At("fieldsV1"), "")
         select (manager, operation, path);
+
+    /// <summary>Such an entry grants nothing, and the cache does not keep it.</summary>
+    private static bool OwnsOnlyStatus(JsonElement entry) =>
+        entry.At("fieldsV1") is { ValueKind: JsonValueKind.Object } fields
+        && fields.EnumerateObject().Select(field => field.Name).SequenceEqual(["f:status"], StringComparer.Ordinal);
 
     /// <summary>Hashes a long path, because each of its children would repeat it in memory.</summary>
     private static string Join(string parent, string name) =>

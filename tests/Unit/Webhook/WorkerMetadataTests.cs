@@ -1,7 +1,10 @@
 using System.Buffers;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Unit.Docs;
@@ -94,6 +97,46 @@ public sealed class WorkerMetadataTests
             );
 
         Assert.Equal(isAllowed, response.IsAllowed());
+    }
+
+    [Theory]
+    [InlineData("7", "f:metadata", null)]
+    [InlineData("7", "f:spec", "only a worker may use the field manager gitopskafka;")]
+    [InlineData("6", "f:metadata", "try again")]
+    public void Field_managers_are_compared_with_the_cache_if_the_old_object_omits_them(
+        string cachedVersion,
+        string claimedField,
+        string? denial
+    )
+    {
+        var type = ResourceKinds.Get("KafkaTopic").Type;
+        var cached = KubeObject.Of(type, JsonElement.Parse(Topic(cachedVersion, "f:metadata")));
+        var reviewer = new AdmissionReviewer(
+            () => NoRelatedResources.Instance,
+            UpdatePreview.None,
+            new FakeTimeProvider()
+        )
+        {
+            Observe = () => UncachedObserver.ToObservedState([cached], [type]),
+        };
+        var review = Reviews.Update(Topic("7", ownedField: null), Topic("7", claimedField), "KafkaTopic");
+
+        var response = reviewer.Review(new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(review)));
+
+        Assert.Equal(denial is null, response.IsAllowed());
+        if (denial is not null)
+            Assert.Contains(denial, response.Message());
+
+        static string Topic(string version, string? ownedField)
+        {
+            var topic = JsonNode.Parse(Reviews.Orders)!;
+            topic["metadata"]!["resourceVersion"] = version;
+            if (ownedField is not null)
+                topic["metadata"]!["managedFields"] = JsonNode.Parse(
+                    $$"""[{"manager": "gitopskafka", "operation": "Apply", "fieldsV1": {"{{ownedField}}": {} } }]"""
+                );
+            return topic.ToJsonString();
+        }
     }
 
     [Theory]
