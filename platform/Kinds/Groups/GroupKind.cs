@@ -26,7 +26,8 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
     public override ImmutableArray<PrinterColumn> Columns { get; } =
     [
         new("Cluster", "string", ".spec.clusterRef.name"),
-        new("Reset", "string", ".status.offsetReset.state"),
+        new("Last Reset", "string", ".status.offsetReset.id"),
+        new("Result", "string", ".status.offsetReset.state"),
         .. PrinterColumn.Common,
     ];
 

@@ -56,6 +56,8 @@ public sealed record KafkaGroupStatus : ResourceStatus
     [Description("The configuration keys that GitOpsKafka has set.")]
     public IReadOnlyList<string>? ConfigKeys { get; init; }
 
-    [Description("The result of the reset in spec.offsetReset. Absent until it has one.")]
+    [Description(
+        "The last reset that has a result. Compare its id with spec.offsetReset.id, because a newer reset may still be waiting."
+    )]
     public OffsetResetStatus? OffsetReset { get; init; }
 }

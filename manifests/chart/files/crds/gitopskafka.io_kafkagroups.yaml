@@ -23,7 +23,10 @@ spec:
     - name: Cluster
       type: string
       jsonPath: .spec.clusterRef.name
-    - name: Reset
+    - name: Last Reset
+      type: string
+      jsonPath: .status.offsetReset.id
+    - name: Result
       type: string
       jsonPath: .status.offsetReset.state
     - name: Ready
@@ -239,7 +242,7 @@ spec:
                 type: integer
                 format: int64
               offsetReset:
-                description: The result of the reset in spec.offsetReset. Absent until it has one.
+                description: The last reset that has a result. Compare its id with spec.offsetReset.id, because a newer reset may still be waiting.
                 type: object
                 properties:
                   id:
