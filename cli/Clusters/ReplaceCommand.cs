@@ -1,4 +1,6 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Clusters;
 
@@ -10,7 +12,7 @@ internal static class ReplaceCommand
         # Replace broker 1 after its disk has failed
         gitopskafka replace orders --node 1 -n streaming
 
-        # List what the replacement of a controller would delete
+        # Check the replacement of a controller, and list what it would delete
         gitopskafka replace orders --node orders-controllers-0 --dry-run
         """,
         """
@@ -30,7 +32,10 @@ internal static class ReplaceCommand
             HelpName = "ID",
             Required = true,
         };
-        var dryRun = CommonOptions.Flag("--dry-run", "Print what would change, and change nothing.");
+        var dryRun = CommonOptions.Flag(
+            "--dry-run",
+            "Print what would change and whether that is safe now, and change nothing."
+        );
         var yes = CommonOptions.Flag("--yes", "Do not ask for confirmation.", "-y");
         var timeout = new Option<string>("--timeout")
         {
@@ -48,6 +53,10 @@ internal static class ReplaceCommand
             node,
         };
         cluster.AddTo(command, [dryRun, yes, timeout]);
+        var servers = new ServerAddressOption();
+        var portForward = new PortForwardOption();
+        servers.AddTo(command);
+        portForward.AddTo(command);
         command.SetAction(
             async (parsed, cancellationToken) =>
             {
@@ -61,7 +70,12 @@ internal static class ReplaceCommand
                 };
                 using var kubernetes = cluster.ConnectToKubernetes(parsed, services);
                 var live = await cluster.GetClusterAsync(parsed, kubernetes, cancellationToken);
-                return await new ReplaceHandler(services, kubernetes.Api).RunAsync(live, request, cancellationToken);
+                using var forwarder = services.Forwarder(() => kubernetes.Api, portForward.Read(parsed));
+                var routes = new ServerRoutes(servers.Read(parsed, ResourceKinds.ResourceOf(live.Key)), forwarder);
+                var kafka = services.Kafka(kubernetes.Api, routes);
+                using var connections = kafka as IDisposable;
+                var handler = new ReplaceHandler(services, kubernetes.Api, kafka);
+                return await handler.RunAsync(live, request, cancellationToken);
             }
         );
         return command;

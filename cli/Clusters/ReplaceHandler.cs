@@ -17,7 +17,7 @@ namespace GitOpsKafka.Cli.Clusters;
 /// Runs <c>replace</c>. The result follows from the pod and the PVCs of the node, so it does not matter which change
 /// performs the request, or who removes the annotation. Each instance is used once.
 /// </summary>
-internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api)
+internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, IKafkaAdminProvider kafka)
 {
     private static readonly ResourceType[] NodeTypes =
     [
@@ -42,7 +42,8 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api)
     {
         var nodes = await ObserveNodesAsync(live, cancellationToken);
         var node = NodeSelection.Find(ReadableClusters.Read(live), nodes, request.Node);
-        if (IsRequested(live, node))
+        var isRequested = IsRequested(live, node);
+        if (isRequested)
         {
             services.Console.Note($"the replacement of {node.Name} is already requested");
         }
@@ -50,16 +51,24 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api)
         {
             CheckCluster(live);
             services.Console.Write(DescribeDeletions(live, node).Select(StyledLine.Plain));
-            if (request.IsDryRun)
-                return ExitCode.Success;
+        }
+
+        if (request.IsDryRun)
+        {
+            var preview = new ReplacementPreview(api, kafka, services.Time);
+            services.Console.Write([StyledLine.Plain(await preview.DescribeAsync(live, node, cancellationToken))]);
+            return ExitCode.Success;
+        }
+
+        if (!isRequested)
+        {
             if (!request.IsConfirmed && !await Confirmation.PromptAsync(services, "replace it", cancellationToken))
                 return ExitCode.Findings;
             live = await _requester.SetAsync(live, $"{node.Id}", cancellationToken);
             services.Console.Note($"requested the replacement of {node.Name}");
         }
 
-        if (!request.IsDryRun)
-            await WaitAsync(live, node, request.Timeout, cancellationToken);
+        await WaitAsync(live, node, request.Timeout, cancellationToken);
         return ExitCode.Success;
     }
 

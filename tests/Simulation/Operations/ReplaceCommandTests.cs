@@ -51,7 +51,28 @@ public sealed class ReplaceCommandTests : IDisposable
             Assert.EndsWith("was canceled, and nothing was deleted", canceled.Message);
         });
 
-    private Task<int> ReplaceAsync(OperatedCluster cluster, string node, int minutes = 10)
+    [Fact]
+    public void Dry_run_reports_whether_the_replacement_is_safe() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            Assert.Equal(0, await ReplaceAsync(cluster, "1", isDryRun: true));
+            Assert.EndsWith("The other nodes have all its data now.\n", _output.ToString());
+
+            await cluster.CreateTopicAsync("single", partitions: 3, replicas: 1);
+            await ReplaceAsync(cluster, "1", isDryRun: true);
+            Assert.Contains(
+                "not safe now, so it would wait for another in-sync replica of single-",
+                _output.ToString()
+            );
+
+            foreach (var id in (int[])[0, 1, 2])
+                cluster.Platform.Environment.Nodes.FailNode(cluster.Pod($"brokers-{id}")!.Key);
+            await cluster.WaitAsync(minutes: 1);
+            await ReplaceAsync(cluster, "1", isDryRun: true);
+            Assert.Contains("Could not check whether the other nodes have all its data: ", _output.ToString());
+            Assert.Null(ClusterRequest.Replace.ValueIn(cluster.Live));
+        });
+
+    private Task<int> ReplaceAsync(OperatedCluster cluster, string node, int minutes = 10, bool isDryRun = false)
     {
         var services = new CliServices
         {
@@ -64,7 +85,12 @@ public sealed class ReplaceCommandTests : IDisposable
             Kafka = (_, _) => throw new NotSupportedException(),
             AuditLog = _ => throw new NotSupportedException(),
         };
-        var request = new ReplaceRequest(node, TimeSpan.FromMinutes(minutes)) { IsConfirmed = true };
-        return new ReplaceHandler(services, cluster.Kubernetes).RunAsync(cluster.Live, request, default);
+        var request = new ReplaceRequest(node, TimeSpan.FromMinutes(minutes))
+        {
+            IsConfirmed = true,
+            IsDryRun = isDryRun,
+        };
+        var handler = new ReplaceHandler(services, cluster.Kubernetes, cluster.Platform.Environment.Kafka);
+        return handler.RunAsync(cluster.Live, request, default);
     }
 }

@@ -40,6 +40,11 @@ internal sealed class KafkaFake : IKafkaAdminProvider
     /// <summary>Returns the state at the time of each call, not at the time of its construction.</summary>
     private sealed class Admin(KafkaFake fake, ResourceKey cluster) : KafkaAdminStub
     {
+        public override Task<KafkaHealthView> DescribeHealthAsync(
+            bool hasQuorum,
+            CancellationToken cancellationToken
+        ) => RespondAsync<KafkaHealthView>([], cluster);
+
         public override Task<KafkaPlacementView> DescribePlacementAsync(CancellationToken cancellationToken) =>
             RespondAsync(fake.Placements, cluster);
 
