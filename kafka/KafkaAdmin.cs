@@ -255,6 +255,16 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _controllers.DescribeQuorumAsync(controllers, cancellationToken);
 
+    public Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
+        _membership.AddVoterAsync(quorum, voter, cancellationToken);
+
+    public Task RemoveVoterAsync(
+        QuorumAddress quorum,
+        int id,
+        DirectoryId directory,
+        CancellationToken cancellationToken
+    ) => _membership.RemoveVoterAsync(quorum, id, directory, cancellationToken);
+
     public Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
         _zooKeeper.DescribeAsync(address, cancellationToken);
 

@@ -25,6 +25,19 @@ internal sealed class KafkaControllers(BrokerCalls calls)
         throw new ServerApiException(isRejection: false, $"no controller is the leader: {reasons.FirstOrDefault()}");
     }
 
+    /// <exception cref="ServerApiException">No controller is the leader, or the request failed.</exception>
+    public async Task<T> RequestLeaderAsync<T>(
+        QuorumAddress quorum,
+        BrokerRequest<T> request,
+        CancellationToken cancellationToken
+    )
+    {
+        var view = await DescribeQuorumAsync(quorum.Controllers, cancellationToken);
+        var leader = quorum.Controllers.FirstOrDefault(controller => controller.Id == view.Leader)
+            ?? throw new ServerApiException(isRejection: false, "no controller is the leader");
+        return await calls.RequestAsync(leader, request, cancellationToken);
+    }
+
     /// <inheritdoc cref="IKafkaMembership.RefreshRemovedControllersAsync"/>
     public async Task<ImmutableArray<int>> RefreshRemovedControllersAsync(
         QuorumAddress quorum,

@@ -29,6 +29,21 @@ internal sealed class KafkaMembership(
         CancellationToken cancellationToken
     ) => _controller.RequestAsync(VoterMessage.Remove(clusterId, id, directory), cancellationToken);
 
+    public Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
+        controllers.RequestLeaderAsync(
+            quorum,
+            VoterMessage.Add(quorum.ClusterId, voter, timeout / 2),
+            cancellationToken
+        );
+
+    public Task RemoveVoterAsync(
+        QuorumAddress quorum,
+        int id,
+        DirectoryId directory,
+        CancellationToken cancellationToken
+    ) =>
+        controllers.RequestLeaderAsync(quorum, VoterMessage.Remove(quorum.ClusterId, id, directory), cancellationToken);
+
     public Task<bool> UnregisterBrokerAsync(int id, CancellationToken cancellationToken) =>
         _controller.RequestAsync(UnregisterMessage.Create(id), cancellationToken);
 

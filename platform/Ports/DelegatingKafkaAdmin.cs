@@ -216,6 +216,27 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
+    public virtual Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
+        WriteWithoutResultAsync(
+            "add-voter",
+            $"{voter.Id}",
+            admin => admin.AddVoterAsync(quorum, voter, cancellationToken),
+            cancellationToken
+        );
+
+    public virtual Task RemoveVoterAsync(
+        QuorumAddress quorum,
+        int id,
+        DirectoryId directory,
+        CancellationToken cancellationToken
+    ) =>
+        WriteWithoutResultAsync(
+            "remove-voter",
+            $"{id}",
+            admin => admin.RemoveVoterAsync(quorum, id, directory, cancellationToken),
+            cancellationToken
+        );
+
     public virtual Task<ZooKeeperView> DescribeZooKeeperAsync(
         ZooKeeperAddress address,
         CancellationToken cancellationToken

@@ -15,6 +15,12 @@ public interface IKafkaMigration
         CancellationToken cancellationToken
     );
 
+    /// <summary>Like <see cref="IKafkaMembership.AddVoterAsync"/>, but without a broker.</summary>
+    Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken);
+
+    /// <summary>Like <see cref="IKafkaMembership.RemoveVoterAsync"/>, but without a broker.</summary>
+    Task RemoveVoterAsync(QuorumAddress quorum, int id, DirectoryId directory, CancellationToken cancellationToken);
+
     Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken);
 
     /// <summary>

@@ -221,6 +221,16 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             ((Observed<QuorumView>.Known)cluster.Quorum.Describe([], cluster.Now)).Value
         );
 
+    public Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
+        cluster.RespondWithoutBrokerAsync(HasQuorum, () => cluster.Quorum.AddVoter(voter, cluster.Now));
+
+    public Task RemoveVoterAsync(
+        QuorumAddress quorum,
+        int id,
+        DirectoryId directory,
+        CancellationToken cancellationToken
+    ) => cluster.RespondWithoutBrokerAsync(HasQuorum, () => cluster.Quorum.RemoveVoter(id, directory));
+
     public Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
         cluster.RespondWithoutBrokerAsync(
             () => cluster.Migration.IsAvailable,

@@ -28,6 +28,7 @@ internal static partial class DeletionGateRule
     private static readonly string[] Reversible =
     [
         "IKafkaMembership.RemoveVoterAsync",
+        "IKafkaMigration.RemoveVoterAsync",
         "IKafkaUsers.RemoveAclsAsync",
         "IKubernetesApi.RemoveFinalizerAsync",
         "ReplicaThrottle.RemoveAsync",

@@ -44,6 +44,8 @@ internal sealed class QuorumLoop(
             await diskLosses.CheckAsync(cluster, observed, quorum: null, cancellationToken);
         if ((isRefresh || IsIncomplete(cluster, observed)) && CanQueryQuorum(cluster, observed))
             await QueryAsync(cluster, observed, cancellationToken);
+        else if (isRefresh && IsQuorumBehindZooKeeperBrokers(cluster, observed))
+            await RestoreMigratingVotersAsync(cluster, observed, cancellationToken);
         if (isRefresh)
             lastRefresh.At = time.GetTimestamp();
         return LoopResult.Done;
@@ -67,6 +69,40 @@ internal sealed class QuorumLoop(
         ReadableClusters.Read(live) is { Spec.Zookeeper: null } cluster
         && !cluster.MayHaveZooKeeperBrokers(observed)
         && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
+
+    /// <summary>Whether a migration has formed its quorum, which the brokers cannot describe yet.</summary>
+    private static bool IsQuorumBehindZooKeeperBrokers(KubeObject live, ObservedState observed) =>
+        ReadableClusters.Read(live) is { Spec.Zookeeper: null } cluster
+        && LiveMigration.Of(cluster, observed)?.Phase
+            is MigrationPhase.CopyingMetadata
+                or MigrationPhase.MigratingBrokers
+                or MigrationPhase.RevertingBrokers;
+
+    /// <summary>
+    /// Queries the controllers directly. No phase ends without all voters, so a controller that has lost its volume
+    /// would otherwise stop the migration. Each write has the cluster ID, so another Kafka cluster rejects it.
+    /// </summary>
+    private async Task RestoreMigratingVotersAsync(
+        KubeObject live,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = ReadableClusters.Read(live);
+        var controllers = MigrationEndpoints.ControllersOf(cluster, observed);
+        try
+        {
+            QuorumView quorum;
+            do
+            {
+                quorum = await kafka.For(cluster.Key).DescribeControllersAsync(controllers, cancellationToken);
+            } while (await voterRestorer.RestoreAsync(cluster, observed, quorum, cancellationToken));
+        }
+        catch (ServerApiException exception)
+        {
+            logger.QuorumQueryFailed(exception, cluster.Key);
+        }
+    }
 
     /// <summary>
     /// Queries one cluster, after verifying its cluster id. If the address leads to another Kafka cluster, the voters

@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -25,13 +26,24 @@ internal sealed class VoterWriter(IKafkaAdminProvider kafka, KubernetesEventReco
     )
     {
         var clusterId = KnownClusterId.Of(cluster, live.Uid, observed)!;
+        var admin = kafka.For(cluster.Key);
+        // A broker in ZooKeeper mode does not forward these requests.
+        var direct = cluster.MayHaveZooKeeperBrokers(observed)
+            ? MigrationEndpoints.QuorumOf(cluster, clusterId, observed)
+            : null;
         switch (decision)
         {
             case VoterAction.Add add:
-                await kafka.For(cluster.Key).AddVoterAsync(clusterId, add.Voter, cancellationToken);
+                if (direct is null)
+                    await admin.AddVoterAsync(clusterId, add.Voter, cancellationToken);
+                else
+                    await admin.AddVoterAsync(direct, add.Voter, cancellationToken);
                 return await RecordEventAsync(live, "VoteGiven", $"add voter {add.Pod}", cancellationToken);
             case VoterAction.Remove { Directory: { } directory } remove:
-                await kafka.For(cluster.Key).RemoveVoterAsync(clusterId, remove.Id, directory, cancellationToken);
+                if (direct is null)
+                    await admin.RemoveVoterAsync(clusterId, remove.Id, directory, cancellationToken);
+                else
+                    await admin.RemoveVoterAsync(direct, remove.Id, directory, cancellationToken);
                 return await RecordEventAsync(live, "VoteTaken", $"remove voter {remove.Pod}", cancellationToken);
             default:
                 return null;

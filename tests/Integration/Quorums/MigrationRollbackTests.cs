@@ -31,7 +31,7 @@ public sealed class MigrationRollbackTests(ITestOutputHelper output)
         using var admin = new KafkaAdmin(servers.AddressesOf(Brokers), TimeSpan.FromSeconds(30));
         var address = new ZooKeeperAddress([servers.ViewOf(ZooKeeper)], "/orders");
         await StartZooKeeperAsync(servers);
-        await StartControllersAsync(servers);
+        await StartControllersAsync(servers, delay: TimeSpan.FromSeconds(30));
         foreach (var broker in Brokers)
             await ConfigureBrokerAsync(servers, broker, MigrationSettings(servers));
         await servers.StartAsync(Brokers);
@@ -57,6 +57,47 @@ public sealed class MigrationRollbackTests(ITestOutputHelper output)
         }
     }
 
+    [SkippableFact]
+    public async Task Controller_that_lost_its_volume_votes_again_before_any_broker_has_migrated()
+    {
+        KafkaProcesses.Require(ZooKeeperBrokers.Version);
+        await using var servers = new KafkaProcesses(ZooKeeperBrokers.Version);
+        using var admin = new KafkaAdmin(servers.AddressesOf(Brokers), TimeSpan.FromSeconds(30));
+        var quorum = new QuorumAddress(ClusterId, "CONTROLLER", HasTls: false, [.. Controllers.Select(servers.ViewOf)]);
+        var (lost, stopped) = (Controllers[2], Controllers[0]);
+        await StartZooKeeperAsync(servers);
+        await StartControllersAsync(servers, delay: TimeSpan.Zero);
+        await servers.KillAsync(lost);
+        Directory.Delete(servers.Folder.File($"data-{lost}"), recursive: true);
+        await servers.FormatAsync(lost, ClusterId);
+        await servers.StartAsync(lost);
+        QuorumView view = null!;
+        await KafkaProcesses.WaitUntilAsync(
+            async () =>
+                (view = await admin.DescribeControllersAsync(quorum.Controllers, default)).Observers.Any(node =>
+                    node.Id == lost && node.Lag == 0
+                ),
+            "the empty controller to catch up"
+        );
+
+        await admin.RemoveVoterAsync(quorum, lost, view.Voters.Single(voter => voter.Id == lost).Directory!, default);
+        var endpoint = new VoterEndpoint("CONTROLLER", LoopbackPort.Host, servers.PortOf(lost).Number);
+        await admin.AddVoterAsync(quorum, new NewVoter(lost, view.Observers.Single().Directory!, [endpoint]), default);
+
+        // The remaining two controllers commit a record only if both vote.
+        await servers.KillAsync(stopped);
+        long? first = null;
+        await KafkaProcesses.WaitUntilAsync(
+            async () =>
+            {
+                var committed = (await admin.DescribeControllersAsync(quorum.Controllers, default)).HighWatermark;
+                first ??= committed;
+                return committed > first + 2;
+            },
+            "the quorum to commit without the first controller"
+        );
+    }
+
     private static async Task StartZooKeeperAsync(KafkaProcesses servers)
     {
         await servers.ConfigureAsync(
@@ -80,7 +121,7 @@ public sealed class MigrationRollbackTests(ITestOutputHelper output)
     }
 
     /// <summary>A controller that is alone raises the epoch with each election that it loses.</summary>
-    private static async Task StartControllersAsync(KafkaProcesses servers)
+    private static async Task StartControllersAsync(KafkaProcesses servers, TimeSpan delay)
     {
         foreach (var id in Controllers)
         {
@@ -94,7 +135,7 @@ public sealed class MigrationRollbackTests(ITestOutputHelper output)
             await servers.FormatAsync(id, ClusterId, servers.InitialVoters(Controllers));
             await servers.StartAsync(id);
             if (id == Controllers[0])
-                await Task.Delay(TimeSpan.FromSeconds(30));
+                await Task.Delay(delay);
         }
     }
 

@@ -92,6 +92,24 @@ public sealed class MigrationTests
             await cluster.AssertConvergesAsync();
         });
 
+    [Theory]
+    [InlineData(MigrationPhase.CopyingMetadata)]
+    [InlineData(MigrationPhase.MigratingBrokers)]
+    public void Controller_that_loses_its_volume_votes_again(MigrationPhase phase) =>
+        Run(async cluster =>
+        {
+            await cluster.PushAsync(OnKRaft);
+            await WaitForAsync(cluster, phase);
+
+            var pod = cluster.Pod("controllers-1")!;
+            cluster.Kubernetes.Writer.Remove(pod.Key, pod.Uid);
+            cluster.Platform.Environment.Kafka.LoseDisk(pod);
+
+            await WaitForAsync(cluster, MigrationPhase.DualWrite);
+            var quorum = await cluster.Admin.DescribeControllersAsync([], default);
+            Assert.Equal([1000, 1001, 1002], quorum.Voters.Where(voter => voter.Lag == 0).Select(voter => voter.Id));
+        });
+
     [Fact]
     public void Migration_resumes_if_its_revert_is_reverted() =>
         Run(async cluster =>
