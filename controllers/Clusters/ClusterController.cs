@@ -25,6 +25,8 @@ internal sealed class ClusterController(
     ActionResultRecorder actionResults
 ) : IKindController
 {
+    private static readonly ClusterRequest[] Cancelable = [ClusterRequest.Rebalance, ClusterRequest.Replace];
+
     public string Kind => KafkaCluster.KindName;
 
     public ChangeRun CreateRun(RunContext context, DesiredResource desired) => new ClusterRun(context, desired);
@@ -63,6 +65,8 @@ internal sealed class ClusterController(
         if (run.LastSnapshot is null)
             await pauses.BeginAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), cancellationToken);
         run.LastSnapshot = snapshot;
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
+        run.SeenRequests.UnionWith(Cancelable.Where(request => request.ValueIn(live) is not null));
         run.IsFinalizing &= snapshot.FindEffect<ClusterEffect.Finalize>() is not null;
         if (UnmanagedResources.IsSuperseded(run.Desired, snapshot.Observed) && run.CanBeSuperseded)
             return new StepResult.Done(new Outcome.Superseded(0));

@@ -117,6 +117,12 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     public bool IsRepair =>
         Request.Cause.Reason is not null || Request.Deltas is [var only] && only.Path == ClusterRequest.Replace.Path;
 
+    /// <summary>The requests that were pending in some pass of this run.</summary>
+    public HashSet<ClusterRequest> SeenRequests { get; } = [];
+
+    /// <summary>The requests whose work this run has finished. Any other request has ended by a cancellation.</summary>
+    public HashSet<ClusterRequest> FulfilledRequests { get; } = [];
+
     /// <summary>The waits that delay no later step, but only the end of the change.</summary>
     public IEnumerable<string> SideWaits => MinIsrWaitReason is null ? RepairWaits : [MinIsrWaitReason, .. RepairWaits];
 
@@ -149,8 +155,13 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
             ? cluster.HasDynamicSetting(path["spec.config[".Length..^1])
             : path == "spec.config";
 
-    public override StepResult Complete(ObservedState observed) =>
-        CompletedSteps.Count == 0 && FinalizePlanning.IsDone(Request.Deltas, observed.Find(Resource.Key))
+    public override StepResult Complete(ObservedState observed)
+    {
+        var canceled = SeenRequests.Except(FulfilledRequests);
+        if (Request.Deltas is [var only] && canceled.Any(request => request.Path == only.Path))
+            return new StepResult.Done(new Outcome.Superseded(0) { IsCanceled = true });
+        return CompletedSteps.Count == 0 && FinalizePlanning.IsDone(Request.Deltas, observed.Find(Resource.Key))
             ? new StepResult.Done(new Outcome.Applied([], IsResumed: true))
             : base.Complete(observed);
+    }
 }

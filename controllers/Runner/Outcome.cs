@@ -30,7 +30,11 @@ internal abstract record Outcome
 
     /// <summary>A newer change replaced the request.</summary>
     /// <param name="NewerSequence">The sequence number of the newer commit; 0 if it is unknown.</param>
-    public sealed record Superseded(long NewerSequence) : Outcome;
+    public sealed record Superseded(long NewerSequence) : Outcome
+    {
+        /// <summary>Whether the request was withdrawn, so that no newer change follows.</summary>
+        public bool IsCanceled { get; init; }
+    }
 
     /// <summary>The change could not be applied.</summary>
     /// <param name="IsRetried">

@@ -243,6 +243,7 @@ internal sealed class OutcomeReporter(
                 superseded.NewerSequence
             )
             {
+                IsCanceled = superseded.IsCanceled ? true : null,
                 Effects = outcome.PartialEffects,
                 Clients = outcome.Clients,
             },
@@ -265,6 +266,7 @@ internal sealed class OutcomeReporter(
         outcome switch
         {
             Outcome.Applied { Effects.Length: > 0 } applied => string.Join("; ", applied.Effects),
+            Outcome.Superseded { IsCanceled: true } => "canceled before it was complete",
             Outcome.Superseded { NewerSequence: 0 } => "superseded by a newer change",
             Outcome.Superseded => "superseded by a newer commit",
             _ => $"up to date ({request.Cause.Origin})",

@@ -363,7 +363,7 @@ public abstract record PlatformEvent
         public override string EventId => $"{ChangeId}/failed/{Attempt}";
     }
 
-    /// <summary>A newer change of the same resource replaced this change.</summary>
+    /// <summary>A newer change of the same resource replaced this change, or its request was withdrawn.</summary>
     /// <param name="By">The sequence number of the newer commit.</param>
     public sealed record ChangeSuperseded(string ChangeId, ResourceKey Resource, long By) : PlatformEvent
     {
@@ -383,6 +383,10 @@ public abstract record PlatformEvent
         /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public LeaderTerm? FormerLeader { get; init; }
+
+        /// <summary>True if a rebalance or a replacement was canceled before it was complete. Absent otherwise.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public bool? IsCanceled { get; init; }
 
         public override string EventType => TypeName;
 

@@ -61,6 +61,7 @@ public sealed record ChangeSummary(ChangeHistory History)
         {
             (PlatformEvent.ChangeApplied, _) => "applied",
             (PlatformEvent.ChangeFailed, _) => "failed",
+            (PlatformEvent.ChangeSuperseded { IsCanceled: true }, _) => "withdrawn",
             (PlatformEvent.ChangeSuperseded or PlatformEvent.ChangeRequested, _) => "superseded",
             (PlatformEvent.ChangeBlocked, _) => "superseded",
             (PlatformEvent.ChangeUnblocked or PlatformEvent.RevisionObserved, _) => "withdrawn",

@@ -148,6 +148,7 @@ public static class EventText
         change switch
         {
             { FormerLeader: not null } => "by a new leader",
+            { IsCanceled: true } => "canceled before it was complete",
             { By: 0 } => "by a newer change",
             _ => "by a newer commit",
         };

@@ -54,6 +54,9 @@ internal sealed class ResourceReplay(ResourceKey key, DateTimeOffset at)
             // The request of a new leader can precede the outcome that discards the same request of its predecessor.
             case PlatformEvent.ChangeSuperseded { FormerLeader: null } superseded:
                 _pending.Remove(superseded.ChangeId);
+                // No successor follows a cancellation, and only a request annotation is ever canceled.
+                if (superseded.IsCanceled == true && _lastStart?.ChangeId == superseded.ChangeId)
+                    _lastStart = null;
                 break;
             case PlatformEvent.AdmissionReviewed { IsAllowed: true, IsDryRun: false, Operation: "DELETE" } review:
                 AddKubectlDeletion(review.User, envelope.Time);

@@ -174,6 +174,7 @@ internal sealed class NodeReplacementStep(
         await DeletePvcsAsync();
         if (!record.OldPvcsOf(node).Any() && node.Pod is not { IsTerminating: true })
         {
+            run.FulfilledRequests.Add(ClusterRequest.Replace);
             if (GrowthRequest.AfterReplacement(live, record, observed) is not { } growth)
                 return await EndAsync(run, live, effect.Describe(), cancellationToken);
             if (growth.Request.HasUnreportedResult(live))

@@ -57,8 +57,15 @@ internal sealed class RebalanceStep(
         }
 
         if (moves.Scaling is not null)
+        {
             await annotations.WriteAsync(live!, value: null, cancellationToken);
-        else if (moves.Reason is not null)
+            return new ClusterStepResult.Replan();
+        }
+
+        // Without the annotation, the moves were only the last batch of a canceled rebalance.
+        if (ClusterRequest.Rebalance.ValueIn(live) is not null)
+            run.FulfilledRequests.Add(ClusterRequest.Rebalance);
+        if (moves.Reason is not null)
             await requests.TryCompleteAsync(live!, ClusterRequest.Rebalance, cancellationToken);
         else
             await annotations.CompleteRebalanceAsync(live!, cancellationToken);

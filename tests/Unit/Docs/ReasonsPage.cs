@@ -819,7 +819,11 @@ internal static class ReasonsPage
         ["ChangeBlocked", "A change became [blocked](#blocked-changes).", "See the reason at the end of the message."],
         ["ChangeFailed", "An attempt to apply the change [failed](#failures-and-waits).", "Follow the message."],
         ["ChangeStarted", "A worker started a change. The message names the commit.", "None."],
-        ["ChangeSuperseded", "A newer change of the same resource replaced this change.", "None."],
+        [
+            "ChangeSuperseded",
+            "A newer change of the same resource replaced this change, or its request was withdrawn.",
+            "None.",
+        ],
         ["ChangeUnblocked", "The change is no longer blocked.", "None."],
         ["ChangeUnchanged", "The live state already matched the change.", "None."],
         [
