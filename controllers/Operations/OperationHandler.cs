@@ -20,6 +20,9 @@ internal abstract class OperationHandler
     /// </summary>
     public virtual bool RepeatsWrite => false;
 
+    /// <summary>Whether the state of a finished record never expires, because later changes read it.</summary>
+    public virtual bool KeepsState => false;
+
     /// <summary>Returns whether a change of the live resource would still advance the operation.</summary>
     public abstract bool IsRequested(KafkaOperation record, KubeObject live);
 

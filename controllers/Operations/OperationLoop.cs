@@ -85,6 +85,9 @@ internal sealed class OperationLoop(
 
     private async Task<LoopResult> ExpireAsync(KafkaOperation record, CancellationToken cancellationToken)
     {
+        if (handlers.Any(handler => handler.KeepsState && handler.Type == record.Spec.Type))
+            return LoopResult.Done;
+
         var remaining = record.Status.UpdatedAt + Retention - store.Now;
         if (remaining > TimeSpan.Zero)
             return LoopResult.After(remaining);

@@ -23,6 +23,7 @@ internal sealed class CredentialReconciler(
     PredecessorSecrets predecessors,
     PrivilegedNameGuard names,
     PasswordVerifier verifier,
+    UserHistories histories,
     WriteRecorder recorder,
     CertificateTimes times,
     TimeProvider time
@@ -30,10 +31,9 @@ internal sealed class CredentialReconciler(
 {
     /// <summary>
     /// Ensures that a user's credential exists in its Secret and in Kafka. The Secret is written first, because a
-    /// password that could not be stored would lock out the clients. After a crash between the two writes, the
-    /// password's revision shows that Kafka is behind.
+    /// password that could not be stored would lock out the clients. A provided password is already stored, so it
+    /// replaces another one in Kafka first, and no Secret ever has one that awaits such a write.
     /// </summary>
-    /// <param name="live">The live KafkaUser.</param>
     /// <param name="keepsKafkaPassword">Whether Kafka already has the password, so that only the Secret is written.</param>
     /// <param name="defaultIterations">The SCRAM iterations if the manifest specifies none; null for the default.</param>
     /// <returns>
@@ -41,7 +41,7 @@ internal sealed class CredentialReconciler(
     /// its inputs.
     /// </returns>
     public async Task<Awaited<CredentialInfo?>> ProvisionAsync(
-        KubeObject live,
+        UserRun run,
         ClientAccess access,
         KafkaPasswords inKafka,
         CancellationToken cancellationToken,
@@ -49,10 +49,12 @@ internal sealed class CredentialReconciler(
         int? defaultIterations = null
     )
     {
+        var live = run.Resource.Live!;
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         if (user.Spec.Authentication is null)
             return new(Value: null);
-        if (user.Status is null)
+        var mayOverwrite = user.Spec.Authentication.Password is not null && inKafka.Iterations.Count > 0;
+        if (user.Status is null && !mayOverwrite)
         {
             try
             {
@@ -74,34 +76,100 @@ internal sealed class CredentialReconciler(
             var (choice, wait) = await ChooseAsync(user, secret, rotation, access, inKafka, cancellationToken);
             if (wait is not null)
                 return wait;
-            var (credential, kept) = choice;
-            var check = await verifier.CheckAsync(user, kept, inKafka, access, cancellationToken, defaultIterations);
-            if (check.IsOutdated && inKafka.AwaitGenerated(user, kept?.Credential))
-            {
-                var fresh = new UserCredential.WithPassword(Password.Create());
-                credential = inKafka.AssignRevision(user, credential, fresh, isOutdated: true, time.GetUtcNow());
-                check = PasswordCheck.Writable;
-            }
+            var check = inKafka.AreNewerThan(user, choice.Stored)
+                ? PasswordCheck.Outdated
+                : await verifier.CheckAsync(
+                    run,
+                    user,
+                    choice.Kept,
+                    inKafka,
+                    access,
+                    cancellationToken,
+                    defaultIterations
+                );
+            var (credential, denied) = keepsKafkaPassword
+                ? new Awaited<UserCredential>(
+                    inKafka.AssignRevision(user, choice.Stored?.Credential, choice.Desired, check.IsOutdated),
+                    check.Wait
+                )
+                : await PrepareAsync(run, user, choice, check, inKafka, access, cancellationToken);
+            if (denied is not null)
+                return denied;
 
-            if (check.IsOutdated)
-                throw KafkaPasswords.Outdated(user);
-            if (check.Wait is { } unverified)
-                return unverified;
+            var maySet = !keepsKafkaPassword && (check.MaySet || check.MayRegenerate || choice.Kept is null);
+            var isSet = maySet && mayOverwrite && choice.Kept is null && await SetAsync();
             var result = await WriteSecretAsync(live, user, secret, credential, access, rotation, cancellationToken);
-            var isSet =
-                !keepsKafkaPassword
-                && check.MaySet
-                && await SetPasswordAsync(user, credential, inKafka, cancellationToken, defaultIterations);
-            if (
-                isSet
-                && credential is UserCredential.WithPassword { IsEdited: true } edited
-                && await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is { } written
-                && SecretText.Read(written, UserSecrets.PasswordFile) == edited.Password.Reveal()
-            )
-                await WriteSecretAsync(live, user, written, edited.AsApplied(), access, rotation, cancellationToken);
-            return new(result with { WasSetInKafka = isSet });
+            return new(result with { WasSetInKafka = isSet || (maySet && await SetAsync()) });
+
+            Task<bool> SetAsync() => SetPasswordAsync(user, credential, inKafka, cancellationToken, defaultIterations);
         }
     }
+
+    /// <summary>Returns the credential to write, after it has listed the password that this one replaces.</summary>
+    private async Task<Awaited<UserCredential>> PrepareAsync(
+        UserRun run,
+        KafkaUser user,
+        Choice choice,
+        PasswordCheck check,
+        KafkaPasswords inKafka,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        if (check.Wait is not null)
+            return check.Wait;
+        var stored = choice.Stored?.Credential;
+        if (check.MayRegenerate && user.Spec.Authentication!.Password is null)
+        {
+            // The revision stays, so that a write that keeps failing does not use up the revisions.
+            run.NewPassword = Password.Create();
+            return new((UserCredential.WithPassword)stored! with { Password = run.NewPassword });
+        }
+
+        var admitted = await AdmitAsync(
+            run,
+            user,
+            stored,
+            choice.Desired,
+            check.IsOutdated,
+            inKafka,
+            access,
+            cancellationToken
+        );
+        if (admitted.Wait is null)
+            await histories.RevokeReplacedAsync(user, choice.StoredPassword, admitted.Value, cancellationToken);
+        return admitted;
+    }
+
+    /// <summary>Returns the desired credential with its revision, or the reason to wait.</summary>
+    /// <param name="stored">The credential in the Secret; null if there is none.</param>
+    /// <exception cref="KubernetesApiException">The desired password is revoked or outdated.</exception>
+    public async Task<Awaited<UserCredential>> AdmitAsync(
+        UserRun run,
+        KafkaUser user,
+        UserCredential? stored,
+        UserCredential desired,
+        bool isOutdated,
+        KafkaPasswords inKafka,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        if (desired is not UserCredential.WithPassword password || (IsSame(stored, password) && !isOutdated))
+            return new(inKafka.AssignRevision(user, stored, desired, isOutdated));
+        var previous = stored as UserCredential.WithPassword;
+        var (lowest, wait) = user.Spec.Authentication!.Password is null
+            ? new Awaited<int>(0)
+            : await verifier.CheckProvidedAsync(user, previous, password.Password, inKafka, access, cancellationToken);
+        if (wait is not null)
+            return wait;
+        var assigned = (UserCredential.WithPassword)inKafka.AssignRevision(user, stored, desired, isOutdated);
+        run.NewPassword = password.Password;
+        return new(assigned with { Revision = PasswordRevisions.Newest(lowest, assigned.Revision) });
+    }
+
+    private static bool IsSame(UserCredential? stored, UserCredential.WithPassword desired) =>
+        (stored as UserCredential.WithPassword)?.Password.Reveal() == desired.Password.Reveal();
 
     /// <param name="secret">The user's Secret; null if it does not exist.</param>
     private async Task<Awaited<Choice>> ChooseAsync(
@@ -122,7 +190,7 @@ internal sealed class CredentialReconciler(
             (requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate))
             || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
         var stored = UserCredential.Read(previousSecret, authentication.Type);
-        // An unfinished rotation of an earlier release has neither a revision nor a time, so it starts again.
+        // An unfinished rotation of an earlier release has no revision, so it starts again.
         var isInterrupted =
             stored is UserCredential.WithPassword { Revision: 0 }
             && inKafka.Iterations.Count > 0
@@ -138,13 +206,8 @@ internal sealed class CredentialReconciler(
         if (wait is not null)
             return wait;
         var state = stored is null ? null : new RotationState(user.UserName, stored, Request: null);
-        var isOutdated = inKafka.AreNewerThan(user, state);
-        var assigned = inKafka.AssignRevision(user, stored, credential, isOutdated, time.GetUtcNow());
-        var isKept =
-            stored is UserCredential.WithPassword before
-            && assigned is UserCredential.WithPassword after
-            && before.Password.Reveal() == after.Password.Reveal();
-        return new(new Choice(assigned, isKept ? state : null));
+        var password = UserCredential.Read(previousSecret, ListenerAuthenticationType.ScramSha512);
+        return new(new Choice(credential, state, password));
     }
 
     /// <summary>
@@ -205,11 +268,11 @@ internal sealed class CredentialReconciler(
         int? defaultIterations = null
     )
     {
-        if (credential is not UserCredential.WithPassword { Password: var password, Revision: var revision } stored)
+        if (credential is not UserCredential.WithPassword { Password: var password, Revision: var revision })
             return false;
         var declared = user.Spec.Authentication!.Iterations ?? defaultIterations;
         var iterations = PasswordRevisions.ToIterations(declared, revision);
-        if (!stored.IsEdited && inKafka?.MustSet(user, iterations) is false)
+        if (inKafka?.MustSet(user, iterations) is false)
             return false;
         await kafka.For(user.ClusterKey).SetPasswordAsync(user.UserName, password, iterations, cancellationToken);
         verifier.RecordWrite(user, password);
@@ -326,6 +389,12 @@ internal sealed class CredentialReconciler(
         return CredentialInfo.Of(user, credential, rotation) with { ListenerRevisions = ListenerRevisions.Of(secret) };
     }
 
-    /// <param name="Kept">The state of the Secret if the user keeps its password; otherwise null.</param>
-    private sealed record Choice(UserCredential Credential, RotationState? Kept);
+    /// <param name="Stored">The state of the Secret; null if it has no credential of the user's type.</param>
+    /// <param name="StoredPassword">The password in the Secret, even if the user's type has changed; or null.</param>
+    private sealed record Choice(UserCredential Desired, RotationState? Stored, UserCredential? StoredPassword)
+    {
+        /// <summary>The state of the Secret if the user keeps its password; otherwise null.</summary>
+        public RotationState? Kept =>
+            Desired is UserCredential.WithPassword password && IsSame(Stored?.Credential, password) ? Stored : null;
+    }
 }

@@ -29,22 +29,21 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
     public bool MustSet(KafkaUser user, int iterations) =>
         !IsGenerated(user) || IsLost || Iterations.GetValueOrDefault(user.UserName) != iterations;
 
-    /// <summary>Returns whether the Secret has a new password that may never have reached Kafka.</summary>
-    public bool AwaitFirstWrite(KafkaUser user, RotationState stored, UserCredential.WithPassword credential) =>
-        // While a password is staged, the revision and the time belong to that one.
-        stored.StagedPassword
-            is null
-        && (
-            credential.IsEdited
-            || (!IsGenerated(user) && user.Status?.Secret is null)
-            || IsPending(user, credential.Revision)
-        );
-
-    /// <summary>Returns whether a worker generated the password for a rotation that it did not finish.</summary>
-    public bool AwaitGenerated(KafkaUser user, UserCredential? stored) =>
+    /// <summary>Returns whether a worker generated the password to replace another one, and did not finish.</summary>
+    public bool AwaitGenerated(KafkaUser user, RotationState stored) =>
         IsGenerated(user)
-        && stored is UserCredential.WithPassword { IsEdited: false, Revision: var revision }
+        && Iterations.Count > 0
+        // While a password is staged, the revision belongs to that one.
+        && stored is { StagedPassword: null, Credential: UserCredential.WithPassword { Revision: var revision } }
         && IsPending(user, revision);
+
+    /// <summary>
+    /// Returns whether Kafka has a revision that neither the Secret nor the status knows. The user's history may then be
+    /// just as old, and omit a revoked password.
+    /// </summary>
+    /// <param name="stored">The revision in the Secret, or 0.</param>
+    public bool AreUnknown(KafkaUser user, int stored) =>
+        AreAhead(user, PasswordRevisions.Newest(stored, user.Status?.PasswordRevision ?? 0));
 
     /// <summary>Returns whether Kafka reports a password, but only one from before a revision.</summary>
     public bool AreBehind(int revision) => Iterations.Count > 0 && PasswordRevisions.IsNewer(revision, Revision);
@@ -54,10 +53,7 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
     {
         if (stored is not { Credential: UserCredential.WithPassword { Revision: var revision } })
             return false;
-        var isAhead =
-            (revision > 0 || user.Status?.PasswordRevision is not null || HasCountOfRotation(user))
-            && PasswordRevisions.IsNewer(Revision, PasswordRevisions.OrDeclared(revision, user.Spec.Authentication));
-        if (isAhead)
+        if (AreAhead(user, revision))
             return true;
 
         if (!IsGenerated(user) || Iterations.Count == 0 || IsPending(user, revision))
@@ -74,8 +70,7 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
         KafkaUser user,
         UserCredential? stored,
         UserCredential desired,
-        bool isOutdated,
-        DateTimeOffset now
+        bool isOutdated
     )
     {
         if (desired is not UserCredential.WithPassword password)
@@ -88,12 +83,15 @@ internal sealed record KafkaPasswords(IReadOnlyDictionary<string, int> Iteration
         var recorded = PasswordRevisions.OrDeclared(previous?.Revision ?? 0, user.Spec.Authentication);
         var newest = PasswordRevisions.Newest(Revision, recorded);
         // A new resource may provide the password that Kafka has, as after an adoption or the loss of the namespace.
-        var replacesUnknown = Iterations.Count > 0 && (IsGenerated(user) || user.Status?.UserName is not null);
+        var replacesUnknown =
+            Iterations.Count > 0 && (IsGenerated(user) || (user.Status?.UserName ?? user.Status?.Secret) is not null);
         var isReplacement = previous is null ? replacesUnknown : !isKept;
-        DateTimeOffset? changedAt = isReplacement || Iterations.Count > 0 ? now : null;
-        var chosen = isKept ? previous! : password with { ChangedAt = changedAt };
-        return chosen with { Revision = isReplacement ? PasswordRevisions.Next(newest) : newest };
+        return password with { Revision = isReplacement ? PasswordRevisions.Next(newest) : newest };
     }
+
+    private bool AreAhead(KafkaUser user, int revision) =>
+        (revision > 0 || user.Status?.PasswordRevision is not null || HasCountOfRotation(user))
+        && PasswordRevisions.IsNewer(Revision, PasswordRevisions.OrDeclared(revision, user.Spec.Authentication));
 
     /// <summary>
     /// A recreated user starts at 0 again, so a higher revision is only newer until the status confirms its write.

@@ -16,10 +16,15 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>
-/// Logs in as a user to learn whether Kafka still has the password in its Secret. Revisions cannot show that for a user
-/// that was recreated, or that an earlier release has rotated (decision 0021). Thread-safe.
+/// Decides whether a password may be written to Kafka (decision 0021). A password that the user's history lists is never
+/// written, and one from the user's Secret never replaces another. Thread-safe.
 /// </summary>
-internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider time, ILogger<PasswordVerifier> logger)
+internal sealed class PasswordVerifier(
+    IKafkaAdminProvider kafka,
+    UserHistories histories,
+    TimeProvider time,
+    ILogger<PasswordVerifier> logger
+)
 {
     /// <summary>Without this pause, an unreachable listener would cost the Secret loop one timeout per user.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(5);
@@ -27,18 +32,20 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     /// <summary>Limits how long the logins of one pass delay renewals. A silent broker makes each one slow.</summary>
     private static readonly TimeSpan TimePerPass = TimeSpan.FromSeconds(20);
 
-    /// <summary>
-    /// How long a new password may be set without a login. An older one may be from a restored Secret, and revoked.
-    /// </summary>
-    private static readonly TimeSpan FirstWriteWindow = TimeSpan.FromMinutes(10);
-
     private readonly ConcurrentDictionary<ResourceKey, TimeSpan> _timeSpent = new();
     private readonly ConcurrentDictionary<ObjectKey, Entry> _entries = new();
     private readonly ConcurrentDictionary<ResourceKey, DateTimeOffset> _pausedUntil = new();
     private readonly MessageDeduplicator _failures = new(time);
 
-    /// <summary>Records that this worker has set a password, which therefore needs no login.</summary>
-    public void RecordWrite(KafkaUser user, Password password) => Record(user, password, LoginResult.Accepted);
+    /// <summary>The provided passwords that this worker has denied. It has seen any other one arrive afterward.</summary>
+    private readonly ConcurrentDictionary<ObjectKey, Entry> _denials = new();
+
+    /// <summary>Records that this worker has set a password, so that the Secret loop needs no login.</summary>
+    public void RecordWrite(KafkaUser user, Password password)
+    {
+        Record(user, password, LoginResult.Accepted);
+        _denials.TryRemove(ResourceKinds.ObjectOf(user.Key), out _);
+    }
 
     /// <summary>Returns whether the Secret loop must check a user even if the inputs of its Secret are unchanged.</summary>
     public bool IsDue(ObjectKey user) =>
@@ -50,10 +57,13 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     public void Retain(ResourceKey cluster, HashSet<ObjectKey> users)
     {
         _timeSpent.TryRemove(cluster, out _);
-        foreach (var (key, entry) in _entries)
+        foreach (var entries in new[] { _entries, _denials })
         {
-            if (entry.Cluster == cluster && !users.Contains(key))
-                _entries.TryRemove(key, out _);
+            foreach (var (key, entry) in entries)
+            {
+                if (entry.Cluster == cluster && !users.Contains(key))
+                    entries.TryRemove(key, out _);
+            }
         }
     }
 
@@ -95,6 +105,7 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     /// </summary>
     /// <param name="defaultIterations">The SCRAM iterations if the manifest specifies none; null for the default.</param>
     public async Task<PasswordCheck> CheckAsync(
+        UserRun run,
         KafkaUser user,
         RotationState? stored,
         KafkaPasswords inKafka,
@@ -103,69 +114,129 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
         int? defaultIterations = null
     )
     {
-        if (stored is not { Credential: UserCredential.WithPassword credential })
+        if (stored is not { Credential: UserCredential.WithPassword credential } || run.HasChosen(credential.Password))
             return PasswordCheck.Writable;
-        var count = inKafka.Iterations.GetValueOrDefault(stored.UserName);
-        if (IsRecent(credential) && inKafka.AwaitFirstWrite(user, stored, credential))
-            return PasswordCheck.Writable;
-        // Only the user's other name has a password, and the Secret knows nothing of it.
-        if (count == 0 && inKafka.Iterations.Count > 0 && stored is { Previous: null, StagedPassword: null })
-            return PasswordCheck.Outdated;
-        // The rotation may have finished and revoked this password since the Secret was saved.
-        if (count == 0 && inKafka.Iterations.Count > 0 && stored.StagedPassword is not null)
-            return new PasswordCheck(MaySet: false);
-        if (count == 0 && access.PasswordListeners.IsEmpty)
-            return PasswordCheck.Writable;
-
         var authentication = user.Spec.Authentication!;
+        var count = inKafka.Iterations.GetValueOrDefault(stored.UserName);
         var desired = PasswordRevisions.ToIterations(
             authentication.Iterations ?? defaultIterations,
             credential.Revision
         );
         var isRequested = authentication.Password is not null && stored.Previous is null && IsRotationRequested(user);
-        var last = Recall(user, credential.Password);
         var wasRejected =
-            last == LoginResult.Rejected
+            Recall(user, credential.Password) == LoginResult.Rejected
             || user.Status?.Conditions.Any(condition => condition.Reason == KafkaPasswords.PasswordOutdated) is true;
         if (count == desired && !inKafka.IsLost && !isRequested && !wasRejected)
             return new PasswordCheck(MaySet: false);
 
-        // Waiting would lock out the clients of a password that this worker has already confirmed.
-        var isConfirmed = last == LoginResult.Accepted && (inKafka.IsLost || isRequested);
-        var needsLogin = wasRejected || !isConfirmed;
-        if (!needsLogin && IsPaused(user.ClusterKey))
-            return PasswordCheck.Writable;
-        var (result, failure) = await LogInAsync(user, stored.UserName, credential.Password, access, cancellationToken);
-        if (result == LoginResult.Rejected)
-            return PasswordCheck.Outdated;
-        if (result is null && !needsLogin)
-            Pause(user.ClusterKey, failure);
-        return result is not null || !needsLogin ? PasswordCheck.Writable : Unverified(user, failure);
+        // An interrupted rotation starts again, because its password may have been set and revoked since.
+        var check = await CheckRewriteAsync(user, stored, inKafka, access, cancellationToken);
+        return !check.MaySet && inKafka.AwaitGenerated(user, stored) ? PasswordCheck.Replaceable : check;
     }
 
-    /// <summary>Decides whether a rotation may continue with the password that an earlier attempt has staged.</summary>
-    /// <param name="next">The user, under the name that the staged password belongs to.</param>
-    public async Task<PasswordCheck> CheckStagedAsync(
-        KafkaUser next,
-        RotationState stored,
+    /// <summary>Decides whether a provided password may replace what the user's Secret and Kafka have.</summary>
+    /// <param name="stored">The password in the Secret, which is outdated if it is the provided one; or null.</param>
+    /// <returns>The lowest revision that the password may have, or the reason to wait.</returns>
+    /// <exception cref="KubernetesApiException">The password is revoked, or may be.</exception>
+    public async Task<Awaited<int>> CheckProvidedAsync(
+        KafkaUser user,
+        UserCredential.WithPassword? stored,
+        Password provided,
+        KafkaPasswords inKafka,
         ClientAccess access,
         CancellationToken cancellationToken
     )
     {
-        if (stored.StagedPassword is not { } staged || IsRecent((UserCredential.WithPassword)stored.Credential))
+        var history = await histories.RequireUnlistedAsync(user, provided, cancellationToken);
+        var (key, hash) = (ResourceKinds.ObjectOf(user.Key), HashOf(provided));
+        StepResult.Requeue? wait = null;
+        if (stored?.Password.Reveal() != provided.Reveal())
+        {
+            var hasArrived = _denials.TryGetValue(key, out var denied) && denied.Hash != hash;
+            if (hasArrived || !inKafka.AreUnknown(user, stored?.Revision ?? 0))
+                return new(history.NextRevision);
+            foreach (var name in inKafka.Iterations.Keys)
+            {
+                var (result, failure) = await LogInAsync(user, name, provided, access, cancellationToken);
+                if (result == LoginResult.Accepted)
+                    return new(history.NextRevision);
+                wait ??= result is null ? Unverified(user, failure).Wait : null;
+            }
+        }
+
+        _denials[key] = new Entry(user.ClusterKey, hash, Result: null);
+        return wait ?? throw KafkaPasswords.Outdated(user);
+    }
+
+    /// <summary>Decides whether a rotation may continue with the password that an earlier attempt has staged.</summary>
+    /// <param name="name">The name that the staged password belongs to.</param>
+    public async Task<PasswordCheck> CheckStagedAsync(
+        UserRun run,
+        KafkaUser user,
+        string name,
+        Password? staged,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        if (staged is null || run.HasChosen(staged))
             return PasswordCheck.Writable;
-        var (result, failure) = await LogInAsync(next, next.UserName, staged, access, cancellationToken);
+        var next = RotationNames.Rename(user, name);
+        var (result, failure) = await FindInKafkaAsync(next, name, staged, access, cancellationToken);
         return result switch
         {
             null => Unverified(next, failure),
             LoginResult.Accepted => PasswordCheck.Writable,
-            LoginResult.NoPassword when next.Spec.Authentication!.Password is not null => PasswordCheck.Writable,
+            LoginResult.NoPassword when user.Spec.Authentication!.Password is not null => PasswordCheck.Writable,
             _ => PasswordCheck.Outdated,
         };
     }
 
-    private bool IsRecent(UserCredential.WithPassword credential) =>
-        credential.ChangedAt is { } changedAt && (time.GetUtcNow() - changedAt).Duration() < FirstWriteWindow;
+    private async Task<PasswordCheck> CheckRewriteAsync(
+        KafkaUser user,
+        RotationState stored,
+        KafkaPasswords inKafka,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var password = ((UserCredential.WithPassword)stored.Credential).Password;
+        var isRevoked = (await histories.ReadAsync(user, cancellationToken)).HasPassword(password);
+        var isMissing = !inKafka.Iterations.ContainsKey(stored.UserName);
+        var isOnlyOtherNameSet = isMissing && inKafka.Iterations.Count > 0;
+        // The rotation is about to replace this password, or has done so since the Secret was saved.
+        if (stored.StagedPassword is not null && (isRevoked || isOnlyOtherNameSet))
+            return new PasswordCheck(MaySet: false);
+        if (isRevoked && inKafka.Iterations.Count == 0)
+            return PasswordCheck.Replaceable;
+        if (isRevoked || (isOnlyOtherNameSet && stored.Previous is null))
+            return PasswordCheck.Outdated;
+        if (isMissing && access.PasswordListeners.IsEmpty)
+            return PasswordCheck.Writable;
+        var (result, failure) = await FindInKafkaAsync(user, stored.UserName, password, access, cancellationToken);
+        return result switch
+        {
+            null => Unverified(user, failure),
+            LoginResult.Rejected => PasswordCheck.Outdated,
+            _ => PasswordCheck.Writable,
+        };
+    }
+
+    /// <summary>Logs in. If that is not possible, the brokers can still show that the name has no password.</summary>
+    private async Task<(LoginResult? Result, string Failure)> FindInKafkaAsync(
+        KafkaUser user,
+        string name,
+        Password password,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var login = await LogInAsync(user, name, password, access, cancellationToken);
+        if (login.Result is not null || ServerPolicy.ForKindOf(user.ClusterKey).HasLimitedAccess)
+            return login;
+        var views = await kafka.For(user.ClusterKey).DescribeUserPerBrokerAsync(name, cancellationToken);
+        return views.IsEmpty || views.Values.Any(view => view.HasPassword) ? login : (LoginResult.NoPassword, "");
+    }
 
     private static PasswordCheck Unverified(KafkaUser user, string failure)
     {
@@ -178,12 +249,11 @@ internal sealed class PasswordVerifier(IKafkaAdminProvider kafka, TimeProvider t
     }
 
     /// <summary>Returns whether Kafka may differ from the Secret only because a change has yet to update it.</summary>
-    private bool AwaitsChange(KafkaUser user, RotationState stored, UserCredential.WithPassword credential)
+    private static bool AwaitsChange(KafkaUser user, RotationState stored, UserCredential.WithPassword credential)
     {
         var confirmed = user.Status?.PasswordRevision ?? credential.Revision;
         return (stored.Previous is null && IsRotationRequested(user))
-            || PasswordRevisions.IsNewer(credential.Revision, confirmed)
-            || (credential.IsEdited && IsRecent(credential) && credential.Revision == confirmed);
+            || PasswordRevisions.IsNewer(credential.Revision, confirmed);
     }
 
     private static bool IsRotationRequested(KafkaUser user) =>

@@ -27,6 +27,8 @@ internal sealed class UserController(
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
     GracefulRotator rotator,
+    CertificateNames certificateNames,
+    UserOwnership ownership,
     BrokerPropagation propagation,
     ReconciledSecrets reconciled,
     UserWriter users,
@@ -36,6 +38,8 @@ internal sealed class UserController(
 ) : DependentController(resources, cache), IRetriedController
 {
     public override string Kind => KafkaUser.KindName;
+
+    public override ChangeRun CreateRun(RunContext context, DesiredResource desired) => new UserRun(context, desired);
 
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaUser)desired.Value).ClusterKey;
 
@@ -89,7 +93,7 @@ internal sealed class UserController(
 
         try
         {
-            var result = await WriteAsync(run, change, observed, policy, cancellationToken);
+            var result = await WriteAsync((UserRun)run, change, observed, policy, cancellationToken);
             if (result is StepResult.Requeue)
                 await revoker.RevokeAsync(run, change, cancellationToken);
             return result;
@@ -102,7 +106,7 @@ internal sealed class UserController(
     }
 
     private async Task<StepResult> WriteAsync(
-        ChangeRun run,
+        UserRun run,
         Change change,
         ObservedState observed,
         ServerPolicy policy,
@@ -118,8 +122,8 @@ internal sealed class UserController(
         if (missingAccess is not null)
             return missingAccess;
         var live = run.Resource.Live!;
-        var rotatesGracefully =
-            policy.HasManagedSecurity && RotationNames.AreUsedBy(user, CredentialsStatus.Read(live));
+        run.IsFirst |= live.Status.UserName is null;
+        var rotatesGracefully = policy.HasManagedSecurity && await BeginAsync(run, observed, access, cancellationToken);
         var inKafka = await reader.ReadPasswordsAsync(run, observed, cancellationToken);
         var isGenerated = user.Spec.Authentication is { Password: null };
         if (isGenerated && !policy.HasManagedSecurity && propagation.AllowForLag(run, inKafka) is { } lag)
@@ -140,7 +144,7 @@ internal sealed class UserController(
 
         // A restored Secret may have a rotated certificate, whose name alone has the ACLs.
         var active = RotationNames.Rename(user, RotationNames.Active(user, credential?.Names));
-        if (await WaitForFirstAclsAsync(active, live, policy, cancellationToken) is { } wait)
+        if (await WaitForFirstAclsAsync(active, run, policy, cancellationToken) is { } wait)
             return wait;
         if (
             isGenerated
@@ -165,22 +169,38 @@ internal sealed class UserController(
         return run.Complete(observed);
     }
 
+    /// <summary>Prepares the writes for a user of a KafkaCluster.</summary>
+    /// <returns>Whether the user needs the rotator, because it has or gets further names.</returns>
+    private async Task<bool> BeginAsync(
+        UserRun run,
+        ObservedState observed,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var (user, live) = ((KafkaUser)run.Desired.Value, run.Resource.Live!);
+        var view = observed.Users[user.ClusterKey].GetValueOrDefault(user.UserName, UserView.None);
+        await ownership.BeginAsync(run, view, cancellationToken);
+        return RotationNames.AreUsedBy(user, CredentialsStatus.Read(live))
+            || await certificateNames.NeedsSuffixAsync(live, view, access, cancellationToken);
+    }
+
     /// <summary>
     /// An application starts when its new user is ready, and a single denial is fatal for a transactional producer. An
     /// external cluster may not permit the requests that check each broker.
     /// </summary>
     private async Task<StepResult.Requeue?> WaitForFirstAclsAsync(
         KafkaUser user,
-        KubeObject live,
+        UserRun run,
         ServerPolicy policy,
         CancellationToken cancellationToken
     ) =>
-        policy.HasManagedSecurity && live.Status.UserName is null && user.Spec.Acls.Count > 0
+        policy.HasManagedSecurity && run.IsFirst && user.Spec.Acls.Count > 0
             ? await propagation.WaitForAclsAsync(user, cancellationToken)
             : null;
 
     private async Task<Awaited<CredentialInfo?>> ProvisionAsync(
-        ChangeRun run,
+        UserRun run,
         Change change,
         ObservedState observed,
         ClientAccess access,
@@ -190,30 +210,24 @@ internal sealed class UserController(
     {
         var user = (KafkaUser)run.Desired.Value;
         if (!ServerPolicy.Of(user.ClusterKey, observed).HasOtherOwners)
-            return await credentials.ProvisionAsync(run.Resource.Live!, access, inKafka, cancellationToken);
+            return await credentials.ProvisionAsync(run, access, inKafka, cancellationToken);
         if (user.Spec.Authentication is null)
             return new(Value: null);
         var isAdopted = change.Effects.OfType<ExternalEffect.AdoptPassword>().Any();
+        var view = observed.ViewsOf<UserListing>()[user.ClusterKey].ViewOf(user.UserName);
         if (!isAdopted && run.Resource.Live!.Status.Secret is null)
-            await ClaimPasswordAsync(run, user, cancellationToken);
+            await ClaimPasswordAsync(run, user, isNew: view == UserView.None, cancellationToken);
 
         // An iteration count that the manifest omits is left alone, like every other undeclared setting.
-        var iterations = observed.ViewsOf<UserListing>()[user.ClusterKey].ViewOf(user.UserName).Iterations;
-        return await credentials.ProvisionAsync(
-            run.Resource.Live!,
-            access,
-            inKafka,
-            cancellationToken,
-            isAdopted,
-            iterations
-        );
+        return await credentials.ProvisionAsync(run, access, inKafka, cancellationToken, isAdopted, view.Iterations);
     }
 
     /// <summary>
     /// Records that the password belongs to this resource before it is set. After a crash or a rejected ACL, the next
     /// attempt would otherwise take it for someone else's.
     /// </summary>
-    private Task ClaimPasswordAsync(ChangeRun run, KafkaUser user, CancellationToken cancellationToken)
+    /// <param name="isNew">Whether Kafka lacks the user. An existing one is adopted only by a complete change.</param>
+    private Task ClaimPasswordAsync(ChangeRun run, KafkaUser user, bool isNew, CancellationToken cancellationToken)
     {
         var health = new Health.Progressing("Progressing", $"setting the password of user {user.UserName}");
         return status.WriteAsync(
@@ -221,7 +235,7 @@ internal sealed class UserController(
             live =>
                 UserStatus.Of(live, health, status.Now) with
                 {
-                    UserName = user.UserName,
+                    UserName = isNew ? user.UserName : live.Status.UserName,
                     Secret = UserSecrets.KeyOf(user).Name,
                 },
             cancellationToken

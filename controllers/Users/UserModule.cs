@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Rolling;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Users.Rotations;
@@ -22,6 +23,9 @@ internal static class UserModule
             .AddSingleton<GracefulRotator>()
             .AddSingleton<RotationAccessWriter>()
             .AddSingleton<BrokerPropagation>()
+            .AddSingleton<CertificateNames>()
+            .AddOperation<UserHistories>()
+            .AddSingleton<UserOwnership>()
             .AddSingleton<UserReader>()
             .AddSingleton<UserWriter>()
             .AddSingleton<UserRemover>()

@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -18,6 +19,8 @@ internal sealed class UserRemover(
     IKubernetesApi kubernetes,
     UncachedObserver observer,
     UserWriter users,
+    UserHistories histories,
+    UserOwnership ownership,
     PolicyReader policies,
     RecentRejections rejections,
     StatusWriter status,
@@ -26,6 +29,9 @@ internal sealed class UserRemover(
     ILogger<UserRemover> logger
 ) : ResourceRemover(kubernetes, observer)
 {
+    private readonly IKubernetesApi _kubernetes = kubernetes;
+    private readonly UncachedObserver _observer = observer;
+
     protected override async Task RemoveFromClusterAsync(
         KubeObject live,
         ResourceKey cluster,
@@ -37,14 +43,29 @@ internal sealed class UserRemover(
         var user = ResourceJson.TryRead<KafkaUser>(live.Json);
         if (ServerPolicy.ForKindOf(cluster).KeepsUndeclared)
         {
+            await RecordRevocationAsync(live, user!, cancellationToken);
             await rejections.RunAsync(live, () => users.RemoveDeclaredAsync(user!, cancellationToken));
             return;
         }
 
         var userName = UserNameOf(live);
-        var names = RotationNames.Recorded(userName, CredentialsStatus.Read(live));
+        var names = RotationNames
+            .Recorded(userName, CredentialsStatus.Read(live))
+            .Where(name => name != userName)
+            .ToList();
+        if (user is null || await ownership.OwnsAsync(live, user, cancellationToken))
+        {
+            names.Add(userName);
+            if (user is not null)
+                await RecordRevocationAsync(live, user, cancellationToken);
+        }
+        else
+        {
+            logger.UserLeftInKafka(user.Key, "the resource has neither created nor adopted the user");
+        }
+
         var keepsPassword = PrincipalOf(live) is not null;
-        foreach (var name in names.Union([userName], StringComparer.Ordinal))
+        foreach (var name in names)
             await users.RemoveAsync(cluster, name, user, keepsPassword, cancellationToken);
     }
 
@@ -65,6 +86,36 @@ internal sealed class UserRemover(
 
     protected override Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(live, UserStatus.Of(live, health, status.Now), cancellationToken);
+
+    /// <summary>
+    /// Lists the credentials that the deletion revokes. A provided password is omitted, because a recreated resource
+    /// refers to the same one. The deletion of the cluster revokes nothing, so that it can be rebuilt.
+    /// </summary>
+    private async Task RecordRevocationAsync(KubeObject live, KafkaUser user, CancellationToken cancellationToken)
+    {
+        if (user.Spec.Principal is not null || await _observer.IsBeingDeletedAsync(user.ClusterKey, cancellationToken))
+            return;
+        var key = live.Status.Secret is { } name ? UserSecrets.KeyOf(user, name) : UserSecrets.KeyOf(user);
+        var secret = await _kubernetes.GetAsync(key, cancellationToken);
+        secret = secret is not null && UserSecrets.IsOwnedBy(user, secret) ? secret : null;
+        if (live.Status.HasCertificate || UserCredential.Read(secret, ListenerAuthenticationType.Mtls) is not null)
+            await histories.RevokeNamesAsync(
+                user,
+                RotationNames.Managed(user, user.Status?.Credentials),
+                cancellationToken
+            );
+
+        var stored = UserCredential.Read(secret, ListenerAuthenticationType.ScramSha512) as UserCredential.WithPassword;
+        if ((stored?.Revision ?? live.Status.PasswordRevision) is not { } revision)
+            return;
+        var last = PasswordRevisions.Newest(revision, live.Status.PasswordRevision ?? 0);
+        var generated = user.Spec.Authentication?.Password is null ? stored?.Password : null;
+        await histories.UpdateAsync(
+            user,
+            history => (generated is null ? history : history.WithPassword(generated)).AfterRevision(last),
+            cancellationToken
+        );
+    }
 
     /// <summary>
     /// Returns the name under which the user was created in Kafka, regardless of later changes to the spec.

@@ -254,9 +254,6 @@ public static class MetadataKeys
     /// <summary>The annotation on a user's Secret with the revision of its newest password.</summary>
     public const string PasswordRevision = Prefix + "password-revision";
 
-    /// <summary>The time at which the Secret of a user got a password that replaces another one.</summary>
-    public const string PasswordChangedAt = Prefix + "password-changed-at";
-
     /// <summary>The annotation on a user's Secret that counts the changes of each listener's address.</summary>
     public const string ListenerRevisions = Prefix + "listener-revisions";
 

@@ -10,15 +10,17 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Users.Rotations;
 
 /// <summary>
-/// Reconciles the users that have graceful rotation (decision 0021). A new credential reaches the Secret only after
-/// every broker accepts it, and the previous one is revoked only after its grace period. Every step starts from the
-/// state in the Secret, so another worker can continue after a crash at any point. Thread-safe.
+/// Reconciles the users that have graceful rotation or a name with a suffix (decision 0021). A new credential reaches the
+/// Secret only after every broker accepts it, and the previous one is revoked only after its grace period. Every step
+/// starts from the state in the Secret, so another worker can continue after a crash at any point. Thread-safe.
 /// </summary>
 internal sealed class GracefulRotator(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     CredentialReconciler credentials,
     PasswordVerifier verifier,
+    UserHistories histories,
+    CertificateNames certificateNames,
     RotationAccessWriter accessWriter,
     BrokerPropagation propagation,
     TimeProvider time
@@ -27,7 +29,7 @@ internal sealed class GracefulRotator(
     /// <summary>Reconciles the Secret of a user, and its passwords, ACLs and quotas in Kafka.</summary>
     /// <returns>The credential, which is null if the user no longer has one, or the reason to wait.</returns>
     public async Task<Awaited<CredentialInfo?>> ReconcileAsync(
-        ChangeRun run,
+        UserRun run,
         ClientAccess access,
         KafkaPasswords inKafka,
         CancellationToken cancellationToken
@@ -37,7 +39,7 @@ internal sealed class GracefulRotator(
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         if (await accessWriter.CheckOwnershipAsync(user, cancellationToken) is { } notOwned)
             return notOwned;
-        if (user.Spec.Authentication is not { } authentication)
+        if (user.Spec.Authentication is null)
         {
             var ownNameOnly = new RotationAccess(user, RotationNames.Granted(user, user.UserName), []);
             await accessWriter.WriteAsync(run, ownNameOnly, isTransition: false, cancellationToken);
@@ -46,86 +48,28 @@ internal sealed class GracefulRotator(
 
         var liveSecret = await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken);
         CredentialReconciler.EnsureOwned(user, liveSecret);
-        var stored = RotationSecrets.Read(
-            user,
-            await credentials.FindCurrentSecretAsync(user, liveSecret, cancellationToken)
-        );
-        var previous = stored?.Credential;
-        var admin = kafka.For(user.ClusterKey);
-        var isRequested = live.Annotation(MetadataKeys.Rotate) is { } request && request != stored?.Request;
-        var unknown = await new UnknownCertificates().FindAsync(admin, user, stored, cancellationToken);
-        if (!isRequested)
-            UnknownCertificates.EnsureNone(user, unknown);
-        stored = await NewerCertificates.WithoutRevokedAsync(admin, stored, cancellationToken);
-        var newer = await NewerCertificates.FindNameAsync(admin, user, stored, cancellationToken);
-        var successor = newer is null
-            ? await NewerCertificates.FindSuccessorAsync(admin, user, stored, cancellationToken)
-            : null;
-        if (newer is not null)
-        {
-            // The Secret gets a new certificate for that name, so the clients with the lost one keep working.
-            stored = stored! with { UserName = newer, Previous = null };
-            previous = null;
-        }
-
-        var check = inKafka.AreNewerThan(user, stored)
+        var currentSecret = await credentials.FindCurrentSecretAsync(user, liveSecret, cancellationToken);
+        var found = await FindStartAsync(live, RotationSecrets.Read(user, currentSecret), access, cancellationToken);
+        var check = inKafka.AreNewerThan(user, found.Stored)
             ? PasswordCheck.Outdated
-            : await verifier.CheckAsync(user, stored, inKafka, access, cancellationToken);
-        var isOutdated = check.IsOutdated;
-        // An outdated password gets no grace period, so the user starts again as if its Secret were lost.
-        if (isOutdated)
-            stored = null;
-        var current = RotationNames.Rename(user, RotationStep.CurrentNameOf(user, stored));
-        var (resolved, wait) = await credentials.ResolveCredentialAsync(
-            current,
-            isOutdated && isRequested ? null : previous,
-            access,
-            cancellationToken
-        );
+            : await verifier.CheckAsync(run, user, found.Stored, inKafka, access, cancellationToken);
+        var start = found.After(check);
+        var (step, wait) = await PlanAsync(run, user, start, inKafka, access, cancellationToken);
         if (wait is not null)
             return wait;
 
-        // The name of a successor derives from the certificate, so a renewal would hide it from the next attempt.
-        var desired = successor is null
-            ? inKafka.AssignRevision(user, previous, resolved, isOutdated, time.GetUtcNow())
-            : previous!;
-        var step = RotationStep.Of(user, stored, desired, successor, time.GetUtcNow());
+        var replaced = UserCredential.Read(currentSecret, ListenerAuthenticationType.ScramSha512);
+        if (!check.MayRegenerate)
+            await histories.RevokeReplacedAsync(user, replaced, step.State.Credential, cancellationToken);
         var secret = new RotationSecretWriter(kubernetes, user, live.Uid, access, liveSecret);
-        // Revoking the newer password removes the evidence that the Secret is outdated.
-        if (isOutdated)
-            await secret.SaveAsync(step.State, cancellationToken);
-        // A revocation otherwise precedes the Secret, which is the only record that the previous credential exists.
-        await accessWriter.WriteAsync(
-            run,
-            step.Access with
-            {
-                Unlisted = unknown,
-            },
-            step.IsTransition,
-            cancellationToken
-        );
-        // A rotation replaces the password, so it can leave an unverified one alone.
-        if (step.NextName is null && check.Wait is { } unverified)
+        if (await WriteCurrentAsync(run, start, step, secret, inKafka, cancellationToken) is { } unverified)
             return unverified;
-        // An odd count would give an unverified password a revision, and the next attempt would take it for a new one.
-        if (check.Wait is null)
-            await secret.SaveAsync(step.State, cancellationToken);
-        var isSet =
-            (stored is null || check.MaySet)
-            && await credentials.SetPasswordAsync(current, step.State.Credential, inKafka, cancellationToken);
-        if (isSet && stored is not null)
-            PasswordRewrites.Record(run, current);
-        if (isSet && step.State.Credential is UserCredential.WithPassword { IsEdited: true } edited)
-        {
-            step = step with { State = step.State with { Credential = edited.AsApplied() } };
-            await secret.SaveAsync(step.State, cancellationToken);
-        }
-
-        var (state, pending) = await RotateIfDueAsync(step, secret, access, cancellationToken);
+        var (state, pending) = await RotateIfDueAsync(run, step, secret, access, cancellationToken);
         if (pending is not null)
             return pending;
-        if (step.NextName is not null || stored is null || newer is not null)
-            run.CompletedSteps.Add(new UserEffect.GiveCredential(state.UserName, authentication.Type).Describe());
+        var issue = new UserEffect.GiveCredential(state.UserName, user.Spec.Authentication.Type);
+        if (step.NextName is not null || start.Stored is null || start.Kept is null)
+            run.CompletedSteps.Add(issue.Describe());
         return new(secret.Describe(state, time.GetUtcNow()));
     }
 
@@ -174,8 +118,135 @@ internal sealed class GracefulRotator(
         return credential with { Names = reported with { UserNames = [.. names.Order(StringComparer.Ordinal)] } };
     }
 
+    /// <summary>Corrects the state in the Secret with what Kafka and the history show about certificates.</summary>
+    private async Task<RotationStart> FindStartAsync(
+        KubeObject live,
+        RotationState? inSecret,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        var admin = kafka.For(user.ClusterKey);
+        var request = live.Annotation(MetadataKeys.Rotate);
+        var isRequested = request is not null && request != inSecret?.Request;
+        var unknown = await new UnknownCertificates().FindAsync(admin, user, inSecret, cancellationToken);
+        if (!isRequested)
+            UnknownCertificates.EnsureNone(user, unknown);
+        var stored = await NewerCertificates.WithoutRevokedAsync(admin, inSecret, cancellationToken);
+        var newer = await NewerCertificates.FindNameAsync(admin, user, stored, cancellationToken);
+        // The Secret gets a new certificate for that name, so the clients with the lost one keep working.
+        if (newer is not null)
+            stored = stored! with { UserName = newer, Previous = null };
+        var (valid, replacement) = await certificateNames.AvoidRevokedAsync(
+            live,
+            stored,
+            inSecret?.UserName,
+            access,
+            cancellationToken
+        );
+        var start = new RotationStart(valid, isRequested, unknown) { Replacement = replacement };
+        if (valid is null)
+            return start;
+
+        // Without graceful rotation, the next certificate has the same name.
+        if (isRequested && user.Spec.Authentication is { Rotation: null, Type: ListenerAuthenticationType.Mtls })
+            return start with { Stored = valid with { Request = request } };
+        if (newer is not null)
+            return start;
+        var successor = await NewerCertificates.FindSuccessorAsync(admin, user, valid, cancellationToken);
+        return start with { Kept = valid.Credential, Successor = successor };
+    }
+
+    private async Task<Awaited<RotationStep>> PlanAsync(
+        UserRun run,
+        KafkaUser user,
+        RotationStart start,
+        KafkaPasswords inKafka,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var (stored, check) = (start.Stored, start.Check);
+        var current = RotationNames.Rename(user, start.Replacement ?? RotationStep.CurrentNameOf(user, stored));
+        var existing = check.IsOutdated && (start.IsRequested || check.MayRegenerate) ? null : start.Kept;
+        var (desired, wait) = await credentials.ResolveCredentialAsync(current, existing, access, cancellationToken);
+        if (wait is not null)
+            return wait;
+
+        if (start.Replacement is { } name)
+        {
+            // Only a new name satisfies a pending request.
+            var request = user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate);
+            var isNewName = name != user.Status?.Credentials?.ActiveUserName;
+            stored = new RotationState(name, desired, isNewName ? request : user.Status!.Rotation);
+        }
+        else if (stored is null)
+        {
+            (desired, wait) = await credentials.AdmitAsync(
+                run,
+                user,
+                start.Kept,
+                desired,
+                check.IsOutdated,
+                inKafka,
+                access,
+                cancellationToken
+            );
+            if (wait is not null)
+                return wait;
+        }
+        else if (start.Successor is not null)
+        {
+            // The name of a successor derives from the certificate, so a renewal would hide it from the next attempt.
+            desired = stored.Credential;
+        }
+
+        return new(RotationStep.Of(user, stored, desired, start.Successor, time.GetUtcNow()));
+    }
+
+    /// <summary>Writes the access of all names, and the current credential.</summary>
+    /// <returns>Null, or the reason to wait.</returns>
+    private async Task<StepResult.Requeue?> WriteCurrentAsync(
+        UserRun run,
+        RotationStart start,
+        RotationStep step,
+        RotationSecretWriter secret,
+        KafkaPasswords inKafka,
+        CancellationToken cancellationToken
+    )
+    {
+        var (check, isFirst) = (start.Check, start.Stored is null);
+        var current = RotationNames.Rename(step.Access.User, step.State.UserName);
+        // A provided password replaces another one in Kafka first, because one from the Secret never does.
+        var startsInKafka = isFirst && step.Provided is not null && inKafka.Iterations.Count > 0;
+        if (startsInKafka)
+            await SetAsync();
+        // Revoking the newer password removes the evidence that the Secret is outdated.
+        if (check.IsOutdated)
+            await secret.SaveAsync(step.State, cancellationToken);
+        // A revocation otherwise precedes the Secret, which is the only record that the previous credential exists.
+        var access = step.Access with { Unlisted = start.Unknown };
+        await accessWriter.WriteAsync(run, access, step.IsTransition, cancellationToken);
+        // A rotation replaces the password, so it can leave an unverified one alone.
+        if (step.NextName is null && check.Wait is not null)
+            return check.Wait;
+        // An odd count would give an unverified password a revision, and the next attempt would take it for a new one.
+        if (check.Wait is null)
+            await secret.SaveAsync(step.State, cancellationToken);
+        if (isFirst && !startsInKafka)
+            await SetAsync();
+        if (!isFirst && check.MaySet && await SetAsync())
+            PasswordRewrites.Record(run, current);
+        return null;
+
+        Task<bool> SetAsync() =>
+            credentials.SetPasswordAsync(current, step.State.Credential, inKafka, cancellationToken);
+    }
+
     /// <returns>The state that the Secret has afterward, or the reason to wait.</returns>
     private async Task<Awaited<RotationState>> RotateIfDueAsync(
+        UserRun run,
         RotationStep step,
         RotationSecretWriter secret,
         ClientAccess access,
@@ -188,10 +259,11 @@ internal sealed class GracefulRotator(
         var (credential, wait) =
             step.State.Credential is UserCredential.WithCertificate
                 ? await credentials.ResolveCredentialAsync(next, existing: null, access, cancellationToken)
-                : await StagePasswordAsync(next, step, secret, access, cancellationToken);
+                : await StagePasswordAsync(run, next, step, secret, access, cancellationToken);
         wait ??= await propagation.WaitUntilUsableAsync(next, cancellationToken);
         if (wait is not null)
             return wait;
+        await histories.RevokeReplacedAsync(step.Access.User, step.State.Credential, credential, cancellationToken);
         var rotated = step.Complete(credential, time.GetUtcNow());
         await secret.SaveAsync(rotated, cancellationToken);
         return new(rotated);
@@ -201,6 +273,7 @@ internal sealed class GracefulRotator(
     /// Stores the next password in the Secret and then sets it in Kafka, so that every attempt sets the same one.
     /// </summary>
     private async Task<Awaited<UserCredential>> StagePasswordAsync(
+        UserRun run,
         KafkaUser next,
         RotationStep step,
         RotationSecretWriter secret,
@@ -210,24 +283,27 @@ internal sealed class GracefulRotator(
     {
         var current = (UserCredential.WithPassword)step.State.Credential;
         var password = step.State.StagedPassword;
-        var check = await verifier.CheckStagedAsync(next, step.State, access, cancellationToken);
+        var user = step.Access.User;
+        if (step.Provided is not null)
+            await histories.RequireUnlistedAsync(user, step.Provided, cancellationToken);
+        var check = await verifier.CheckStagedAsync(run, user, next.UserName, password, access, cancellationToken);
         if (!check.MaySet && step.Provided is not null)
-            return check.Wait ?? throw KafkaPasswords.Outdated(step.Access.User);
+            return check.Wait ?? throw KafkaPasswords.Outdated(user);
         if (password is null || !check.MaySet)
         {
             // Kafka reports only whether a name has a password. Once no broker reports one, any password that a broker
             // reports later is the staged one.
             if (password is null && await propagation.WaitUntilNoPasswordAsync(next, cancellationToken) is { } wait)
                 return wait;
-            password = step.Provided ?? Password.Create();
+            run.NewPassword = password = step.Provided ?? Password.Create();
             // The Secret gets the revision first, so that the staged password does not make it look outdated.
             var revision = PasswordRevisions.OrDeclared(current.Revision, next.Spec.Authentication);
-            current = current with { Revision = PasswordRevisions.Next(revision), ChangedAt = time.GetUtcNow() };
+            current = current with { Revision = PasswordRevisions.Next(revision) };
             var staged = step.State with { Credential = current, StagedPassword = password };
             await secret.SaveAsync(staged, cancellationToken);
         }
 
-        var credential = current with { Password = password, IsEditApplied = false };
+        var credential = current with { Password = password };
         await credentials.SetPasswordAsync(next, credential, inKafka: null, cancellationToken);
         return new(credential);
     }

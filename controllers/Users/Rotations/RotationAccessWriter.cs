@@ -12,6 +12,7 @@ namespace GitOpsKafka.Controllers.Users.Rotations;
 internal sealed class RotationAccessWriter(
     IKafkaAdminProvider kafka,
     UserWriter users,
+    UserHistories histories,
     StatusWriter status,
     TenantGuard tenants
 )
@@ -64,6 +65,7 @@ internal sealed class RotationAccessWriter(
             );
         }
 
+        await histories.RevokeNamesAsync(user, names.Except(access.Granted), cancellationToken);
         foreach (var name in names)
         {
             var views = await kafka.For(user.ClusterKey).DescribeUsersAsync(name, cancellationToken);

@@ -29,6 +29,8 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
     /// <summary>The listeners on which the worker checks passwords.</summary>
     public ImmutableArray<ResolvedConnection> PasswordListeners { get; init; } = [];
 
+    public IReadOnlyList<string> SuperUsers { get; init; } = [];
+
     /// <param name="trustSecret">The Secret that publishes the cluster CAs, or null if it does not exist.</param>
     /// <param name="clientsCaSecret">The Secret with the clients CA, or null if it does not exist.</param>
     /// <param name="listenerSecrets">
@@ -72,7 +74,11 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
             from client in access.Listeners
             where client.Type == ListenerAuthenticationType.ScramSha512
             select PasswordListener.Of(listeners.Find(view => view.Spec.Name == client.Name)!, client, access.Trust);
-        return access with { PasswordListeners = [.. logins] };
+        return access with
+        {
+            PasswordListeners = [.. logins],
+            SuperUsers = cluster.Spec.Authorization?.SuperUsers ?? [],
+        };
     }
 
     /// <summary>

@@ -87,6 +87,9 @@ public abstract record UserEffect : Effect
         QuotaLimits Quotas
     ) : UserEffect
     {
+        /// <summary>Whether the resource was never applied, so that only a worker knows if it owns the user.</summary>
+        public bool IsUnadopted { get; init; }
+
         public override string Describe()
         {
             List<string> parts = HasPassword ? ["the password"] : [];
@@ -95,7 +98,8 @@ public abstract record UserEffect : Effect
             parts.AddRange(Acls.Take(MaxListedAcls).Select(acl => $"the ACL {acl}"));
             if (Acls.Length > MaxListedAcls)
                 parts.Add($"and {Print.Count(Acls.Length - MaxListedAcls, "more ACL")}");
-            return $"remove from user {User}: {(parts.Count == 0 ? "any ACLs that it has" : string.Join("; ", parts))}";
+            return $"remove from user {User}: {(parts.Count == 0 ? "any ACLs that it has" : string.Join("; ", parts))}"
+                + (IsUnadopted ? "; but nothing if the user existed before this resource" : "");
         }
 
         public override RiskClass Risk => RiskClass.AccessLoss;

@@ -109,7 +109,10 @@ internal static class UserPlanning
         var hasPassword = view is null
             ? user.Spec.Authentication?.Type == ListenerAuthenticationType.ScramSha512
             : view.Iterations is not null && user.Spec.Principal is null;
-        return new UserEffect.RevokeAccess(user.UserName, hasPassword, acls, view?.Quotas ?? quotas);
+        return new UserEffect.RevokeAccess(user.UserName, hasPassword, acls, view?.Quotas ?? quotas)
+        {
+            IsUnadopted = user.Status?.UserName is null,
+        };
     }
 
     private static Comparison Compare(ResourceDifference difference, KafkaUser user, UserView view, ServerPolicy policy)

@@ -149,6 +149,32 @@ public sealed class RevertedRotationTests : ServiceScenario
             Assert.Empty(await kafka.DescribeUsersAsync("checkout", default));
         });
 
+    [Fact]
+    public void Certificate_of_a_deleted_user_stays_revoked_after_an_etcd_restore() =>
+        Platform.Run(async () =>
+        {
+            const string Spec =
+                "clusterRef: {name: secure}, authentication: {type: mtls}, "
+                + "acls: [{resource: {type: topic, name: orders}, operations: [Write]}]";
+            var (cluster, kafka) = (Manifest(Cluster, ClusterSpec), Platform.Environment.Kafka.For(Cluster));
+            await CommitAsync(cluster, Manifest(User, Spec));
+            await Platform.WaitAsync(minutes: 5);
+            var snapshot = new EtcdSnapshot(Platform.Environment.Kubernetes);
+            await CommitAsync(cluster);
+            await CommitAsync(cluster, Manifest(User, Spec));
+            await Platform.WaitAsync(minutes: 2);
+            Assert.Empty(await kafka.DescribeUsersAsync("checkout", default));
+            var newer = await ReadSecretAsync("username");
+
+            snapshot.Restore();
+            Platform.KillWorker();
+            await Platform.WaitAsync(minutes: 10);
+
+            Assert.Equal(newer, await ReadSecretAsync("username"));
+            Assert.NotEmpty(await kafka.DescribeUsersAsync(newer, default));
+            Assert.Empty(await kafka.DescribeUsersAsync("checkout", default));
+        });
+
     private bool Accepts(string password)
     {
         var kafka = Platform.Environment.Kafka.Cluster(Cluster);

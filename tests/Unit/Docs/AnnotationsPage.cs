@@ -197,7 +197,6 @@ internal static class AnnotationsPage
         ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
-        ["gitopskafka.io/password-changed-at", "Secret of a KafkaUser", "When its password was replaced."],
         ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],
         ["gitopskafka.io/listener-revisions", "Secret of a KafkaUser", "How often each listener has changed."],
         ["gitopskafka.io/ca-rotated-for", "Secret with a CA key", "The last rotation request that was handled."],

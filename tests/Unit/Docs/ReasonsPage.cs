@@ -58,6 +58,11 @@ internal static class ReasonsPage
             "Rotate the certificate, or remove the ACLs of the older names in Kafka, as the message describes.",
         ],
         [
+            "CredentialRevoked",
+            "A KafkaUser would get a password or a certificate name that was revoked, as after a restore of its Secret.",
+            "Provide the current password or a new one. See [Revoked credentials](../guides/users.md#revoked-credentials).",
+        ],
+        [
             "PasswordOutdated",
             "Kafka has a newer password than the Secret of a KafkaUser, as after a restore of etcd.",
             "[Rotate the password](../guides/users.md#rotate-a-password-or-certificate).",

@@ -18,10 +18,6 @@ internal static class ClientProperties
         return text.ToString();
     }
 
-    /// <summary>Returns whether a file was rendered with the password.</summary>
-    public static bool HasPassword(string? file, string password) =>
-        file?.Contains(PropertiesTemplate.Escape($"password={Quote(password)};"), StringComparison.Ordinal) is true;
-
     private static IEnumerable<(string Key, string Value)> Settings(
         ClientListener listener,
         string user,

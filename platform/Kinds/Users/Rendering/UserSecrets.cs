@@ -25,9 +25,6 @@ public static class UserSecrets
 
     public const string TrustFile = "ca.crt";
 
-    /// <summary>The hash of an edited password that Kafka has received. An annotation would expose it.</summary>
-    internal const string AppliedEditFile = "applied-edit";
-
     public static ObjectKey KeyOf(KafkaUser user) => KeyOf(user, user.Spec.Secret.Name ?? user.Metadata.Name);
 
     public static ObjectKey KeyOf(KafkaUser user, string name) =>
@@ -79,9 +76,6 @@ public static class UserSecrets
             : 0;
         if (revision > 0)
             annotations[MetadataKeys.PasswordRevision] = revision.ToString(CultureInfo.InvariantCulture);
-        annotations.Remove(MetadataKeys.PasswordChangedAt);
-        if (credential is UserCredential.WithPassword { ChangedAt.UtcDateTime: var changedAt })
-            annotations[MetadataKeys.PasswordChangedAt] = changedAt.ToString("s", CultureInfo.InvariantCulture) + "Z";
         return Rendered.Object(
             ResourceType.Secrets,
             new V1Secret
@@ -130,8 +124,6 @@ public static class UserSecrets
             yield return (PasswordFile, password.Reveal());
         }
 
-        if (credential is UserCredential.WithPassword { IsEditApplied: true } edited)
-            yield return (AppliedEditFile, edited.ComputeHash());
         if (credential is UserCredential.WithCertificate { Issued: var issued })
         {
             yield return (CertificateFile, issued.ChainPem);

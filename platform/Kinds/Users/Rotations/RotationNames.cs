@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -17,7 +19,7 @@ public static partial class RotationNames
     internal const int CertificateSuffixLength = 9;
 
     /// <summary>
-    /// Returns whether the user has graceful rotation, or had it and has not yet returned to its own name.
+    /// Returns whether the user has graceful rotation, or has a credential under another name than its own.
     /// </summary>
     public static bool AreUsedBy(KafkaUser user, CredentialsStatus? status) =>
         user.Spec.Authentication?.Rotation is not null || status is not null;
@@ -48,9 +50,26 @@ public static partial class RotationNames
         if (current.Credential is not UserCredential.WithCertificate { Issued: var issued })
             return current.UserName == user.UserName ? AlternateOf(user.UserName) : user.UserName;
         // The name derives from the current certificate, so an attempt after a crash chooses the same one.
-        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(issued.Certificate.Pem));
-        return $"{user.UserName}_{Convert.ToHexStringLower(hash)[..(CertificateSuffixLength - 1)]}";
+        return WithSuffix(user, issued.Certificate.Pem);
     }
+
+    /// <summary>
+    /// Returns whether a user without graceful rotation must leave a name. A certificate keeps its suffix, because a
+    /// revoked one has the user's own name.
+    /// </summary>
+    public static bool MustReturnFrom(KafkaUser user, string name) =>
+        user.Spec.Authentication is { Rotation: null, Type: var type }
+        && name != user.UserName
+        && (type != ListenerAuthenticationType.Mtls || name == AlternateOf(user.UserName));
+
+    /// <summary>Returns names for a certificate that no earlier resource had. Each attempt gets the same ones.</summary>
+    public static IEnumerable<string> Unused(KafkaUser user, string uid) =>
+        Enumerable
+            .Range(0, int.MaxValue)
+            .Select(number => WithSuffix(user, string.Create(CultureInfo.InvariantCulture, $"{uid}/{number}")));
+
+    public static bool FitsCertificateSuffix(KafkaUser user) =>
+        user.UserName.Length + CertificateSuffixLength <= DistinguishedNames.MaxCommonNameLength;
 
     /// <summary>
     /// Returns the names that must have the user's ACLs and quotas. Both names of a password keep them between
@@ -79,6 +98,12 @@ public static partial class RotationNames
 
     /// <summary>Removes all suffixes, so that any two names that could collide have the same result.</summary>
     internal static string StemOf(string name) => Suffixes().Replace(name, "");
+
+    private static string WithSuffix(KafkaUser user, string seed)
+    {
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(seed));
+        return $"{user.UserName}_{Convert.ToHexStringLower(hash)[..(CertificateSuffixLength - 1)]}";
+    }
 
     private static string WithoutSuffix(string name) => Suffix().Replace(name, "");
 

@@ -30,7 +30,7 @@ internal static class RotationPlan
             authentication is not null && inGrace is null
                 ? UserPlanning.PendingRotationRequest(difference, user)
                 : null;
-        var returnsToOwnName = inGrace is null && authentication?.Rotation is null && active != user.UserName;
+        var returnsToOwnName = inGrace is null && RotationNames.MustReturnFrom(user, active);
 
         var effects = new List<Effect>();
         if (expired?.UserName is { } expiredName)

@@ -32,7 +32,7 @@ public sealed record RotationState(string UserName, UserCredential Credential, s
         if (Previous is not null)
             return false;
         if (user.Spec.Authentication?.Rotation is null)
-            return UserName != user.UserName;
+            return RotationNames.MustReturnFrom(user, UserName);
         if (request is not null && request != Request)
             return true;
         return provided is not null

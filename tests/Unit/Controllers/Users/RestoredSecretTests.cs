@@ -79,24 +79,6 @@ public sealed class RestoredSecretTests
         });
 
     [Theory]
-    [InlineData(null)]
-    [InlineData("5m")]
-    public void Edited_password_reaches_Kafka_only_with_the_next_change(string? gracePeriod) =>
-        _fixture.Run(User(Scram, gracePeriod), async () =>
-        {
-            await Users.PatchAsync(UserFixture.Secret, """{"data": {"password": "ZWRpdGVk"} }""");
-            await _fixture.RunLoopsAsync();
-
-            await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "payments"));
-
-            Assert.True(Users.Accepts("edited"));
-
-            await Users.Kafka.SetPasswordAsync("checkout", new Password("second"), 4096, default);
-            await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "refunds"));
-            Assert.True(Users.Accepts("second"));
-        });
-
-    [Theory]
     [InlineData(null, "")]
     [InlineData(null, Provided)]
     [InlineData("5m", "")]
@@ -172,7 +154,7 @@ public sealed class RestoredSecretTests
     [Theory]
     [InlineData(null, "checkout", 4096)]
     [InlineData("5m", "checkout_alt", 4097)]
-    public void Old_unfinished_rotation_gets_a_fresh_password(string? gracePeriod, string name, int iterations) =>
+    public void Unfinished_rotation_gets_a_fresh_password(string? gracePeriod, string name, int iterations) =>
         _fixture.Run(User(Scram, gracePeriod), async () =>
         {
             await Users.RotateAsync("2027-01");
@@ -180,7 +162,6 @@ public sealed class RestoredSecretTests
             var secret = await Users.FindAsync(UserFixture.Secret);
             var leaked = SecretText.Read(secret, gracePeriod is null ? "password" : "next-password")!;
             await Users.Kafka.SetPasswordAsync(name, new Password("second"), iterations, default);
-            await Users.WaitAsync(660);
 
             await _fixture.ApplyAsync();
 
@@ -197,11 +178,10 @@ public sealed class RestoredSecretTests
     [Theory]
     [InlineData(null)]
     [InlineData("5m")]
-    public void Old_edit_does_not_replace_another_password(string? gracePeriod) =>
+    public void Edit_of_the_Secret_does_not_replace_the_password(string? gracePeriod) =>
         _fixture.Run(User(Scram, gracePeriod), async () =>
         {
             await Users.PatchAsync(UserFixture.Secret, """{"data": {"password": "ZWRpdGVk"} }""");
-            await Users.WaitAsync(660);
 
             await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "payments"));
             await _fixture.RunLoopsAsync(seconds: 5);
@@ -220,9 +200,7 @@ public sealed class RestoredSecretTests
         {
             var saved = await Users.GetPasswordAsync();
             var backup = (await Users.FindAsync(UserFixture.Secret))!.Json.GetProperty("data").GetRawText();
-            await Users.PatchAsync(UserFixture.Secret, """{"data": {"password": "ZWRpdGVk"} }""");
-            await _fixture.ApplyAsync(User(Scram, gracePeriod, topic: "payments"));
-            await Users.WaitAsync(660);
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("second"), 4096, default);
             if (isEmpty)
                 await Users.Kafka.RemovePasswordAsync("checkout", default);
 
@@ -355,7 +333,7 @@ public sealed class RestoredSecretTests
 
             await Users.ApplyAsync(_fixture.Desired, operation: ChangeOperation.Restore);
 
-            Assert.Equal("checkout", Assert.Single(await _fixture.NamesInKafkaAsync()));
+            Assert.DoesNotContain(Assert.Single(await _fixture.NamesInKafkaAsync()), new[] { "checkout", revoked });
             Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
         });
 
@@ -412,19 +390,5 @@ public sealed class RestoredSecretTests
         Assert.True(status.Remove("passwordRevision"));
         var earlier = live.ToApplyPatch("status", status);
         await Users.Api.ApplyStatusAsync(earlier, new(MetadataKeys.StatusManager), default);
-    }
-
-    private sealed class UnreachableListener(IKafkaAdmin inner) : DelegatingKafkaAdmin, IKafkaAdminProvider
-    {
-        public IKafkaAdmin For(ResourceKey cluster) => this;
-
-        protected override Task<T> CallAsync<T>(
-            KafkaCall call,
-            Func<IKafkaAdmin, Task<T>> invoke,
-            CancellationToken cancellationToken
-        ) =>
-            call.Operation == "probe-login"
-                ? throw new ServerApiException(isRejection: false, "no response within 5 s")
-                : invoke(inner);
     }
 }

@@ -113,6 +113,12 @@ internal sealed class UserFixture
     /// <summary>Applies an object, such as a Secret, directly to the API server.</summary>
     public Task ApplyObjectAsync(KubeObject resource) => _platform.ApplyAsync(resource);
 
+    /// <summary>Returns a worker that keeps its memory between changes.</summary>
+    public ServiceProvider CreateWorker() =>
+        TestWorkerServices
+            .Create(_platform.Api, WorkerKafka ?? _platform.Kafka, _platform.Clock)
+            .BuildServiceProvider();
+
     /// <summary>Applies one change with a new worker.</summary>
     /// <param name="onWrite">Called with each write, either before or after it.</param>
     public async Task<Outcome> ApplyAsync(

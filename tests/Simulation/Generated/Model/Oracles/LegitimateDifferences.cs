@@ -24,7 +24,7 @@ internal static partial class LegitimateDifferences
         new("connector", @"offsets\b.*", "The offsets record what a connector has copied, and outlive it."),
         new(
             "KafkaUser|Secret",
-            @"status\.passwordRevision|metadata\.annotations\.gitopskafka\.io/password-(?:revision|changed-at)",
+            @"status\.passwordRevision|metadata\.annotations\.gitopskafka\.io/password-revision",
             "It counts the passwords that the user has had."
         ),
         new(

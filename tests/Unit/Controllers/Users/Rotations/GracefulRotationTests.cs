@@ -143,17 +143,30 @@ public sealed class GracefulRotationTests
             Assert.False(await _fixture.WorksAsync(first));
         });
 
-    [Theory]
-    [InlineData(Scram)]
-    [InlineData(Mtls)]
-    public void Disabling_graceful_rotation_returns_to_the_own_name_without_a_gap(string type) =>
-        _fixture.Run(User(type), async () =>
+    [Fact]
+    public void Disabling_graceful_rotation_keeps_the_first_certificate_revoked() =>
+        _fixture.Run(User(Mtls), async () =>
         {
             await _fixture.RotateAsync("2027-01");
             await _fixture.EndGracePeriodAsync();
             var rotated = await _fixture.ReadLoginAsync();
 
-            await _fixture.ApplyAsync(User(type, gracePeriod: null));
+            await _fixture.ApplyAsync(User(Mtls, gracePeriod: null));
+
+            Assert.Equal([rotated.Name], await _fixture.NamesInKafkaAsync());
+            Assert.Equal(rotated, await _fixture.ReadLoginAsync());
+            Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Fact]
+    public void Disabling_graceful_rotation_returns_a_password_to_the_own_name_without_a_gap() =>
+        _fixture.Run(User(Scram), async () =>
+        {
+            await _fixture.RotateAsync("2027-01");
+            await _fixture.EndGracePeriodAsync();
+            var rotated = await _fixture.ReadLoginAsync();
+
+            await _fixture.ApplyAsync(User(Scram, gracePeriod: null));
             var own = await _fixture.ReadLoginAsync();
             Assert.Equal([rotated, own], await WorkingAsync([rotated, own]));
             Assert.Null(await _fixture.PlanAsync());

@@ -35,17 +35,15 @@ public sealed class RotationCrashTests
             AssertFinishedAsync
         );
 
-    [Theory]
-    [InlineData(Scram)]
-    [InlineData(Mtls)]
-    public void Return_to_the_own_name_survives_a_crash_at_any_write(string type) =>
+    [Fact]
+    public void Return_to_the_own_name_survives_a_crash_at_any_write() =>
         CrashAtEachWrite(
-            type,
+            Scram,
             async fixture =>
             {
                 await RotateAndExpireAsync(fixture);
                 await fixture.ApplyAsync();
-                fixture.Desired = User(type, gracePeriod: null);
+                fixture.Desired = User(Scram, gracePeriod: null);
             },
             rotates: true,
             AssertFinishedAsync

@@ -1,0 +1,93 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Users.Rotations;
+
+/// <summary>
+/// Keeps the certificate of a user from having the name of a revoked one. A super user keeps its name, because its
+/// access does not depend on ACLs. Thread-safe.
+/// </summary>
+internal sealed class CertificateNames(
+    IKubernetesApi kubernetes,
+    IKafkaAdminProvider kafka,
+    UserHistories histories,
+    IdentityGuard identities
+)
+{
+    /// <summary>Returns whether a user without graceful rotation needs a name with a suffix.</summary>
+    /// <param name="inKafka">What Kafka has under the user's own name.</param>
+    public async Task<bool> NeedsSuffixAsync(
+        KubeObject live,
+        UserView inKafka,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        if (!MayBeRenamed(user, access) || (live.Status.HasCertificate && NewerCertificates.AllowAccess(inKafka.Acls)))
+            return false;
+        if (
+            !live.Status.HasCertificate
+            && (await histories.ReadAsync(user, cancellationToken)).HasCertificate(user.UserName)
+        )
+            return true;
+
+        // The history may be lost or restored, while the Secret or Kafka still shows a later name.
+        if (
+            await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is not { } secret
+            || !UserSecrets.IsOwnedBy(user, secret)
+            || RotationSecrets.Read(user, secret) is not { } stored
+        )
+            return false;
+        var later =
+            stored.UserName != user.UserName
+                ? stored.UserName
+                : await NewerCertificates.FindNameAsync(kafka.For(user.ClusterKey), user, stored, cancellationToken);
+        return later is not null && !await identities.HasOtherOwnerAsync(live, later, cancellationToken);
+    }
+
+    /// <summary>Replaces a revoked name in the state, and ends the grace period of a revoked certificate.</summary>
+    /// <param name="stored">The state with the name that Kafka suggests; null if the Secret has no certificate.</param>
+    /// <param name="inSecret">The name that the Secret has, or null.</param>
+    /// <returns>The state, and the name for a new certificate if the current name is revoked.</returns>
+    /// <exception cref="KubernetesApiException">The name is revoked, and too long for a suffix.</exception>
+    public async Task<(RotationState? Stored, string? Replacement)> AvoidRevokedAsync(
+        KubeObject live,
+        RotationState? stored,
+        string? inSecret,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        if (!MayBeRenamed(user, access))
+            return (stored, null);
+        var history = await histories.ReadAsync(user, cancellationToken);
+        if (!history.HasCertificate(RotationStep.CurrentNameOf(user, stored)))
+        {
+            var isPreviousRevoked = stored?.Previous is { } previous && history.HasCertificate(previous.UserName);
+            return (isPreviousRevoked ? stored! with { Previous = null } : stored, null);
+        }
+
+        if (!RotationNames.FitsCertificateSuffix(user))
+        {
+            var problem =
+                $"a revoked certificate has the name {user.UserName}, which is too long for a suffix; use another name";
+            throw await histories.RejectAsync(user, problem, cancellationToken);
+        }
+
+        // The last reported name comes first, so that the clients with its certificate keep working.
+        var names = RotationNames.Unused(user, live.Uid).Prepend(RotationStep.CurrentNameOf(user, stored: null));
+        return (null, names.First(name => name != inSecret && !history.HasCertificate(name)));
+    }
+
+    private static bool MayBeRenamed(KafkaUser user, ClientAccess access) =>
+        user.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
+        && !access.SuperUsers.Contains(user.UserName, StringComparer.Ordinal);
+}

@@ -1,0 +1,157 @@
+using System.Net;
+using GitOpsKafka.Controllers.Operations;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Users;
+
+/// <summary>
+/// Stores the <see cref="UserHistory"/> of each principal in a KafkaOperation. Without the CRD or the roles for those,
+/// each history is empty, so that users keep working after an upgrade. Every method takes the user under its own name.
+/// Thread-safe.
+/// </summary>
+internal sealed class UserHistories(
+    IKubernetesApi kubernetes,
+    IKafkaAdminProvider kafka,
+    OperationStore store,
+    ILogger<UserHistories> logger
+) : OperationHandler
+{
+    public const string CredentialRevoked = nameof(CredentialRevoked);
+
+    private readonly CoalescedReads<ResourceKey, KafkaView> _clusters = new();
+
+    public override string Type => "user-history";
+
+    public override bool KeepsState => true;
+
+    public override bool IsRequested(KafkaOperation record, KubeObject live) => false;
+
+    public async Task<UserHistory> ReadAsync(KafkaUser user, CancellationToken cancellationToken) =>
+        HistoryOf(await ReadRecordAsync(user, cancellationToken));
+
+    /// <summary>Returns the history for a provided password that is about to be written.</summary>
+    /// <exception cref="KubernetesApiException">The password is revoked.</exception>
+    public async Task<UserHistory> RequireUnlistedAsync(
+        KafkaUser user,
+        Password provided,
+        CancellationToken cancellationToken
+    )
+    {
+        var history = await ReadAsync(user, cancellationToken);
+        if (!history.HasPassword(provided))
+            return history;
+        var secret = user.Spec.Authentication?.Password?.SecretKeyRef.Name;
+        var problem =
+            $"Secret {secret} has a revoked password of user {user.UserName}; store the current password or a new one";
+        throw await RejectAsync(user, problem, cancellationToken);
+    }
+
+    /// <summary>Returns the exception for a credential that the history lists.</summary>
+    /// <param name="problem">What is revoked, and the remedy.</param>
+    public async Task<KubernetesApiException> RejectAsync(
+        KafkaUser user,
+        string problem,
+        CancellationToken cancellationToken
+    ) =>
+        new(
+            HttpStatusCode.Forbidden,
+            CredentialRevoked,
+            $"{problem}, or delete {(await ReadRecordAsync(user, cancellationToken)).Key} to allow all earlier "
+                + "credentials of the user again"
+        );
+
+    /// <summary>Lists a password that another credential replaces. Call it while the Secret still has the old one.</summary>
+    public Task RevokeReplacedAsync(
+        KafkaUser user,
+        UserCredential? old,
+        UserCredential next,
+        CancellationToken cancellationToken
+    ) =>
+        old is UserCredential.WithPassword { Password: var password, Revision: var revision }
+        && (next as UserCredential.WithPassword)?.Password.Reveal() != password.Reveal()
+            ? UpdateAsync(user, history => history.WithPassword(password).AfterRevision(revision), cancellationToken)
+            : Task.CompletedTask;
+
+    /// <summary>Lists the names of certificates. Call it before they lose their ACLs.</summary>
+    public Task RevokeNamesAsync(KafkaUser user, IEnumerable<string> names, CancellationToken cancellationToken) =>
+        names.Where(name => name != RotationNames.AlternateOf(user.UserName)).ToList() is { Count: > 0 } revoked
+            ? UpdateAsync(user, history => history.WithCertificates(revoked), cancellationToken)
+            : Task.CompletedTask;
+
+    /// <exception cref="KubernetesApiException">A conflict shows that another worker has changed the history.</exception>
+    public async Task UpdateAsync(
+        KafkaUser user,
+        Func<UserHistory, UserHistory> update,
+        CancellationToken cancellationToken
+    )
+    {
+        var record = await ReadRecordAsync(user, cancellationToken);
+        var before = HistoryOf(record);
+        var after = update(before);
+        if (after == before)
+            return;
+        var status = record.Status.WithState(after) with { UpdatedAt = store.Now };
+        try
+        {
+            await store.WriteAsync(record with { Status = status }, cancellationToken);
+        }
+        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
+        {
+            logger.UserHistoryUnavailable(user.Key, failure.Message);
+        }
+    }
+
+    private static UserHistory HistoryOf(KafkaOperation record) =>
+        record.Status.ReadState<UserHistory>() ?? new UserHistory();
+
+    /// <returns>The stored record, or a new one.</returns>
+    private async Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken)
+    {
+        var cluster = await _clusters.ReadAsync(
+            user.ClusterKey,
+            () => kafka.For(user.ClusterKey).DescribeClusterAsync(cancellationToken),
+            cancellationToken
+        );
+        var empty = new KafkaOperation
+        {
+            Spec = new KafkaOperationSpec
+            {
+                Type = Type,
+                Server = cluster.ClusterId,
+                Target = user.UserName,
+                Request = "credentials",
+                Description = $"remember the earlier credentials of user {user.UserName}",
+                Resource = $"{user.Key}",
+                Parent = $"{user.ClusterKey}",
+                Cause = "automatic",
+                Remembered = true,
+            },
+            Status = new KafkaOperationStatus { Phase = OperationPhase.Succeeded, Since = store.Now },
+        };
+        KubeObject? live;
+        try
+        {
+            live = await kubernetes.GetAsync(empty.Key, cancellationToken);
+        }
+        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
+        {
+            return empty;
+        }
+
+        return (live is null ? empty : KafkaOperation.Read(live))
+            ?? throw new KubernetesApiException(
+                HttpStatusCode.Forbidden,
+                "RecordUnavailable",
+                $"{empty.Key} is not a valid record; restore or delete it"
+            );
+    }
+}

@@ -1,0 +1,72 @@
+using System.Security.Cryptography;
+using System.Text;
+using GitOpsKafka.Platform.Credentials;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>
+/// What must outlive the KafkaUser and the Secret of a principal (decision 0021). It contains no secret. A method that
+/// changes nothing returns an equal value. Immutable.
+/// </summary>
+public sealed record UserHistory
+{
+    /// <summary>Makes guessing a password that a person has chosen slow.</summary>
+    private const int SlowIterations = 210_000;
+
+    private const int FingerprintBytes = 16;
+
+    public string Salt { get; init; } = "";
+
+    /// <summary>The fingerprints of the revoked passwords.</summary>
+    public IReadOnlyList<string> Passwords { get; init; } = [];
+
+    /// <summary>The names of the revoked certificates.</summary>
+    public IReadOnlyList<string> Certificates { get; init; } = [];
+
+    /// <summary>The revision that follows the last one, or 0 if no password has been replaced or removed.</summary>
+    public int NextRevision { get; init; }
+
+    /// <summary>The UID of the last KafkaUser that found the principal in Kafka before its first write.</summary>
+    public string? AdoptedBy { get; init; }
+
+    public bool HasPassword(Password password) =>
+        Passwords.Count > 0 && Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal);
+
+    public bool HasCertificate(string name) => Certificates.Contains(name, StringComparer.Ordinal);
+
+    public UserHistory WithPassword(Password password)
+    {
+        var salt = Salt.Length > 0 ? Salt : RandomNumberGenerator.GetHexString(2 * FingerprintBytes);
+        var fingerprint = FingerprintOf(password, salt);
+        return Passwords.Contains(fingerprint, StringComparer.Ordinal)
+            ? this
+            : this with
+            {
+                Salt = salt,
+                Passwords = [.. Passwords, fingerprint],
+            };
+    }
+
+    public UserHistory WithCertificates(IEnumerable<string> names)
+    {
+        var added = names.Except(Certificates, StringComparer.Ordinal).ToList();
+        return added.Count == 0 ? this : this with { Certificates = [.. Certificates, .. added] };
+    }
+
+    public UserHistory AfterRevision(int revision) =>
+        this with
+        {
+            NextRevision = PasswordRevisions.Newest(PasswordRevisions.Next(revision), NextRevision),
+        };
+
+    private static string FingerprintOf(Password password, string salt) =>
+        Convert.ToHexStringLower(
+            Rfc2898DeriveBytes.Pbkdf2(
+                password.Reveal(),
+                Encoding.UTF8.GetBytes(salt),
+                password.LooksGenerated() ? 1 : SlowIterations,
+                HashAlgorithmName.SHA512,
+                FingerprintBytes
+            )
+        );
+}

@@ -1,0 +1,318 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+using Microsoft.Extensions.DependencyInjection;
+using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+
+/// <summary>Tests that no recreated user and no restored Secret gives a revoked credential its access back.</summary>
+public sealed class RevokedCredentialTests
+{
+    private const string Provided = ""","password":{"secretKeyRef":{"name":"provided","key":"password"} }""";
+
+    private readonly RotationFixture _fixture = new();
+
+    private UserFixture Users => _fixture.Users;
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("5m", false)]
+    [InlineData("5m", true)]
+    public void Recreated_user_gives_no_earlier_certificate_its_ACLs(string? gracePeriod, bool restoresSecret) =>
+        _fixture.Run(User(Mtls, gracePeriod), async () =>
+        {
+            List<string> revoked = [(await _fixture.ReadLoginAsync()).Name];
+            Assert.Equal(["checkout"], revoked);
+            for (var round = 0; round < 2; round++)
+            {
+                await _fixture.RotateAsync($"round-{round}");
+                revoked.Add((await _fixture.ReadLoginAsync()).Name);
+                var saved = await SaveSecretAsync();
+                await DeleteUserAsync();
+
+                await RecreateAsync(restoresSecret ? saved : null);
+
+                var login = await _fixture.ReadLoginAsync();
+                Assert.DoesNotContain(login.Name, revoked);
+                Assert.Equal([login.Name], await _fixture.NamesInKafkaAsync());
+                Assert.True(await _fixture.WorksAsync(login));
+                Assert.Null(await _fixture.PlanAsync());
+            }
+        });
+
+    [Fact]
+    public void Recreated_user_without_graceful_rotation_keeps_its_name_in_a_rotation() =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            await DeleteUserAsync();
+            await _fixture.ApplyAsync();
+            var (login, key) = (await _fixture.ReadLoginAsync(), (await SaveSecretAsync()).At("data", "user.key"));
+
+            await _fixture.RotateAsync("2027-01");
+
+            Assert.Equal(login, await _fixture.ReadLoginAsync());
+            Assert.NotEqual($"{key}", $"{(await SaveSecretAsync()).At("data", "user.key")}");
+            Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Theory]
+    [InlineData(Mtls, null)]
+    [InlineData(Mtls, "5m")]
+    [InlineData(Scram, null)]
+    [InlineData(Scram, "5m")]
+    public void Rebuild_with_the_newest_Secret_keeps_the_clients_working(string type, string? gracePeriod) =>
+        _fixture.Run(User(type, gracePeriod), async () =>
+        {
+            await DeleteUserAsync();
+            await _fixture.ApplyAsync();
+            await _fixture.RotateAsync("2027-01");
+            await _fixture.EndGracePeriodAsync();
+            var (login, saved) = (await _fixture.ReadLoginAsync(), await SaveSecretAsync());
+            await DeleteUserAsync();
+            await DeleteRecordsAsync();
+
+            await RecreateAsync(saved);
+
+            Assert.True(await _fixture.WorksAsync(login));
+        });
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("5m", false)]
+    [InlineData("5m", true)]
+    public void Restored_password_is_not_set_although_Kafka_has_none(string? gracePeriod, bool wasRotated) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            var (leaked, saved) = (await Users.GetPasswordAsync(), await SaveSecretAsync());
+            if (wasRotated)
+                await _fixture.RotateAsync("leak");
+            await DeleteUserAsync();
+
+            await RecreateAsync(saved);
+
+            Assert.False(Accepts(leaked));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Restored_provided_password_is_not_taken_for_a_new_one(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod, extra: Provided), async () =>
+        {
+            await ProvideAsync("second");
+            await _fixture.RotateAsync("leak");
+            await _fixture.EndGracePeriodAsync();
+
+            await ProvideAsync("first");
+            var outcome = await Users.ApplyAsync(User(Scram, gracePeriod, "payments", Provided));
+
+            Assert.False(Accepts("first"));
+            Assert.True(Accepts("second"));
+            OutcomeAssert.Rejected("CredentialRevoked", outcome);
+            Assert.All(await ListRecordsAsync(), record =>
+                Assert.DoesNotContain("first", record.Json.GetRawText(), StringComparison.Ordinal)
+            );
+            await ProvideAsync("third");
+            await _fixture.RotateAsync("restored");
+            Assert.True(Accepts("third"));
+        });
+
+    /// <summary>The state is that of an etcd snapshot from before the worker applied the provided password.</summary>
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("5m", false)]
+    public void Provided_password_does_not_replace_one_that_Kubernetes_does_not_know(
+        string? gracePeriod,
+        bool isSecretLost
+    ) => _fixture.Run(User(Scram, gracePeriod, extra: Provided), async () =>
+        {
+            await ProvideAsync("leaked");
+            await Users.RotateAsync("2027-01");
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("current"), 4099, default);
+            if (isSecretLost)
+                await Users.DeleteAsync(UserFixture.Secret);
+
+            await using var worker = Users.CreateWorker();
+            var outcome = await ApplyWithAsync(worker, "restored");
+            await ApplyWithAsync(worker, "retry");
+
+            Assert.False(Accepts("leaked"));
+            Assert.True(Accepts("current"));
+            OutcomeAssert.Rejected("PasswordOutdated", outcome);
+            await ProvideAsync("new");
+            Assert.IsType<Outcome.Applied>(await ApplyWithAsync(worker, "resolved"));
+            Assert.True(Accepts("new"));
+        });
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("", true)]
+    [InlineData(Provided, false)]
+    [InlineData(Provided, true)]
+    public void Restored_pending_password_is_not_set_after_its_revocation(string password, bool losesRecords) =>
+        _fixture.Run(User(Scram, gracePeriod: null, extra: password), async () =>
+        {
+            await ProvideAsync("second");
+            await _fixture.RotateAsync("2027-01");
+            var (leaked, saved) = (await Users.GetPasswordAsync(), await SaveSecretAsync());
+            await DeleteUserAsync();
+            await ProvideAsync("third");
+            await _fixture.ApplyAsync();
+            if (losesRecords)
+                await DeleteRecordsAsync();
+
+            await ProvideAsync("second");
+            await RestoreSecretAsync(saved);
+            await Users.ApplyAsync(User(Scram, gracePeriod: null, "payments", password));
+
+            Assert.False(Accepts(leaked));
+        });
+
+    [Fact]
+    public void Worker_that_confirmed_a_password_does_not_set_it_again_without_a_login() =>
+        _fixture.Run(User(Scram, gracePeriod: null, extra: Provided), async () =>
+        {
+            Users.WorkerKafka = new UnreachableListener(Users.Kafka);
+            await using var worker = Users.CreateWorker();
+            await ProvideAsync("second");
+            await Users.RotateAsync("2027-01");
+            Assert.IsType<Outcome.Applied>(await ApplyWithAsync(worker, "rotation"));
+            await Users.Kafka.SetPasswordAsync("checkout", new Password("third"), 4097, default);
+
+            await Users.RotateAsync("2027-02");
+            var outcome = await ApplyWithAsync(worker, "restored");
+
+            Assert.True(Accepts("third"));
+            Assert.Equal("PasswordUnverified", Assert.IsType<Outcome.Failed>(outcome).Reason);
+        });
+
+    [Theory]
+    [InlineData(null, "")]
+    [InlineData(null, Provided)]
+    [InlineData("5m", Provided)]
+    public void Rotation_finishes_after_a_crash_at_any_write(string? gracePeriod, string password)
+    {
+        var crashes = 0;
+        for (var point = 0; crashes == point; point++)
+        {
+            var fixture = new RotationFixture();
+            var (remaining, isAfterWrite) = (point / 2, point % 2 == 1);
+            void Crash(string write)
+            {
+                if (remaining-- != 0)
+                    return;
+                crashes++;
+                throw new SimulatedCrashException(write);
+            }
+
+            fixture.Run(User(Scram, gracePeriod, extra: password), async () =>
+            {
+                var before = await fixture.ReadLoginAsync();
+                await fixture.WriteSecretAsync("provided", ("password", "second"));
+                await fixture.Users.RotateAsync("2027-01");
+                await Record.ExceptionAsync(() => fixture.Users.ApplyAsync(fixture.Desired, Crash, isAfterWrite));
+
+                await fixture.ApplyAsync();
+
+                Assert.NotEqual(before.Password, await fixture.Users.GetPasswordAsync());
+                Assert.True(await fixture.WorksAsync(await fixture.ReadLoginAsync()));
+                Assert.Null(await fixture.PlanAsync());
+            });
+        }
+
+        Assert.InRange(crashes, 4, 40);
+    }
+
+    [Fact]
+    public void Recreated_user_can_keep_its_provided_password() =>
+        _fixture.Run(User(Scram, gracePeriod: null, extra: Provided), async () =>
+        {
+            await DeleteUserAsync();
+
+            await _fixture.ApplyAsync();
+
+            Assert.True(Accepts("first"));
+            Assert.Null(await _fixture.PlanAsync());
+        });
+
+    [Theory]
+    [InlineData(HttpStatusCode.NotFound)]
+    [InlineData(HttpStatusCode.Forbidden)]
+    public void Rotation_works_without_the_CRD_or_the_role_for_records(HttpStatusCode status) =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            var before = await Users.GetPasswordAsync();
+            await Users.RotateAsync("2027-01");
+
+            Assert.IsType<Outcome.Applied>(await Users.ApplyAsync(_fixture.Desired, Deny));
+
+            Assert.False(Accepts(before));
+            Assert.True(await Users.CanAuthenticateAsync());
+
+            void Deny(string write)
+            {
+                if (write.Contains("KafkaOperation", StringComparison.Ordinal))
+                    throw new KubernetesApiException(status, $"{status}", "kafkaoperations are unavailable");
+            }
+        });
+
+    private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);
+
+    private Task ProvideAsync(string password) => _fixture.WriteSecretAsync("provided", ("password", password));
+
+    private Task<Outcome> ApplyWithAsync(ServiceProvider worker, string id) =>
+        worker.ApplyAsync(ChangeRequests.Of(_fixture.Desired, id, ChangeOperation.Update), _fixture.Desired);
+
+    private Task DeleteUserAsync() =>
+        Users.RunWithLoopsAsync(async worker =>
+        {
+            Assert.IsType<Outcome.Applied>(await Users.PruneAsync(worker));
+            await Users.WaitAsync(5);
+        });
+
+    private async Task<KubeObject> SaveSecretAsync() => (await Users.FindAsync(UserFixture.Secret))!;
+
+    /// <summary>Creates the user again. A saved Secret is restored before the worker writes its own.</summary>
+    private async Task RecreateAsync(KubeObject? saved)
+    {
+        if (saved is not null)
+        {
+            await Users.ApplyObjectAsync(_fixture.Desired.Manifest);
+            await RestoreSecretAsync(saved);
+        }
+
+        await _fixture.ApplyAsync();
+    }
+
+    private async Task RestoreSecretAsync(KubeObject saved)
+    {
+        await Users.DeleteAsync(UserFixture.Secret);
+        var json = saved.ToNode();
+        var metadata = json["metadata"]!.AsObject();
+        foreach (var field in new[] { "uid", "resourceVersion", "managedFields", "creationTimestamp" })
+            metadata.Remove(field);
+        metadata["ownerReferences"]![0]!["uid"] = JsonValue.Create((await Users.FindAsync(UserFixture.User))!.Uid);
+        await Users.Api.ApplyAsync(KubeObject.Of(ResourceType.Secrets, json), new(MetadataKeys.FieldManager), default);
+    }
+
+    private async Task<List<KubeObject>> ListRecordsAsync() =>
+        [.. (await Users.Api.ListAsync(ResourceType.KafkaOperations, null, null, default)).Items];
+
+    private async Task DeleteRecordsAsync()
+    {
+        foreach (var record in await ListRecordsAsync())
+            await Users.DeleteAsync(record.Key);
+    }
+}

@@ -1,0 +1,19 @@
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Tests.Unit.Controllers.Users;
+
+/// <summary>A cluster that responds to everything except logins.</summary>
+internal sealed class UnreachableListener(IKafkaAdmin inner) : DelegatingKafkaAdmin, IKafkaAdminProvider
+{
+    public IKafkaAdmin For(ResourceKey cluster) => this;
+
+    protected override Task<T> CallAsync<T>(
+        KafkaCall call,
+        Func<IKafkaAdmin, Task<T>> invoke,
+        CancellationToken cancellationToken
+    ) =>
+        call.Operation == "probe-login"
+            ? throw new ServerApiException(isRejection: false, "no response within 5 s")
+            : invoke(inner);
+}
