@@ -79,7 +79,7 @@ internal sealed class ConnectorController(
             var found = observed.Connectors[connector.ConnectKey].GetValueOrDefault(connector.ConnectorName);
             await status.WriteAsync(
                 run.Resource,
-                live => ObservedConnectors.StatusOf(live, connector, found, status.Now),
+                live => ObservedConnectors.StatusOf(live, connector, found, status.Now) with { OnlyObserved = true },
                 cancellationToken
             );
             return run.Complete(observed);
@@ -123,6 +123,7 @@ internal sealed class ConnectorController(
                 ) with
                 {
                     RestartedFor = restartRequest,
+                    OnlyObserved = null,
                 },
             cancellationToken
         );

@@ -23,6 +23,7 @@ internal static class DeletionServices
             .AddSingleton<DeletionSteps>()
             .AddSingleton<DelayReporter>()
             .AddLoop<DelayLoop>()
+            .AddLoop<ObserveModeLoop>()
             .Decorate<IKafkaAdminProvider, DeletionGate>((inner, gate) => new GatedKafka(inner, gate))
             .Decorate<IConnectApiProvider, DeletionGate>((inner, gate) => new GatedConnects(inner, gate))
             .Decorate<IKubernetesApi, IServiceProvider>(

@@ -54,8 +54,8 @@ public static class ExternalReasons
         ?? (failure.IsRejection ? $"RefusedBy{failure.Server}" : $"{failure.Server}Unreachable");
 
     /// <summary>
-    /// Returns whether the resource is Ready with the reason Observed, or was before an outage. A kind that has the
-    /// same reason in both modes sets a status field instead.
+    /// Returns whether the status has the field <c>onlyObserved</c>, or whether the resource is Ready with the reason
+    /// Observed, or was before an outage.
     /// </summary>
     public static bool IsOnlyObserved(KubeObject? live) =>
         (UnconfirmedStatus.LastKnownReason(live) ?? live?.FindTrueCondition("Ready")?.Reason) is Observed

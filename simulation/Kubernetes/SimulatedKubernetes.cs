@@ -189,6 +189,16 @@ public sealed class SimulatedKubernetes : IKubernetesApi
             cancellationToken
         );
 
+    /// <summary>Removes all conditions, as <c>kubectl patch --subresource=status</c> can.</summary>
+    public Task<KubeObject> ClearConditionsAsync(ObjectKey key, CancellationToken cancellationToken) =>
+        Execute(
+            () =>
+                Verbs.Update(key, new WriteRequest("kubectl", "status", SimulatedUser.Person), json =>
+                    JsonMergePatch.Apply(json, new JsonObject { ["status"] = new JsonObject { ["conditions"] = null } })
+                ),
+            cancellationToken
+        );
+
     /// <summary>
     /// Sets the number of replicas through the scale subresource, as <c>kubectl scale</c> and autoscalers do.
     /// </summary>

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
@@ -132,8 +133,11 @@ public static class ConnectorStatus
     )
     {
         var next = Of(live, health, now);
+        // The first state would mark the connector as adopted, which only a completed change may do.
+        var mayBeForeign = next.State is null && ServerPolicy.ForKindOf(ResourceKinds.ParentOf(live)).HasOtherOwners;
         return next with
         {
+            OnlyObserved = mayBeForeign ? true : next.OnlyObserved,
             State = view.State,
             Tasks = Redact(live, view).Tasks,
             Restarts = restarts,

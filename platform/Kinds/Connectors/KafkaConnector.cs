@@ -28,7 +28,7 @@ public sealed record KafkaConnector : Resource, IServerObject
     ResourceStatus? IServerObject.Status => Status;
 
     string? IServerObject.AdoptedName =>
-        Status?.State is null || ExternalReasons.IsFromObserveMode(Status) ? null : ConnectorName;
+        Status?.State is null || Status.OnlyObserved == true || ExternalReasons.IsFromObserveMode(Status) ? null : ConnectorName;
 
     /// <summary>The name in Kafka Connect: <c>spec.connectorName</c>, or <c>metadata.name</c> by default.</summary>
     public string ConnectorName => Spec.ConnectorName ?? Metadata.Name;
@@ -120,4 +120,7 @@ public sealed record KafkaConnectorStatus : ResourceStatus
 
     [Description("The last 100 requests in spec.offsets that were handled, oldest first.")]
     public IReadOnlyList<HandledOffsetRequest>? OffsetRequests { get; init; }
+
+    [Description("True until an observed connector is adopted in the mode Manage. Such a connector is never deleted.")]
+    public bool? OnlyObserved { get; init; }
 }

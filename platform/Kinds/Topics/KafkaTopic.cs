@@ -22,7 +22,7 @@ public sealed record KafkaTopic : Resource, IServerObject
     ResourceStatus? IServerObject.Status => Status;
 
     string? IServerObject.AdoptedName =>
-        Status?.Partitions is null || ExternalReasons.IsFromObserveMode(Status) ? null : TopicName;
+        Status?.Partitions is null || Status.OnlyObserved == true || ExternalReasons.IsFromObserveMode(Status) ? null : TopicName;
 
     /// <summary>The name in Kafka: <c>spec.topicName</c>, or <c>metadata.name</c> by default.</summary>
     public string TopicName => Spec.TopicName ?? Metadata.Name;
@@ -82,4 +82,7 @@ public sealed record KafkaTopicStatus : ResourceStatus
 
     [Description("The spec that Kafka last matched, as JSON. Set only for a topic that is not managed by Git.")]
     public string? ConfirmedSpec { get; init; }
+
+    [Description("True from the mode Observe until the topic is adopted in Manage. Such a topic is never deleted.")]
+    public bool? OnlyObserved { get; init; }
 }

@@ -10,13 +10,6 @@ namespace GitOpsKafka.Platform.Kinds.Topics;
 /// <summary>Computes the status of a KafkaTopic. Pure.</summary>
 public static class TopicStatus
 {
-    /// <summary>Keeps the reason Observed in the status while the condition Ready has another reason.</summary>
-    private static readonly CheckResult NotAdopted = CheckResult.Unhealthy(
-        "Adopted",
-        ExternalReasons.Observed,
-        "the topic was only observed, and it is adopted when it matches its manifest in the mode Manage"
-    );
-
     /// <summary>Returns the current status.</summary>
     /// <param name="view">The topic in Kafka, or null if it does not exist or could not be described.</param>
     public static KafkaTopicStatus Of(KubeObject live, TopicView? view, Health health, DateTimeOffset now)
@@ -32,16 +25,11 @@ public static class TopicStatus
             ConfirmedSpec = previous?.ConfirmedSpec,
         };
 
-        // Outside the mode Observe, a partition count marks the topic as adopted. A wait must not do that.
-        var endsObservation =
-            previous is not null
-            && ExternalReasons.IsFromObserveMode(previous)
-            && !ExternalReasons.IsFromObserveMode(status);
-        if (!endsObservation || health is Health.Ready || status.Partitions is null)
-            return status;
-
-        var notAdopted = Conditions.Next(previous!.Conditions, [NotAdopted], [NotAdopted.Type], live.Generation, now);
-        return status with { Conditions = [.. status.Conditions, .. notAdopted] };
+        // Only UpToDate adopts an observed topic. An earlier release recorded the mode only in the conditions.
+        var isOnlyObserved =
+            ExternalReasons.IsFromObserveMode(status)
+            || (previous is not null && (previous.OnlyObserved == true || ExternalReasons.IsFromObserveMode(previous)));
+        return status with { OnlyObserved = isOnlyObserved ? true : null };
     }
 
     /// <summary>Returns the status of a topic that matches its manifest.</summary>
@@ -51,7 +39,7 @@ public static class TopicStatus
         // The message stays in the status while a newer change is blocked.
         var health = new Health.Ready("TopicReady", $"the last accepted change of topic {view.Name} was applied");
         var status = Of(live, view, health, now);
-        return status with { ReplicationFactor = factor ?? status.ReplicationFactor };
+        return status with { ReplicationFactor = factor ?? status.ReplicationFactor, OnlyObserved = null };
     }
 
     /// <summary>

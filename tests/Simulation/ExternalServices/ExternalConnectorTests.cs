@@ -105,6 +105,28 @@ public sealed class ExternalConnectorTests : ServiceScenario
             Assert.Equal("manual", Assert.Single(await Connect.DescribeConnectorsAsync(default)).Value.Config["table"]);
         });
 
+    [Theory]
+    [InlineData("Observe", false)]
+    [InlineData("Manage", false)]
+    [InlineData("Observe", true)]
+    public void Observed_connector_can_be_deleted_only_after_Manage_has_adopted_it(string firstMode, bool isAdopted) =>
+        Platform.Run(async () =>
+        {
+            var connector = Connector(Export, Preserved);
+            await WriteDirectlyAsync("orders");
+            await CommitAsync(Service(Legacy, $"mode: {firstMode}"), connector);
+            await CommitAsync(Service(Legacy, "mode: Observe"), connector);
+            if (isAdopted)
+                await CommitAsync(Service(Legacy, "allowDeletion: true"), connector);
+
+            await CommitAsync(Service(Legacy, "allowDeletion: true"));
+            await Platform.WaitAsync(minutes: 1);
+
+            Assert.Null(await Platform.FindAsync(Export));
+            Assert.Equal(isAdopted, await FindAsync(Export) is null);
+            Assert.Empty(EventsOf<PlatformEvent.DriftDetected>(Export));
+        });
+
     [Fact]
     public void Rejected_connector_is_retried_with_a_backoff_until_it_is_accepted() =>
         Platform.Run(async () =>
