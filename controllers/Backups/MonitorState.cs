@@ -40,7 +40,7 @@ internal sealed class MonitorState
     public void RecordWrite(BackupPodsStatus? replaced, long timestamp) =>
         (_basis, _written, WrittenAt) = (ContentOf(replaced), ContentOf(Published), timestamp);
 
-    /// <summary>Leaves out the conditions, because they have several writers.</summary>
+    /// <summary>Leaves out the conditions and the removal, because they have other writers.</summary>
     private static string ContentOf(BackupPodsStatus? status) =>
-        status is null ? "" : JsonSerializer.Serialize<object>(status with { Conditions = [] }, ResourceJson.Options);
+        status is null ? "" : JsonSerializer.Serialize<object>(status with { Conditions = [], Removal = null }, ResourceJson.Options);
 }

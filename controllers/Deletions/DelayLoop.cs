@@ -34,7 +34,8 @@ internal sealed class DelayLoop(UncachedObserver observer, DelayReporter delays,
     {
         var cached = item.Live;
         var block = await delays.DescribeAsync(cached, cancellationToken);
-        if (block != ReportedBlock.Of(cached)!.Reason && !await TryReportAsync(cached, block, cancellationToken))
+        var isCurrent = block == ReportedBlock.Of(cached)?.Reason && Removals.Of(cached)?.Reason == block.Code;
+        if (!isCurrent && !await TryReportAsync(cached, block, cancellationToken))
             return LoopResult.Retry;
         var now = status.Now;
         var refreshAt = now + RefreshInterval - TimeSpan.FromTicks(now.UtcTicks % RefreshInterval.Ticks);
@@ -53,10 +54,11 @@ internal sealed class DelayLoop(UncachedObserver observer, DelayReporter delays,
             || live.Annotation(MetadataKeys.DeleteAt) != cached.Annotation(MetadataKeys.DeleteAt)
         )
             return false;
-        var condition = Conditions.Blocked(ReportedBlock.Of(live), block, live.Generation, status.Now);
+        var condition = Conditions.Blocked(Removals.BlockOf(live), block, live.Generation, status.Now);
+        var removal = DelayReporter.RecordOf(condition, isDelayed: true);
         try
         {
-            await status.WriteBlockOrConflictAsync(live, condition, cancellationToken);
+            await status.WriteBlockOrConflictAsync(live, condition, removal, cancellationToken);
             return true;
         }
         catch (KubernetesApiException failure) when (failure.IsConflict)

@@ -17,8 +17,10 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
     /// Starts, keeps or ends the delay before a block is reported. The deadline survives other blocks of the same
     /// deletion, and nothing else.
     /// </summary>
-    /// <returns>The resource afterward, and the block to report; null if the event is outdated.</returns>
-    public async Task<(KubeObject Live, BlockReason? Block)> PrepareAsync(
+    /// <returns>
+    /// The resource afterward, the block to report, and whether a delay runs. The block is null if the event is outdated.
+    /// </returns>
+    public async Task<(KubeObject Live, BlockReason? Block, bool IsDelayed)> PrepareAsync(
         KubeObject live,
         PlatformEvent.ChangeBlocked blocked,
         CancellationToken cancellationToken
@@ -32,21 +34,30 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
         {
             // The block may have been planned before the delay was reported, and must not hide it.
             return hasStarted && !isBackInGit
-                ? (live, DeletionDelays.WithDeadline(blocked.Reason, live))
-                : (await CancelAsync(live, cancellationToken), blocked.Reason);
+                ? (live, DeletionDelays.WithDeadline(blocked.Reason, live), true)
+                : (await CancelAsync(live, cancellationToken), blocked.Reason, false);
         }
 
         if (!hasStarted)
         {
             if (blocked.DelaySeconds is not { } seconds)
-                return (live, null);
+                return (live, null, false);
             // The annotation has whole seconds, and the delay must not be shorter than requested.
             var deadline = time.GetUtcNow() + TimeSpan.FromSeconds(seconds + 1);
             live = await ApplyAsync(live, DeletionDelays.Format(deadline), cancellationToken);
         }
 
-        return (live, await DescribeAsync(live, cancellationToken));
+        return (live, await DescribeAsync(live, cancellationToken), true);
     }
+
+    /// <summary>Returns the state that is written with the condition of a blocked deletion.</summary>
+    public static RemovalStatus RecordOf(Condition block, bool isDelayed) =>
+        new()
+        {
+            Reason = block.Reason,
+            Since = block.LastTransitionTime,
+            Delayed = isDelayed ? true : null,
+        };
 
     /// <summary>Removes the deadline, if the resource has one.</summary>
     /// <returns>The resource afterward.</returns>

@@ -70,7 +70,7 @@ internal sealed class DeletionCheck(
         if (AskGate(run) is { } denied)
             return denied;
         // A revert that is blocked, as by a suspension, sends no request. The reconciler ends a block that is outdated.
-        return !run.Live.IsTerminating && ReportedBlock.Of(run.Live)?.Reason is { Code: not DeletionDelays.Due } block
+        return !run.Live.IsTerminating && Removals.BlockOf(run.Live)?.Reason is { Code: not DeletionDelays.Due } block
             ? new StepResult.Requeue(block.Code, block.Explanation)
             : null;
     }
@@ -147,7 +147,7 @@ internal sealed class DeletionCheck(
     private StepResult? AskGate(DeleteRun run)
     {
         var facts = run.Live.IsTerminating ? GateFacts.None : RunFacts.Of(run, run.Live, caches);
-        var isHeadUnknown = !run.Live.IsTerminating && UnknownHeads.IsCauseOf(ReportedBlock.Of(run.Live)?.Reason);
+        var isHeadUnknown = !run.Live.IsTerminating && UnknownHeads.IsCauseOf(Removals.BlockOf(run.Live)?.Reason);
         facts = facts with
         {
             Staleness = DescribeIfStale(run),

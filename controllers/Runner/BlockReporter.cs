@@ -51,9 +51,9 @@ internal sealed class BlockReporter(
         try
         {
             if (notification is PlatformEvent.ChangeBlocked blocked)
-                await ReportAsync(live, ReportedBlock.Of(live), blocked, stoppingToken);
+                await ReportAsync(live, Removals.BlockOf(live), blocked, stoppingToken);
             else if (
-                ReportedBlock.Of(live) is { } reported
+                Removals.BlockOf(live) is { } reported
                 && notification is PlatformEvent.ChangeUnblocked unblocked
                 && reported.Since == unblocked.Since
             )
@@ -74,14 +74,15 @@ internal sealed class BlockReporter(
         CancellationToken stoppingToken
     )
     {
-        (live, var block) = await delays.PrepareAsync(live, blocked, stoppingToken);
+        (live, var block, var isDelayed) = await delays.PrepareAsync(live, blocked, stoppingToken);
         if (block is null)
             return;
 
         // The same block can follow a new generation, if this event has superseded the end of the previous block.
         var condition = Conditions.Blocked(reported, block, live.Generation, status.Now);
-        if (!Conditions.Of(live).Contains(condition))
-            await status.WriteBlockAsync(live, condition, stoppingToken);
+        var removal = blocked.Operation == ChangeOperation.Delete ? DelayReporter.RecordOf(condition, isDelayed) : null;
+        if (!Conditions.Of(live).Contains(condition) || removal != Removals.Of(live))
+            await status.WriteBlockAsync(live, condition, removal, stoppingToken);
         if (reported?.Reason == block)
             return;
 
@@ -96,7 +97,7 @@ internal sealed class BlockReporter(
 
     private async Task ClearAsync(KubeObject live, ReportedBlock reported, CancellationToken stoppingToken)
     {
-        await status.WriteBlockAsync(await delays.CancelAsync(live, stoppingToken), null, stoppingToken);
+        await status.WriteBlockAsync(await delays.CancelAsync(live, stoppingToken), null, null, stoppingToken);
         await events.RecordAsync(
             live,
             "ChangeUnblocked",

@@ -97,34 +97,50 @@ internal sealed class StatusWriter(
     }
 
     /// <summary>
-    /// Writes the condition that reports a blocked change. The condition has its own field manager, so the writers of
-    /// the remaining status can ignore it.
+    /// Writes the condition that reports a blocked change, and the state of a blocked deletion. They have their own
+    /// field manager, so the writers of the remaining status can ignore them.
     /// </summary>
     /// <param name="block">The condition; null to remove it.</param>
-    public Task WriteBlockAsync(KubeObject live, Condition? block, CancellationToken cancellationToken) =>
-        ApplyBlockAsync(live, block, resourceVersion: null, cancellationToken);
+    /// <param name="removal">Null unless a deletion is blocked.</param>
+    public Task WriteBlockAsync(
+        KubeObject live,
+        Condition? block,
+        RemovalStatus? removal,
+        CancellationToken cancellationToken
+    ) => ApplyBlockAsync(live, block, removal, resourceVersion: null, cancellationToken);
 
     /// <summary>Like <see cref="WriteBlockAsync"/>, but on the condition that the resource has not changed.</summary>
     /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
-    public Task WriteBlockOrConflictAsync(KubeObject live, Condition block, CancellationToken cancellationToken) =>
-        ApplyBlockAsync(live, block, live.ResourceVersion, cancellationToken);
+    public Task WriteBlockOrConflictAsync(
+        KubeObject live,
+        Condition block,
+        RemovalStatus removal,
+        CancellationToken cancellationToken
+    ) => ApplyBlockAsync(live, block, removal, live.ResourceVersion, cancellationToken);
 
-    private Task<KubeObject> ApplyBlockAsync(
+    private async Task ApplyBlockAsync(
         KubeObject live,
         Condition? block,
+        RemovalStatus? removal,
         string? resourceVersion,
         CancellationToken cancellationToken
     )
     {
-        if (HasAtomicConditions(live))
+        var status = new JsonObject();
+        if (removal is not null)
+            status[RemovalStatus.Field] = JsonSerializer.SerializeToNode(removal, ResourceJson.Options);
+        var json = JsonSerializer.SerializeToElement(status);
+        if (!HasAtomicConditions(live))
         {
-            var whole = WithBlock(StatusWithoutBlock(live)!.Value, block);
-            return ApplyAsync(live, whole, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
+            json = WithBlock(json, block);
+            await ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion, cancellationToken);
+            return;
         }
 
-        var status = block is null ? new object() : new { Conditions = new[] { block } };
-        var json = JsonSerializer.SerializeToElement(status, ResourceJson.Options);
-        return ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion, cancellationToken);
+        var whole = WithBlock(StatusWithoutBlock(live)!.Value, block);
+        if (removal != Removals.Of(live))
+            live = await ApplyAsync(live, json, MetadataKeys.BlockManager, live.ResourceVersion, cancellationToken);
+        await ApplyAsync(live, whole, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
     }
 
     /// <summary>
@@ -191,7 +207,7 @@ internal sealed class StatusWriter(
     )
     {
         var json = PodCauses.AddTo(
-            JsonSerializer.SerializeToElement(status, ResourceJson.Options),
+            WithoutRemoval(JsonSerializer.SerializeToElement(status, ResourceJson.Options)),
             podProblems?.ProblemsOf(live.Key) ?? []
         );
         json = conflicts?.AddTo(json, live) ?? json;
@@ -289,16 +305,26 @@ internal sealed class StatusWriter(
     }
 
     /// <summary>
-    /// Returns the live status without the condition for a blocked change, or null if there is no status.
+    /// Returns the live status without the condition and the record of a blocked change, or null if there is no status.
     /// </summary>
     private static JsonElement? StatusWithoutBlock(KubeObject live)
     {
         if (!live.IsConditionTrue(ReportedBlock.ConditionType))
-            return live.Status.Json;
+            return live.Status.Json is { } json ? WithoutRemoval(json) : null;
         var status = live.ToNode()["status"]!;
         status["conditions"]!
             .AsArray()
             .RemoveAll(condition => condition!["type"]!.GetValue<string>() == ReportedBlock.ConditionType);
-        return JsonSerializer.SerializeToElement(status);
+        return WithoutRemoval(JsonSerializer.SerializeToElement(status));
+    }
+
+    /// <summary>A status that is derived from the live one must not own the record, or it would outlast its block.</summary>
+    private static JsonElement WithoutRemoval(JsonElement status)
+    {
+        if (status.ValueKind != JsonValueKind.Object || !status.TryGetProperty(RemovalStatus.Field, out _))
+            return status;
+        var json = JsonObject.Create(status)!;
+        json.Remove(RemovalStatus.Field);
+        return JsonSerializer.SerializeToElement(json);
     }
 }

@@ -51,7 +51,7 @@ public sealed class Handovers
     /// </summary>
     public static BlockReason? FindReportedBlock(KubeObject live) =>
         !live.IsTerminating
-        && ReportedBlock.Of(live)?.Reason is { Code: OrderingBlocks.HandoverPending or StillWanted } reason
+        && Removals.BlockOf(live)?.Reason is { Code: OrderingBlocks.HandoverPending or StillWanted } reason
             ? reason
             : null;
 
@@ -176,7 +176,7 @@ public sealed class Handovers
     private bool IsReady(Resource successor) =>
         _observed.Find(ResourceKinds.ObjectOf(successor.Key)) is { IsTerminating: false } live
         && (live.IsConditionTrue("Ready") || IsOnlyObserved(successor, live))
-        && ReportedBlock.Of(live)?.Reason.Code != OrderingBlocks.HandoverPending
+        && Removals.BlockOf(live)?.Reason.Code != OrderingBlocks.HandoverPending
         && !ReconcileProgress.IsReconciling(live);
 
     /// <summary>

@@ -37,17 +37,15 @@ public static class DeletionDelays
     /// <summary>Returns whether a block with this reason belongs to a delay, and is therefore no failure.</summary>
     public static bool IsCauseOf(string? reason) => reason is Reason or Due or Pending;
 
-    /// <summary>Returns whether the status of the resource reports a delay, whether or not it is over.</summary>
-    public static bool IsReported(KubeObject live) => ReportedBlock.Of(live)?.Reason.Code is Reason or Due;
+    /// <summary>Returns whether only a delay blocks the deletion of the resource, whether or not it is over.</summary>
+    public static bool IsReported(KubeObject live) => Removals.BlockOf(live)?.Reason.Code is Reason or Due;
 
     /// <summary>
     /// Returns whether the resource has a deadline. Without the webhook, any author can write the annotation, so it
-    /// counts only while the status reports the delay, or another block that mentions it.
+    /// counts only while the status records the delay.
     /// </summary>
     public static bool HasStarted(KubeObject live) =>
-        live.Annotation(MetadataKeys.DeleteAt) is not null
-        && ReportedBlock.Of(live)?.Reason is { } block
-        && IsMentionedIn(block);
+        live.Annotation(MetadataKeys.DeleteAt) is not null && Removals.IsDelayed(live);
 
     /// <summary>Returns whether a deletion waits for its delay, even if something else blocks it for now.</summary>
     internal static bool IsWaiting(Change deletion, ObservedState observed) =>
@@ -79,7 +77,7 @@ public static class DeletionDelays
         )
             return null;
         // An earlier time is probably a postponement with a wrong year or month.
-        return ReportedBlock.Of(live)?.Since - deadline > ReportingTime ? null : deadline;
+        return Removals.BlockOf(live)?.Since - deadline > ReportingTime ? null : deadline;
     }
 
     /// <summary>
@@ -137,12 +135,12 @@ public static class DeletionDelays
             return deletion;
 
         var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
-        var reported = HasStarted(live) ? ReportedBlock.Of(live)!.Reason : null;
-        if (reported?.Code == Due)
+        var recorded = HasStarted(live) ? Removals.BlockOf(live)!.Reason : null;
+        if (recorded?.Code == Due)
             return deletion;
         // The worker's message has the deadline and the clients.
-        if (reported?.Code == Reason)
-            return deletion with { Blocked = reported };
+        if (recorded?.Code == Reason && recorded == ReportedBlock.Of(live)?.Reason)
+            return deletion with { Blocked = recorded };
 
         var text = FindDelay(live, revision, observed);
         if (text is null && !HasStarted(live))
@@ -245,7 +243,7 @@ public static class DeletionDelays
     internal static bool IsShortened(KubeObject previous, KubeObject desired) =>
         LengthOf(TextOf(desired)) < LengthOf(TextOf(previous));
 
-    private static bool IsMentionedIn(BlockReason block) =>
+    internal static bool IsMentionedIn(BlockReason block) =>
         block.Code is Reason or Due
         || block.Explanation.StartsWith(RunningPrefix, StringComparison.Ordinal)
         || block.Explanation.StartsWith(OverPrefix, StringComparison.Ordinal);

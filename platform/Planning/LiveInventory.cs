@@ -8,7 +8,7 @@ namespace GitOpsKafka.Platform.Planning;
 /// The live resources that the planned revision does not contain. It may omit those that another source contains and
 /// that are not being deleted.
 /// </param>
-/// <param name="Blocks">The blocks that the statuses report.</param>
+/// <param name="Blocks">The blocks that the statuses report or record.</param>
 internal sealed record LiveInventory(IReadOnlyList<KubeObject> NotInRevision, IReadOnlyList<ReportedBlock> Blocks)
 {
     /// <summary>The resources of the revision that may need a change, sorted by key; null for all.</summary>
@@ -19,7 +19,7 @@ internal sealed record LiveInventory(IReadOnlyList<KubeObject> NotInRevision, IR
         var all = ResourceKinds.All.SelectMany(kind => observed.OfType(kind.Type).Values).ToList();
         return new LiveInventory(
             [.. all.Where(live => !revision.Resources.ContainsKey(ResourceKinds.ResourceOf(live.Key)))],
-            [.. all.Select(ReportedBlock.Of).OfType<ReportedBlock>()]
+            [.. all.Select(Removals.BlockOf).OfType<ReportedBlock>()]
         );
     }
 }

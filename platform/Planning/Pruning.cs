@@ -52,7 +52,7 @@ internal static class Pruning
         if (!Handovers.AwaitsOtherResource(deletion, live))
             return deletion;
         // Any other reason would make the next plan wait for the deadline again.
-        return DeletionDelays.HasStarted(live) && ReportedBlock.Of(live)!.Reason is { Code: DeletionDelays.Due } due
+        return DeletionDelays.HasStarted(live) && Removals.BlockOf(live)!.Reason is { Code: DeletionDelays.Due } due
             ? deletion with
             {
                 Blocked = due,

@@ -34,8 +34,9 @@ public sealed record RemovalEvidence(
             return true;
         var keepsBlock =
             DependsOnAge
-            && ReportedBlock.Of(live)?.Reason is { Code: IgnoredManifest.Code } block
-            && block.Explanation.Contains($"{Path} may describe", StringComparison.Ordinal);
+            && Removals.BlockOf(live)?.Reason.Code == IgnoredManifest.Code
+            // Without the message, any entry may be the cause.
+            && ReportedBlock.Of(live)?.Reason.Explanation.Contains($"{Path} may describe", StringComparison.Ordinal) != false;
         return !keepsBlock && Declared.Contains(ResourceKinds.ResourceOf(live.Key));
     }
 }

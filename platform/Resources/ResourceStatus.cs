@@ -17,4 +17,7 @@ public abstract record ResourceStatus
 
     [Description("The commit that was last applied.")]
     public string? Commit { get; init; }
+
+    [Description("The state of a deletion that is delayed or blocked.")]
+    public RemovalStatus? Removal { get; init; }
 }

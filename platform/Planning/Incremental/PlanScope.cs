@@ -116,7 +116,7 @@ internal sealed class PlanScope
         AddFamilyOf(live);
         if (!_desired.ContainsKey(key) && (live.IsTerminating || !_observed.Others.Contain(key)))
             _notInRevision[key] = live;
-        if (ReportedBlock.Of(live) is { } block)
+        if (Removals.BlockOf(live) is { } block)
             _blocks[key] = block;
     }
 

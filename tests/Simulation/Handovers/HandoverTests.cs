@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Bus;
 using GitOpsKafka.Simulation.Faults;
@@ -77,6 +78,31 @@ public sealed class HandoverTests
                 await commit;
                 await history.AssertConvergedAsync();
             }
+        });
+
+    [Fact]
+    public void Pending_handover_survives_the_loss_of_all_conditions() =>
+        _platform.Run(async () =>
+        {
+            var history = new HandoverHistory(_platform);
+            await history.StartAsync(hasWebhook: false);
+            var old = history.Declared.Values.Select(ResourceKinds.ObjectOf).ToList();
+            _platform.Environment.Kubernetes.UseAdmission(DenyCreations);
+            foreach (var kind in HandoverHistory.Kinds)
+                history.Declared[kind] = ResourceKey.Of(kind, "streaming", "second");
+            await history.CommitAsync();
+            await _platform.WaitAsync(minutes: 1);
+
+            foreach (var key in old)
+            {
+                var live = await _platform.Environment.Kubernetes.ClearConditionsAsync(key, default);
+                Assert.True(Declarations.ReadServerObject(live)!.IsYielding());
+            }
+
+            await history.AssertUndisturbedAsync(seconds: 60);
+            _platform.Environment.Kubernetes.UseAdmission(null);
+            await history.AssertUndisturbedAsync(seconds: 300);
+            await history.AssertConvergedAsync();
         });
 
     [Fact]

@@ -24,9 +24,9 @@ public sealed record StatusUpdate(BackupPodsStatus Status, ImmutableArray<Platfo
 
     private static JsonElement WithoutCounters(BackupPodsStatus status)
     {
-        // The condition for a blocked change has another writer.
+        // The condition and the record of a blocked change have another writer.
         var conditions = status.Conditions.Where(condition => condition.Type != ReportedBlock.ConditionType).ToList();
-        object stable = (status with { Conditions = conditions }) switch
+        object stable = (status with { Conditions = conditions, Removal = null }) switch
         {
             KafkaBackupStatus backup => backup with { LagRecords = null },
             KafkaRestoreStatus restore => restore with { RestoredRecords = null, Progress = null },

@@ -1,0 +1,35 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>Reads the <see cref="RemovalStatus"/> of a resource. Pure. See decision 0068.</summary>
+public static class Removals
+{
+    /// <returns>Null if the status has no such field.</returns>
+    public static RemovalStatus? Of(KubeObject live) =>
+        live.Status.Field(RemovalStatus.Field)?.Deserialize<RemovalStatus>(ResourceJson.Options);
+
+    /// <summary>
+    /// Returns the block of a waiting deletion, whatever the conditions are. For any other resource, and for one whose
+    /// deletion an earlier release has blocked, it returns the reported block.
+    /// </summary>
+    public static ReportedBlock? BlockOf(KubeObject live)
+    {
+        var reported = ReportedBlock.Of(live);
+        if (Of(live) is not { } removal)
+            return reported;
+        var reason =
+            reported?.Reason.Code == removal.Reason
+                ? reported.Reason
+                : new BlockReason(removal.Reason, "the deletion of the resource is blocked");
+        return new ReportedBlock(ResourceKinds.ResourceOf(live.Key), reason, removal.Since ?? default);
+    }
+
+    /// <summary>Returns whether a worker has started a delay. An earlier release recorded that in the block.</summary>
+    internal static bool IsDelayed(KubeObject live) =>
+        Of(live) is { } removal
+            ? removal.Delayed == true
+            : ReportedBlock.Of(live) is { } block && DeletionDelays.IsMentionedIn(block.Reason);
+}

@@ -1,0 +1,20 @@
+using System.ComponentModel;
+
+namespace GitOpsKafka.Platform.Resources;
+
+/// <summary>
+/// The state of a deletion that waits. The condition Blocked reports it, and is written and removed with it. Immutable.
+/// </summary>
+public sealed record RemovalStatus
+{
+    public const string Field = "removal";
+
+    [Description("The reason why the deletion waits.")]
+    public string Reason { get; init; } = "";
+
+    [Description("Time since which a change of the resource has been blocked.")]
+    public DateTimeOffset? Since { get; init; }
+
+    [Description("True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.")]
+    public bool? Delayed { get; init; }
+}
