@@ -34,7 +34,7 @@ internal sealed class DelayLoop(UncachedObserver observer, DelayReporter delays,
     {
         var cached = item.Live;
         var block = await delays.DescribeAsync(cached, cancellationToken);
-        var isCurrent = block == ReportedBlock.Of(cached)?.Reason && Removals.Of(cached)?.Reason == block.Code;
+        var isCurrent = block == ReportedBlock.Of(cached)?.Reason && Removals.Of(cached) is { } removal && removal.Reason == block.Code && removal.ObjectId == await delays.FindObjectIdAsync(cached, cancellationToken);
         if (!isCurrent && !await TryReportAsync(cached, block, cancellationToken))
             return LoopResult.Retry;
         var now = status.Now;
@@ -55,7 +55,7 @@ internal sealed class DelayLoop(UncachedObserver observer, DelayReporter delays,
         )
             return false;
         var condition = Conditions.Blocked(Removals.BlockOf(live), block, live.Generation, status.Now);
-        var removal = DelayReporter.RecordOf(condition, isDelayed: true);
+        var removal = await delays.RecordOfAsync(live, condition, isDelayed: true, cancellationToken);
         try
         {
             await status.WriteBlockOrConflictAsync(live, condition, removal, cancellationToken);

@@ -51,13 +51,24 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
     }
 
     /// <summary>Returns the state that is written with the condition of a blocked deletion.</summary>
-    public static RemovalStatus RecordOf(Condition block, bool isDelayed) =>
+    public async Task<RemovalStatus> RecordOfAsync(
+        KubeObject live,
+        Condition block,
+        bool isDelayed,
+        CancellationToken cancellationToken
+    ) =>
         new()
         {
             Reason = block.Reason,
             Since = block.LastTransitionTime,
             Delayed = isDelayed ? true : null,
+            ObjectId = isDelayed ? await FindObjectIdAsync(live, cancellationToken) : null,
         };
+
+    /// <summary>Returns the recorded ID of the object, or else its present one. Returns null if it is unknown.</summary>
+    public async Task<string?> FindObjectIdAsync(KubeObject live, CancellationToken cancellationToken) =>
+        Removals.Of(live)?.ObjectId
+        ?? (ReaderOf(live) is { } reader ? await reader.ReadIdAsync(live, cancellationToken) : null);
 
     /// <summary>Removes the deadline, if the resource has one.</summary>
     /// <returns>The resource afterward.</returns>
@@ -89,7 +100,7 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
 
         if (deadline <= time.GetUtcNow())
             return new BlockReason(DeletionDelays.Due, $"the delay is over, so the {noun} is being deleted");
-        var usage = clients.FirstOrDefault(reader => reader.Kind == kind.Name) is { } found
+        var usage = ReaderOf(live) is { } found
             ? await found.DescribeAsync(live, cancellationToken)
             : "it is unchanged until then";
         return new BlockReason(
@@ -98,6 +109,9 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
                 + $"to keep it, restore its manifest; to delete it now, run: {command}"
         );
     }
+
+    private IClientReader? ReaderOf(KubeObject live) =>
+        clients.FirstOrDefault(reader => reader.Kind == live.Key.Type.Kind);
 
     private Task<KubeObject> ApplyAsync(KubeObject live, string? value, CancellationToken cancellationToken)
     {

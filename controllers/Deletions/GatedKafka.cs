@@ -1,5 +1,8 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -19,7 +22,16 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
     {
         public override async Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken)
         {
-            await gate.RequireAsync(new Destruction(DestructibleType.Topic, name, cluster), cancellationToken);
+            var target = new Destruction(DestructibleType.Topic, name, cluster);
+            await gate.RequireAsync(target, cancellationToken);
+            // The gate may have waited for the reconciler, and the query may wait for Kafka. The gate comes last.
+            if (WriteScope.Current?.Run is DeleteRun run && Removals.Of(run.Live)?.ObjectId is not null)
+            {
+                if (await RecreatedTopics.IsRecreatedAsync(inner, run.Live, name, cancellationToken))
+                    throw new DeletionDeniedException($"{target}", "it was recreated", new StepResult.Replan());
+                await gate.RequireAsync(target, cancellationToken);
+            }
+
             return await inner.DeleteTopicAsync(name, cancellationToken);
         }
 

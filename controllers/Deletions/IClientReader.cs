@@ -12,4 +12,7 @@ internal interface IClientReader
     /// says that they are unknown.
     /// </summary>
     Task<string> DescribeAsync(KubeObject live, CancellationToken cancellationToken);
+
+    /// <summary>Returns what distinguishes the object from a later one with its name, or null if that is unknown.</summary>
+    Task<string?> ReadIdAsync(KubeObject live, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 }

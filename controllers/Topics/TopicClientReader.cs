@@ -24,6 +24,24 @@ internal sealed class TopicClientReader(IKafkaAdminProvider kafka, WatchCaches c
             ? DescribeAsync(topic, topic.ClusterKey, topic.TopicName, cancellationToken)
             : Task.FromResult("its clients are unknown, because the resource cannot be parsed");
 
+    public async Task<string?> ReadIdAsync(KubeObject live, CancellationToken cancellationToken)
+    {
+        if (
+            ResourceJson.TryRead<KafkaTopic>(live.Json) is not { } topic
+            || !ClientVisibility.Of(topic, topic.ClusterKey, new ObservedState(caches.Observe())).ShowsTopic(topic.TopicName)
+        )
+            return null;
+        try
+        {
+            return await RecreatedTopics.ReadIdAsync(kafka.For(topic.ClusterKey), topic.TopicName, cancellationToken);
+        }
+        catch (ServerApiException)
+        {
+            // The next refresh of the delay repeats the query.
+            return null;
+        }
+    }
+
     /// <inheritdoc cref="IClientReader.DescribeAsync"/>
     /// <param name="reader">The resource whose status gets the text.</param>
     public async Task<string> DescribeAsync(

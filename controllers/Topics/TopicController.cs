@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Topics;
@@ -159,7 +160,13 @@ internal sealed class TopicController(
                 // The write fetches Git first, which is of no use until the outage has ended.
                 if (run.HasAwaitedServer)
                     await kafka.For(cluster).DescribeClusterAsync(cancellationToken);
-                return await topics.WriteAsync(cluster, effect, cancellationToken);
+                if (
+                    effect is not TopicEffect.DeleteTopic { Topic: var name }
+                    || !await RecreatedTopics.IsRecreatedAsync(kafka.For(cluster), run.Live, name, cancellationToken)
+                )
+                    return await topics.WriteAsync(cluster, effect, cancellationToken);
+                run.RecordOnce(new Effect.LeaveInKafka($"topic {name} was created after the deletion delay had started"));
+                return false;
             },
             cancellationToken
         );

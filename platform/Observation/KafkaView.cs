@@ -24,6 +24,9 @@ public sealed record TopicView(
     ImmutableSortedDictionary<string, string> Config
 )
 {
+    /// <summary>The ID, which changes when the topic is recreated. Empty before Kafka 2.8. It is not compared.</summary>
+    public Guid Id { get; init; }
+
     /// <summary>
     /// The number of replicas of the first partition. Other partitions can differ during a reassignment.
     /// </summary>

@@ -17,4 +17,7 @@ public sealed record RemovalStatus
 
     [Description("True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.")]
     public bool? Delayed { get; init; }
+
+    [Description("For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.")]
+    public string? ObjectId { get; init; }
 }

@@ -26,7 +26,7 @@ internal sealed class SimulatedTopic(
 
     public int ReplicationFactor => Partitions[0].View.Replicas.Length;
 
-    public TopicView View => new(name, [.. Partitions.Select(partition => partition.View)], Config);
+    public TopicView View => new(name, [.. Partitions.Select(partition => partition.View)], Config) { Id = Id };
 
     /// <summary>
     /// Alters the configuration. Like Kafka, it clears the eligible leader replicas when <c>min.insync.replicas</c>
