@@ -28,6 +28,7 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
     {
         var isBackInGit =
             blocked.Operation != ChangeOperation.Delete
+            || blocked.IsHandover == true
             || blocked.Reason.Code is OrderingBlocks.HandoverPending or Handovers.StillWanted;
         var hasStarted = DeletionDelays.HasStarted(live);
         if (blocked.Reason.Code != DeletionDelays.Reason)

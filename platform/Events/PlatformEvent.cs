@@ -162,6 +162,10 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public long? DelaySeconds { get; init; }
 
+        /// <summary>True for a deletion that leaves the object to another resource. Absent for other changes.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public bool? IsHandover { get; init; }
+
         /// <summary>The term of the reconciler that published the event. Absent without leader election.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public LeaderTerm? Leader { get; init; }

@@ -139,7 +139,7 @@ public sealed class Handovers
     /// <summary>
     /// Orders the deletions if the source has removed several resources for one object. The oldest manages the object,
     /// so it deletes it, after the others have stopped holding its name. A resource that yields comes last, because its
-    /// handover may already be requested.
+    /// handover may already be requested. One whose delay has started comes first, so that its deadline is not lost.
     /// </summary>
     private Change OrderRemovals(Change deletion, Resource old)
     {
@@ -152,7 +152,7 @@ public sealed class Handovers
             return deletion;
         var oldest = removed
             .Append(old)
-            .MinBy(resource => (resource.IsYielding(), Duplicates.AgeOf(resource, _observed)))!;
+            .MinBy(resource => (resource.IsYielding(), !DeletionDelays.HasStarted(_observed.Find(ResourceKinds.ObjectOf(resource.Key))!), Duplicates.AgeOf(resource, _observed)))!;
         return oldest.Key == old.Key
             ? Block(
                 deletion,

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -255,12 +256,20 @@ public static class DeletionDelays
         && !HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!);
 
     /// <summary>
-    /// Returns the longest delay of the resource's servers, live or in any source, or null if there is none. A commit
-    /// that adds the delay therefore protects its own deletions.
+    /// Returns the longest delay of the servers of all resources for the object, live or in any source, or null if there
+    /// is none. A commit that adds the delay therefore protects its own deletions.
     /// </summary>
     private static string? FindDelay(KubeObject live, Revision revision, ObservedState observed)
     {
-        var versions = AncestorsOf(ResourceKinds.ParentOf(live), observed)
+        var others = Declarations.ReadServerObject(live) is { } resource
+            ? Declarations
+                .FindOthers(resource, observed)
+                .Where(other => Duplicates.IsCredible(other, resource, new LiveRelatedResources(observed)))
+            : [];
+        var versions = others
+            .Select(other => other.TryParentKey())
+            .Prepend(ResourceKinds.ParentOf(live))
+            .SelectMany(parent => AncestorsOf(parent, observed))
             .SelectMany(server =>
                 observed
                     .Others.Revisions.Prepend(revision)

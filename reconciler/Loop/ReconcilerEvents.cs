@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 
@@ -54,6 +55,7 @@ internal static class ReconcilerEvents
             )
             {
                 DelaySeconds = (long?)change.Delay?.TotalSeconds,
+                IsHandover = Handovers.IsHandover(change) ? true : null,
                 Warnings = MessagesOf(attempt, Severity.Warn),
                 Denials = MessagesOf(attempt, Severity.Deny),
             };

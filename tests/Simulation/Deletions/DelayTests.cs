@@ -244,6 +244,87 @@ public sealed class DelayTests
             Assert.NotNull(Kafka.Topics.Find(Topic.Name));
         });
 
+    [Theory]
+    [InlineData(0, "")]
+    [InlineData(3, "")]
+    [InlineData(0, "deletionPolicy: Delete")]
+    public void Topic_that_was_recreated_during_the_delay_is_kept(int minutesWithout, string policy) =>
+        Run(async () =>
+        {
+            await _platform.CommitAsync("topic.yaml", Manifest(Topic, $"{Orders}, partitions: 1, {policy}"));
+            await _platform.CommitAsync("topic.yaml", null);
+            Kafka.Topics.Delete(Topic.Name);
+            await _platform.WaitAsync(minutes: minutesWithout);
+            var recreated = Kafka.Topics.Create(Topic.Name, 1, 1, ImmutableDictionary<string, string>.Empty);
+            _platform.KillWorker();
+
+            await _platform.WaitAsync(minutes: 9);
+
+            Assert.Same(recreated, Kafka.Topics.Find(Topic.Name));
+            Assert.Null(await _platform.FindAsync(Topic));
+        });
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("2m")]
+    public void Deadline_survives_the_loss_of_all_conditions(string? laterDelay) =>
+        Run(async () =>
+        {
+            await _platform.CommitAsync("topic.yaml", null);
+            var deadline = await DeadlineAsync(Topic);
+            await _platform.CommitAsync("cluster.yaml", ClusterYaml(laterDelay));
+
+            while (Now < deadline.AddSeconds(-30))
+            {
+                await ClearConditionsAsync(Topic);
+                await _platform.WaitAsync(seconds: 25);
+                Assert.NotNull(Kafka.Topics.Find(Topic.Name));
+            }
+
+            await _platform.WaitAsync(minutes: 1);
+            Assert.Null(Kafka.Topics.Find(Topic.Name));
+        });
+
+    [Fact]
+    public void Revert_ends_a_delay_whose_condition_is_lost() =>
+        Run(async () =>
+        {
+            await _platform.CommitAsync("topic.yaml", null);
+            await ClearConditionsAsync(Topic);
+            await _platform.CommitAsync("topic.yaml", TopicYaml);
+            await _platform.WaitAsync(minutes: 8);
+            Assert.Null((await _platform.FindAsync(Topic))!.Annotation(MetadataKeys.DeleteAt));
+
+            await _platform.CommitAsync("topic.yaml", null);
+            await _platform.WaitAsync(minutes: 5);
+
+            Assert.NotNull(Kafka.Topics.Find(Topic.Name));
+        });
+
+    [Fact]
+    public void Removal_of_a_successor_does_not_inherit_the_deadline_of_a_suspended_resource() =>
+        Run(async () =>
+        {
+            var successor = Manifest(Key(Topic.Kind, "renamed"), $"{Orders}, topicName: {Topic.Name}");
+            await _platform.CommitAsync("topic.yaml", null);
+            await AnnotateAsync(Topic, "true", MetadataKeys.Suspend);
+            await _platform.WaitAsync(minutes: 1);
+            _platform.Environment.Kubernetes.UseAdmission(null);
+            await _platform.CommitAsync("renamed.yaml", successor);
+            await _platform.WaitAsync(minutes: 8);
+
+            await _platform.CommitAsync("renamed.yaml", null);
+            await AnnotateAsync(Topic, "false", MetadataKeys.Suspend);
+            await _platform.WaitAsync(minutes: 5);
+
+            Assert.NotNull(Kafka.Topics.Find(Topic.Name));
+            await _platform.WaitAsync(minutes: 5);
+            Assert.Null(Kafka.Topics.Find(Topic.Name));
+        });
+
+    private Task<KubeObject> ClearConditionsAsync(ResourceKey key) =>
+        _platform.Environment.Kubernetes.ClearConditionsAsync(ResourceKinds.ObjectOf(key), default);
+
     private static ResourceKey Key(string kind, string name) => ResourceKey.Of(kind, "streaming", name);
 
     private static string ClusterYaml(string? delay) =>
