@@ -29,7 +29,7 @@ internal sealed class RestoreJob : IJob, IDisposable
             context.Logger
         )
         {
-            ReadDeclaredTopics = ReadDeclaredTopicsAsync,
+            ReadDeclaredTopics = _ => Task.FromResult(_declaredTopics),
         };
     }
 
@@ -37,7 +37,8 @@ internal sealed class RestoreJob : IJob, IDisposable
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        await _context.WaitForLimitsAsync(cancellationToken);
+        // Only the worker knows the KafkaTopics, the current limits, and whether the restore is paused.
+        await _synced.Task.WaitAsync(cancellationToken);
         await Task.WhenAll(_runner.RunAsync(cancellationToken), ServeCancelRequestsAsync(cancellationToken));
     }
 
@@ -46,6 +47,7 @@ internal sealed class RestoreJob : IJob, IDisposable
         if (request.Cancel)
             _cancelRequests.Writer.TryWrite(true);
         _declaredTopics = request.DeclaredTopics ?? _declaredTopics;
+        _runner.Pause = request.Pause;
         _synced.TrySetResult();
         return Report;
     }
@@ -59,12 +61,5 @@ internal sealed class RestoreJob : IJob, IDisposable
             await _runner.CancelAsync(cancellationToken);
             await Task.Delay(CancelPause, _context.Time, cancellationToken);
         }
-    }
-
-    /// <summary>Waits for the worker's first request, because the pod cannot read KafkaTopics itself.</summary>
-    private async Task<IReadOnlyList<DeclaredTopic>> ReadDeclaredTopicsAsync(CancellationToken cancellationToken)
-    {
-        await _synced.Task.WaitAsync(cancellationToken);
-        return _declaredTopics;
     }
 }

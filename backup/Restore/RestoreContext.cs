@@ -9,6 +9,7 @@ namespace GitOpsKafka.Backup.Restore;
 internal sealed class RestoreContext
 {
     private readonly ByteRateLimiter? _limiter;
+    private volatile string? _pause;
 
     public RestoreContext(ClusterClient client, RestoreSettings settings, TimeProvider time)
     {
@@ -34,6 +35,21 @@ internal sealed class RestoreContext
     /// position until its next heartbeat, which is due after 3 or 5 seconds by default.
     /// </summary>
     public TimeSpan RejoinDelay { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <inheritdoc cref="SyncRequest.Pause"/>
+    public string? Pause
+    {
+        get => _pause;
+        set => _pause = value;
+    }
+
+    /// <exception cref="BackupException">The restore is paused, or its cluster is read-only.</exception>
+    public void RequireWritable()
+    {
+        if (Pause is { } pause)
+            throw new BackupException(BackupReasons.Paused, $"The restore waits, because {pause}");
+        ExternalLimits.RequireWritable(Client.External);
+    }
 
     public RecordTransfer CreateTransfer(BackupReader reader) =>
         new(reader, Client, Partitions, Time, () => Status.Advance()) { Limiter = _limiter };

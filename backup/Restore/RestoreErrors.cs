@@ -30,6 +30,7 @@ internal static class RestoreErrors
             is BackupReasons.StorageAccessDenied
                 or BackupReasons.EncryptionKeyInvalid
                 or BackupReasons.ObserveOnly
+                or BackupReasons.Paused
                 or BackupReasons.RecordsWouldBeLost;
 
     public static BackupException Canceled(string id) =>

@@ -47,6 +47,13 @@ internal sealed class RestoreRunner(
         init => _context.RejoinDelay = value;
     }
 
+    /// <inheritdoc cref="SyncRequest.Pause"/>
+    public string? Pause
+    {
+        get => _context.Pause;
+        set => _context.Pause = value;
+    }
+
     /// <summary>Returns the KafkaTopics whose configuration is applied after the restore.</summary>
     public Func<CancellationToken, Task<IReadOnlyList<DeclaredTopic>>> ReadDeclaredTopics { get; init; } =
         static _ => Task.FromResult<IReadOnlyList<DeclaredTopic>>([]);
@@ -130,7 +137,7 @@ internal sealed class RestoreRunner(
             return;
         if (await EndIfCompletedAsync(repository, cancellationToken))
             return;
-        ExternalLimits.RequireWritable(client.External);
+        _context.RequireWritable();
         _steps ??= await PlanAsync(repository, journal, cancellationToken);
 
         using var attempt = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -269,6 +276,7 @@ internal sealed class RestoreRunner(
                         is BackupReasons.RestoreCanceled
                             or BackupReasons.RestoreInvalid
                             or BackupReasons.ObserveOnly
+                            or BackupReasons.Paused
                             or BackupReasons.NotOwned
                 )
             {

@@ -35,10 +35,10 @@ internal sealed class RestoreSteps(RestoreContext context, BackupReader reader, 
     public StoredPlan Stored => stored;
 
     /// <summary>Returns what the cluster still allows of the plan. Thread-safe.</summary>
-    /// <exception cref="BackupException">The cluster no longer allows the restore.</exception>
+    /// <exception cref="BackupException">The restore is paused, or the cluster no longer allows it.</exception>
     public RestorePlan RequireAllowed()
     {
-        ExternalLimits.RequireWritable(context.Client.External);
+        context.RequireWritable();
         return ExternalLimits.Apply(plan, context.Client.External);
     }
 

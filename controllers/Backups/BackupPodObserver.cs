@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Backups.Status;
@@ -53,13 +54,22 @@ internal sealed class BackupPodObserver(
         )
             return pods;
 
-        var topics = resource is KafkaRestore restore ? RestoreTargets.DeclaredFor(restore, observed) : null;
+        var request = new SyncRequest { Cancel = live.IsTerminating };
+        if (resource is KafkaRestore restore)
+        {
+            request = request with
+            {
+                DeclaredTopics = RestoreTargets.DeclaredFor(restore, observed),
+                Pause = EffectGate.Decide(EffectClass.Restore, Suspension.FactsOf(live, observed))?.Message,
+            };
+        }
+
         string error;
         try
         {
             var report = await client.SyncAsync(
                 live,
-                new SyncRequest { Cancel = live.IsTerminating, DeclaredTopics = topics },
+                request,
                 cancellationToken
             );
             state.LastReport = (report, time.GetTimestamp());

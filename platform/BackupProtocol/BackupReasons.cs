@@ -17,6 +17,7 @@ public static class BackupReasons
     public const string NotOwned = nameof(NotOwned);
     public const string ObserveOnly = nameof(ObserveOnly);
     public const string PartitionUnavailable = nameof(PartitionUnavailable);
+    public const string Paused = nameof(Paused);
     public const string RecordsWouldBeLost = nameof(RecordsWouldBeLost);
     public const string RestoreCanceled = nameof(RestoreCanceled);
     public const string RestoredTopicsMissing = nameof(RestoredTopicsMissing);

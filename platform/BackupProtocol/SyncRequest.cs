@@ -21,6 +21,9 @@ public sealed record SyncRequest
     /// <summary>Stops a restore and removes its fence, because its resource is being deleted.</summary>
     public bool Cancel { get; init; }
 
+    /// <summary>Why a restore must not write now, with the remedy. Null if it may.</summary>
+    public string? Pause { get; init; }
+
     /// <summary>
     /// What the external cluster allows now. The job of a pod is outdated while its resource is suspended or blocked.
     /// Null for another cluster, or if it is unknown, in which case the pod keeps its limits or waits for them.

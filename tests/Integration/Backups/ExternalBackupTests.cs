@@ -197,6 +197,8 @@ public sealed class ExternalBackupTests : IAsyncLifetime, IDisposable
         var slow = restore.Spec with { MaxBytesPerSecond = Quantity.Parse("1Ki") };
         await pod.StartAsync(restore with { Spec = slow }, cluster, secret);
         await pod.Process.WaitForAsync(report => report.Restore?.Phase == RestorePhase.Restoring);
+        var paused = new SyncRequest { External = withoutGroups, Pause = "this resource is suspended" };
+        await pod.Process.WaitForAsync(report => report.Fault?.Reason == BackupReasons.Paused, paused);
         await pod.Process.WaitForAsync(report => report.Fault?.Reason == BackupReasons.ObserveOnly, observe);
 
         var resumed = await WaitForEndAsync(pod, new SyncRequest { External = withoutGroups });

@@ -1,5 +1,7 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Simulation.Backups.BackupPlatform;
 
@@ -58,6 +60,31 @@ public sealed class RestoreTargetTests
             Assert.StartsWith("False RestoredTopicsMissing", await _platform.ConditionAsync(RestoreKey));
             Assert.Contains("to be renamed or deleted", await _platform.ConditionAsync(Topic));
             Assert.Null(await _platform.FindAsync(Job));
+        });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Restore_waits_while_it_or_its_source_is_suspended(bool isSource) =>
+        _platform.Run(async () =>
+        {
+            await _platform.CommitAsync("undo.yaml", RestoreYaml);
+
+            await SuspendAsync("true");
+            Assert.Contains("gitopskafka resume", _platform.RestorePod.Report.Fault?.Message);
+            Assert.StartsWith("False Paused", await _platform.ConditionAsync(RestoreKey));
+
+            await SuspendAsync("false");
+            Assert.Null(_platform.RestorePod.Report.Fault);
+
+            async Task SuspendAsync(string value)
+            {
+                var key = isSource ? RepositoryConfigMap.KeyIn("gitopskafka") : ResourceKinds.ObjectOf(RestoreKey);
+                var metadata = new JsonObject { ["annotations"] = new JsonObject { [MetadataKeys.Suspend] = value } };
+                var patch = new JsonObject { ["metadata"] = metadata };
+                await _platform.Environment.Kubernetes.PatchAsync(key, patch, "kubectl", default);
+                await _platform.WaitAsync(seconds: 30);
+            }
         });
 
     private string DeclaredRetention() =>
