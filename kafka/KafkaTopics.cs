@@ -115,7 +115,9 @@ internal sealed class KafkaTopics
                 if (config.Error.IsError)
                     AddFailure(results, "describe the configuration of topic", config.Name, config.Error);
                 else if (existing.TryGetValue(config.Name, out var topic))
-                    results[topic.Name] = new(new TopicView(topic.Name, topic.Partitions, ToOverrides(config)) { Id = topic.Id });
+                    results[topic.Name] = new(
+                        new TopicView(topic.Name, topic.Partitions, ToOverrides(config)) { Id = topic.Id }
+                    );
             }
         }
 

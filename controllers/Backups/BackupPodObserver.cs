@@ -67,11 +67,7 @@ internal sealed class BackupPodObserver(
         string error;
         try
         {
-            var report = await client.SyncAsync(
-                live,
-                request,
-                cancellationToken
-            );
+            var report = await client.SyncAsync(live, request, cancellationToken);
             state.LastReport = (report, time.GetTimestamp());
             return pods with { Report = report };
         }

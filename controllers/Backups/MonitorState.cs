@@ -42,5 +42,7 @@ internal sealed class MonitorState
 
     /// <summary>Leaves out the conditions and the removal, because they have other writers.</summary>
     private static string ContentOf(BackupPodsStatus? status) =>
-        status is null ? "" : JsonSerializer.Serialize<object>(status with { Conditions = [], Removal = null }, ResourceJson.Options);
+        status is null
+            ? ""
+            : JsonSerializer.Serialize<object>(status with { Conditions = [], Removal = null }, ResourceJson.Options);
 }

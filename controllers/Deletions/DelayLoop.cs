@@ -34,7 +34,11 @@ internal sealed class DelayLoop(UncachedObserver observer, DelayReporter delays,
     {
         var cached = item.Live;
         var block = await delays.DescribeAsync(cached, cancellationToken);
-        var isCurrent = block == ReportedBlock.Of(cached)?.Reason && Removals.Of(cached) is { } removal && removal.Reason == block.Code && removal.ObjectId == await delays.FindObjectIdAsync(cached, cancellationToken);
+        var isCurrent =
+            block == ReportedBlock.Of(cached)?.Reason
+            && Removals.Of(cached) is { } removal
+            && removal.Reason == block.Code
+            && removal.ObjectId == await delays.FindObjectIdAsync(cached, cancellationToken);
         if (!isCurrent && !await TryReportAsync(cached, block, cancellationToken))
             return LoopResult.Retry;
         var now = status.Now;

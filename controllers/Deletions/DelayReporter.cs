@@ -18,7 +18,7 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
     /// deletion, and nothing else.
     /// </summary>
     /// <returns>
-    /// The resource afterward, the block to report, and whether a delay runs. The block is null if the event is outdated.
+    /// The resource afterward, the block to report, and whether a delay runs. An outdated event has no block.
     /// </returns>
     public async Task<(KubeObject Live, BlockReason? Block, bool IsDelayed)> PrepareAsync(
         KubeObject live,
@@ -66,7 +66,7 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
             ObjectId = isDelayed ? await FindObjectIdAsync(live, cancellationToken) : null,
         };
 
-    /// <summary>Returns the recorded ID of the object, or else its present one. Returns null if it is unknown.</summary>
+    /// <summary>Returns the recorded ID of the object, or else its present one, or null if it is unknown.</summary>
     public async Task<string?> FindObjectIdAsync(KubeObject live, CancellationToken cancellationToken) =>
         Removals.Of(live)?.ObjectId
         ?? (ReaderOf(live) is { } reader ? await reader.ReadIdAsync(live, cancellationToken) : null);

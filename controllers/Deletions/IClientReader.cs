@@ -13,6 +13,6 @@ internal interface IClientReader
     /// </summary>
     Task<string> DescribeAsync(KubeObject live, CancellationToken cancellationToken);
 
-    /// <summary>Returns what distinguishes the object from a later one with its name, or null if that is unknown.</summary>
+    /// <summary>Returns what distinguishes the object from a later one with its name, or null if unknown.</summary>
     Task<string?> ReadIdAsync(KubeObject live, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
 }

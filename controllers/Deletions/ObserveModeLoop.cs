@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -16,8 +17,13 @@ internal sealed class ObserveModeLoop(StatusWriter status) : ControlLoop
 {
     private const string Field = "onlyObserved";
 
+    private static IEnumerable<KindDefinition> Kinds =>
+        ResourceKinds.All.Where(kind =>
+            kind.Deletion.Destroys == DestructibleType.Topic || kind.Deletion.Destroys == DestructibleType.Connector
+        );
+
     public override LoopSettings Settings { get; } =
-        new("update the status of", ResourceKinds.Topics, ResourceKinds.Connectors)
+        new("update the status of", [.. Kinds.Select(kind => kind.Type)])
         {
             ParentTrigger = ParentTrigger.AnyChange,
             IsSequential = true,

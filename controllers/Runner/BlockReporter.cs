@@ -80,7 +80,10 @@ internal sealed class BlockReporter(
 
         // The same block can follow a new generation, if this event has superseded the end of the previous block.
         var condition = Conditions.Blocked(reported, block, live.Generation, status.Now);
-        var removal = blocked.Operation == ChangeOperation.Delete ? await delays.RecordOfAsync(live, condition, isDelayed, stoppingToken) : null;
+        var removal =
+            blocked.Operation == ChangeOperation.Delete
+                ? await delays.RecordOfAsync(live, condition, isDelayed, stoppingToken)
+                : null;
         if (!Conditions.Of(live).Contains(condition) || removal != Removals.Of(live))
             await status.WriteBlockAsync(live, condition, removal, stoppingToken);
         if (reported?.Reason == block)

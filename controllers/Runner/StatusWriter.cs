@@ -318,7 +318,7 @@ internal sealed class StatusWriter(
         return WithoutRemoval(JsonSerializer.SerializeToElement(status));
     }
 
-    /// <summary>A status that is derived from the live one must not own the record, or it would outlast its block.</summary>
+    /// <summary>The other writers of a status must not own the record, or it would outlast its block.</summary>
     private static JsonElement WithoutRemoval(JsonElement status)
     {
         if (status.ValueKind != JsonValueKind.Object || !status.TryGetProperty(RemovalStatus.Field, out _))

@@ -28,7 +28,9 @@ internal sealed class TopicClientReader(IKafkaAdminProvider kafka, WatchCaches c
     {
         if (
             ResourceJson.TryRead<KafkaTopic>(live.Json) is not { } topic
-            || !ClientVisibility.Of(topic, topic.ClusterKey, new ObservedState(caches.Observe())).ShowsTopic(topic.TopicName)
+            || !ClientVisibility
+                .Of(topic, topic.ClusterKey, new ObservedState(caches.Observe()))
+                .ShowsTopic(topic.TopicName)
         )
             return null;
         try

@@ -165,7 +165,9 @@ internal sealed class TopicController(
                     || !await RecreatedTopics.IsRecreatedAsync(kafka.For(cluster), run.Live, name, cancellationToken)
                 )
                     return await topics.WriteAsync(cluster, effect, cancellationToken);
-                run.RecordOnce(new Effect.LeaveInKafka($"topic {name} was created after the deletion delay had started"));
+                run.RecordOnce(
+                    new Effect.LeaveInKafka($"topic {name} was created after the deletion delay had started")
+                );
                 return false;
             },
             cancellationToken

@@ -43,7 +43,7 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
     public static EffectClass Deletion { get; } =
         new("Delete what Git has removed", IrreversibleUpdate.StoppedBy | Blocker.UnknownHead);
 
-    /// <summary>Its pod runs for hours and resumes from its journal, so the age of the request does not count.</summary>
+    /// <summary>Its pod can run for days, so the age of the request does not count.</summary>
     public static EffectClass Restore { get; } = new("Write the records, offsets and ACLs of a restore", Suspensions);
 
     /// <summary>Its request may be old, because it waits for a soak time.</summary>

@@ -152,7 +152,13 @@ public sealed class Handovers
             return deletion;
         var oldest = removed
             .Append(old)
-            .MinBy(resource => (resource.IsYielding(), !DeletionDelays.HasStarted(_observed.Find(ResourceKinds.ObjectOf(resource.Key))!), Duplicates.AgeOf(resource, _observed)))!;
+            .MinBy(resource =>
+                (
+                    resource.IsYielding(),
+                    !DeletionDelays.HasStarted(_observed.Find(ResourceKinds.ObjectOf(resource.Key))!),
+                    Duplicates.AgeOf(resource, _observed)
+                )
+            )!;
         return oldest.Key == old.Key
             ? Block(
                 deletion,

@@ -24,7 +24,7 @@ public sealed record TopicView(
     ImmutableSortedDictionary<string, string> Config
 )
 {
-    /// <summary>The ID, which changes when the topic is recreated. Empty before Kafka 2.8. It is not compared.</summary>
+    /// <summary>The ID, which changes when the topic is recreated. Empty before Kafka 2.8. Not compared.</summary>
     public Guid Id { get; init; }
 
     /// <summary>

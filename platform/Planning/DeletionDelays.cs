@@ -256,8 +256,8 @@ public static class DeletionDelays
         && !HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!);
 
     /// <summary>
-    /// Returns the longest delay of the servers of all resources for the object, live or in any source, or null if there
-    /// is none. A commit that adds the delay therefore protects its own deletions.
+    /// Returns the longest delay of the servers of all resources for the object, live or in any source, or null if
+    /// there is none. A commit that adds the delay therefore protects its own deletions.
     /// </summary>
     private static string? FindDelay(KubeObject live, Revision revision, ObservedState observed)
     {

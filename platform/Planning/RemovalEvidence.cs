@@ -36,7 +36,8 @@ public sealed record RemovalEvidence(
             DependsOnAge
             && Removals.BlockOf(live)?.Reason.Code == IgnoredManifest.Code
             // Without the message, any entry may be the cause.
-            && ReportedBlock.Of(live)?.Reason.Explanation.Contains($"{Path} may describe", StringComparison.Ordinal) != false;
+            && ReportedBlock.Of(live)?.Reason.Explanation.Contains($"{Path} may describe", StringComparison.Ordinal)
+                != false;
         return !keepsBlock && Declared.Contains(ResourceKinds.ResourceOf(live.Key));
     }
 }

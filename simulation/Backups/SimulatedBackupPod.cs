@@ -94,7 +94,10 @@ public sealed class SimulatedBackupPod(ResourceKey resource, TimeProvider clock)
                 };
             }
 
-            if (request.Pause is { } pause && _report.Restore is { Phase: not (RestorePhase.Completed or RestorePhase.Failed) })
+            if (
+                request.Pause is { } pause
+                && _report.Restore is { Phase: not (RestorePhase.Completed or RestorePhase.Failed) }
+            )
                 _report = _report with { Fault = new JobFault(BackupReasons.Paused, pause) };
             else if (_report.Fault?.Reason == BackupReasons.Paused)
                 _report = _report with { Fault = null };

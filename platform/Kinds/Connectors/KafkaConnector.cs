@@ -28,7 +28,9 @@ public sealed record KafkaConnector : Resource, IServerObject
     ResourceStatus? IServerObject.Status => Status;
 
     string? IServerObject.AdoptedName =>
-        Status?.State is null || Status.OnlyObserved == true || ExternalReasons.IsFromObserveMode(Status) ? null : ConnectorName;
+        Status?.State is null || Status.OnlyObserved == true || ExternalReasons.IsFromObserveMode(Status)
+            ? null
+            : ConnectorName;
 
     /// <summary>The name in Kafka Connect: <c>spec.connectorName</c>, or <c>metadata.name</c> by default.</summary>
     public string ConnectorName => Spec.ConnectorName ?? Metadata.Name;

@@ -22,7 +22,9 @@ public sealed record KafkaTopic : Resource, IServerObject
     ResourceStatus? IServerObject.Status => Status;
 
     string? IServerObject.AdoptedName =>
-        Status?.Partitions is null || Status.OnlyObserved == true || ExternalReasons.IsFromObserveMode(Status) ? null : TopicName;
+        Status?.Partitions is null || Status.OnlyObserved == true || ExternalReasons.IsFromObserveMode(Status)
+            ? null
+            : TopicName;
 
     /// <summary>The name in Kafka: <c>spec.topicName</c>, or <c>metadata.name</c> by default.</summary>
     public string TopicName => Spec.TopicName ?? Metadata.Name;
