@@ -391,6 +391,23 @@ spec:
                 description: The metadata.generation that this status is based on.
                 type: integer
                 format: int64
+              removal:
+                description: The state of a deletion that is delayed or blocked.
+                type: object
+                properties:
+                  delayed:
+                    description: True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.
+                    type: boolean
+                  objectId:
+                    description: For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.
+                    type: string
+                  reason:
+                    description: The reason why the deletion waits.
+                    type: string
+                  since:
+                    description: Time since which a change of the resource has been blocked.
+                    type: string
+                    format: date-time
         required:
         - spec
     subresources:

@@ -458,6 +458,23 @@ spec:
                 description: Counts the replacements of the password, and returns to 1 after 128.
                 type: integer
                 format: int32
+              removal:
+                description: The state of a deletion that is delayed or blocked.
+                type: object
+                properties:
+                  delayed:
+                    description: True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.
+                    type: boolean
+                  objectId:
+                    description: For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.
+                    type: string
+                  reason:
+                    description: The reason why the deletion waits.
+                    type: string
+                  since:
+                    description: Time since which a change of the resource has been blocked.
+                    type: string
+                    format: date-time
               rotation:
                 description: Last handled value of the gitopskafka.io/rotate annotation.
                 type: string

@@ -209,10 +209,30 @@ spec:
                 description: The metadata.generation that this status is based on.
                 type: integer
                 format: int64
+              onlyObserved:
+                description: True from the mode Observe until the topic is adopted in Manage. Such a topic is never deleted.
+                type: boolean
               partitions:
                 description: Current number of partitions.
                 type: integer
                 format: int32
+              removal:
+                description: The state of a deletion that is delayed or blocked.
+                type: object
+                properties:
+                  delayed:
+                    description: True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.
+                    type: boolean
+                  objectId:
+                    description: For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.
+                    type: string
+                  reason:
+                    description: The reason why the deletion waits.
+                    type: string
+                  since:
+                    description: Time since which a change of the resource has been blocked.
+                    type: string
+                    format: date-time
               replicationFactor:
                 description: Current number of replicas of each partition.
                 type: integer

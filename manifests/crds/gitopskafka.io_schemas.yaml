@@ -299,6 +299,23 @@ spec:
                 - FORWARD_TRANSITIVE
                 - FULL
                 - FULL_TRANSITIVE
+              removal:
+                description: The state of a deletion that is delayed or blocked.
+                type: object
+                properties:
+                  delayed:
+                    description: True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.
+                    type: boolean
+                  objectId:
+                    description: For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.
+                    type: string
+                  reason:
+                    description: The reason why the deletion waits.
+                    type: string
+                  since:
+                    description: Time since which a change of the resource has been blocked.
+                    type: string
+                    format: date-time
               schemaHash:
                 description: Hash of the schema that was registered with the ID in status.id.
                 type: string

@@ -167,6 +167,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
             typeof(ClusterStatusLoop),
             typeof(MissingParentLoop),
             typeof(DelayLoop),
+            typeof(ObserveModeLoop),
             typeof(TeardownLoop),
             typeof(HealthLoop),
             typeof(ClusterOutageLoop),

@@ -85,6 +85,7 @@ internal sealed class PushProcesses(SimulationEnvironment environment, Simulated
             provider.RunLoopAsync<ClusterStatusLoop>,
             provider.RunLoopAsync<MissingParentLoop>,
             provider.RunLoopAsync<DelayLoop>,
+            provider.RunLoopAsync<ObserveModeLoop>,
             provider.RunLoopAsync<TopicRemovalLoop>,
             provider.RunLoopAsync<UserRemovalLoop>,
             provider.RunLoopAsync<UserSecretLoop>,
