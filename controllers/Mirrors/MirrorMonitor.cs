@@ -40,6 +40,9 @@ internal sealed class MirrorMonitor(
             // An error keeps the previous Secret, so the previous description still applies.
             var connection = (secret as Observed<MirrorConnection>.Known)?.Value ?? mirror.Status?.Connection;
             var error = (secret as Observed<MirrorConnection>.Unknown)?.Reason;
+
+            // A user compares status.checkedAt with the time of the last record, so it must precede every read.
+            var checkedAt = time.GetUtcNow();
             var observed = connection is null
                 ? new Observed<MirrorProgress>.Unknown(error!)
                 : await progress.ReadAsync(mirror, connection, cancellationToken);
@@ -59,7 +62,7 @@ internal sealed class MirrorMonitor(
             status = await SuperviseAsync(latest, mirror with { Status = status }, cancellationToken);
             await writer.WriteIfUnchangedAsync(
                 latest,
-                status.WithProgress(latest, observed, time.GetUtcNow(), doubt),
+                status.WithProgress(latest, observed, checkedAt, doubt),
                 cancellationToken
             );
             _failures.Clear(live);

@@ -14,7 +14,10 @@ namespace GitOpsKafka.Controllers.Mirrors;
 /// </summary>
 internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectApiProvider connects, TimeProvider time)
 {
-    /// <summary>Listing all topics is expensive, and MirrorMaker does not find new topics sooner.</summary>
+    /// <summary>
+    /// Listing all topics is expensive, and MirrorMaker does not find new topics sooner. Only a lag of 0 needs a
+    /// current listing.
+    /// </summary>
     private static readonly TimeSpan ListingInterval = TimeSpan.FromSeconds(60);
 
     /// <summary>The selected partitions of the source, by UID of the mirror.</summary>
@@ -52,8 +55,10 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
             );
 
             server = mirror.SourceKey;
-            var partitions = await ListPartitionsAsync(mirror, connection, cancellationToken);
-            var topics = partitions.Select(partition => partition.Topic).ToHashSet(StringComparer.Ordinal);
+            var cached = FindListing(mirror);
+            var listing = cached ?? await ListAsync(mirror, connection, positions, cancellationToken);
+            var partitions = listing.Partitions;
+            var topics = TopicsOf(partitions);
             var ids = await kafka.For(server).DescribeTopicIdsAsync(topics, cancellationToken);
 
             // A PartitionReading needs the end of the target from before the source is read, and the groups from after.
@@ -68,6 +73,7 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
                 range => renamed[range.Key],
                 range => Require(range.Value).End
             );
+            var targetIds = await kafka.For(server).DescribeTopicIdsAsync(TopicsOf(renamed.Keys), cancellationToken);
 
             server = mirror.SourceKey;
             var unchanged = partitions.ToDictionary(partition => partition);
@@ -91,6 +97,12 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
                         backlog[range.Key].Start,
                         ids.GetValueOrDefault(range.Key.Topic)
                     )
+                    {
+                        IsMissingInTarget = !targetEnds.ContainsKey(range.Key),
+                        TargetTopicId = targetIds.GetValueOrDefault(
+                            MirrorSelection.TargetNameOf(mirror, range.Key.Topic)
+                        ),
+                    }
                 )
             )
             {
@@ -105,7 +117,10 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
                 .GetOrAdd(mirror.Metadata.Uid ?? "", _ => new GroupRewinds())
                 .FindAsync(kafka.For(server), positions, backlog, inSource, inTarget, cancellationToken);
             var progress = MirrorProgress.Of(positions, backlog, inSource, inTarget, ahead);
-            return new Observed<MirrorProgress>.Known(progress with { Reading = reading });
+            if (progress.Lag == 0 && cached is not null)
+                listing = await ListAsync(mirror, connection, positions, cancellationToken);
+            var doubt = FindDoubt(listing, inSource);
+            return new Observed<MirrorProgress>.Known(progress with { Reading = reading, Doubt = doubt });
         }
         catch (ServerApiException failure)
         {
@@ -113,31 +128,68 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
         }
     }
 
-    private async Task<ImmutableArray<PartitionId>> ListPartitionsAsync(
+    private static HashSet<string> TopicsOf(IEnumerable<PartitionId> partitions) =>
+        partitions.Select(partition => partition.Topic).ToHashSet(StringComparer.Ordinal);
+
+    /// <summary>Returns why the offsets may omit a selected partition, or null.</summary>
+    private static string? FindDoubt(Listing listing, MirrorOffsets source)
+    {
+        if (listing.HiddenTopic is { } hidden)
+        {
+            return $"the source neither lists the copied topic {hidden} nor reports it as deleted; check the ACLs in "
+                + "the source, or add the topic to spec.topics.exclude";
+        }
+
+        return
+            listing.Partitions.Except(source.Partitions.Keys).Select(partition => partition.Topic).FirstOrDefault()
+                is { } topic
+            ? $"the offsets of the topic {topic} have not been read yet"
+            : null;
+    }
+
+    /// <returns>Null if there is no recent listing for the current spec.</returns>
+    private Listing? FindListing(KafkaMirror mirror) =>
+        _listings.TryGetValue(mirror.Metadata.Uid ?? "", out var cached)
+        && cached.Generation == mirror.Metadata.Generation
+        && time.GetElapsedTime(cached.ListedAt) < ListingInterval
+            ? cached
+            : null;
+
+    private async Task<Listing> ListAsync(
         KafkaMirror mirror,
         MirrorConnection connection,
+        MirrorPositions positions,
         CancellationToken cancellationToken
     )
     {
-        var uid = mirror.Metadata.Uid ?? "";
-        if (
-            _listings.TryGetValue(uid, out var cached)
-            && cached.Generation == mirror.Metadata.Generation
-            && time.GetElapsedTime(cached.ListedAt) < ListingInterval
-        )
-            return cached.Partitions;
+        var source = kafka.For(mirror.SourceKey);
         var selection = MirrorSelection.TopicsOf(mirror, connection);
-        var listing = await kafka.For(mirror.SourceKey).ListTopicsAsync(cancellationToken);
+        var listing = await source.ListTopicsAsync(cancellationToken);
         if (listing.Unreadable.Keys.Where(selection.Matches).Min(StringComparer.Ordinal) is { } unreadable)
             throw listing.Unreadable[unreadable];
-        ImmutableArray<PartitionId> partitions =
-        [
-            .. listing
-                .Topics.Where(topic => selection.Matches(topic.Key))
-                .SelectMany(topic => topic.Value.Partitions.Select(view => new PartitionId(topic.Key, view.Id))),
-        ];
-        _listings[uid] = new Listing(mirror.Metadata.Generation, time.GetTimestamp(), partitions);
-        return partitions;
+        var partitions = listing
+            .Topics.Where(topic => selection.Matches(topic.Key))
+            .SelectMany(topic => topic.Value.Partitions.Select(view => new PartitionId(topic.Key, view.Id)))
+            .ToList();
+
+        // A listing omits a denied topic like a deleted one. A request that names the topic distinguishes them.
+        var unlisted = positions
+            .Partitions.Except(partitions)
+            .Where(partition => selection.Matches(partition.Topic))
+            .ToList();
+        string? hidden = null;
+        if (unlisted.Count > 0)
+        {
+            var ranges = await source.ListOffsetsAsync(unlisted, cancellationToken);
+            partitions.AddRange(
+                unlisted.Where(partition => ranges.GetValueOrDefault(partition) is Observed<OffsetRange>.Known)
+            );
+            hidden = TopicsOf(ranges.Keys.Except(partitions)).Min(StringComparer.Ordinal);
+        }
+
+        var result = new Listing(mirror.Metadata.Generation, time.GetTimestamp(), [.. partitions], hidden);
+        _listings[mirror.Metadata.Uid ?? ""] = result;
+        return result;
     }
 
     /// <summary>Reads the groups before the end offsets, so that no group is beyond the end.</summary>
@@ -191,5 +243,11 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
             ? known.Value
             : throw new ServerApiException(isRejection: false, ((Observed<T>.Unknown)observed).Reason);
 
-    private sealed record Listing(long Generation, long ListedAt, ImmutableArray<PartitionId> Partitions);
+    /// <param name="HiddenTopic">A copied topic that the source neither lists nor reports as deleted, or null.</param>
+    private sealed record Listing(
+        long Generation,
+        long ListedAt,
+        ImmutableArray<PartitionId> Partitions,
+        string? HiddenTopic
+    );
 }

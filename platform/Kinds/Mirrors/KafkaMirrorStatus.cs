@@ -39,7 +39,9 @@ public sealed record KafkaMirrorStatus : ResourceStatus
     [Description("Since when records have been waiting without a change of the position.")]
     public DateTimeOffset? WaitingSince { get; init; }
 
-    [Description("The minute in which the lag was last measured. It does not advance while no worker runs.")]
+    [Description(
+        "The minute in which the last measurement of the lag began. It does not advance while no worker runs."
+    )]
     public DateTimeOffset? CheckedAt { get; init; }
 
     [Description("Number of gaps that have not been accepted. Absent if there are none.")]

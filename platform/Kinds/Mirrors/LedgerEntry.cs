@@ -10,6 +10,9 @@ public sealed record LedgerEntry(long Next, long TargetMin, long TargetMax, long
 {
     public string? TopicId { get; init; }
 
+    /// <summary>The ID of the topic in the target. Null if it is unknown.</summary>
+    public string? TargetTopicId { get; init; }
+
     /// <summary>Whether the source had removed the offset at which the mirror would resume.</summary>
     public bool IsOutOfRange { get; init; }
 }

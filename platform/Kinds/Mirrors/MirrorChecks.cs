@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Status;
 
@@ -36,7 +37,7 @@ public static class MirrorChecks
         KafkaMirrorSpec spec
     ) =>
         [
-            CheckRecords(progress, sinceProgress),
+            CheckRecords(progress, sinceProgress, spec.Topics),
             MirrorSettings.SyncsGroups(spec)
                 ? CheckGroups(progress, wantsGroups: !spec.Groups.Exclude.Contains("*"))
                 : CheckResult.Unknown(
@@ -89,7 +90,7 @@ public static class MirrorChecks
         };
     }
 
-    private static CheckResult CheckRecords(MirrorProgress progress, TimeSpan sinceProgress)
+    private static CheckResult CheckRecords(MirrorProgress progress, TimeSpan sinceProgress, NameSelection topics)
     {
         if (progress.Topics.IsEmpty)
         {
@@ -109,6 +110,17 @@ public static class MirrorChecks
             );
         }
 
+        // Kafka hides the topics that a user may not describe, and MirrorMaker never copies internal topics.
+        if (progress.Lag == 0 && FindUnusedPattern(progress, topics) is { } pattern)
+        {
+            return CheckResult.Unhealthy(
+                CaughtUp,
+                "NoTopicsSelected",
+                $"no copied topic matches {Print.Value(pattern)} in spec.topics.include; check the ACLs in the "
+                    + "source, or correct or remove the pattern"
+            );
+        }
+
         if (progress.Lag == 0)
             return CheckResult.Healthy(CaughtUp, "AllRecordsCopied", "all records have been copied");
         var behind = Describe([.. progress.Topics.Where(topic => topic.Lag > 0).Select(topic => topic.Name)], "topic");
@@ -116,6 +128,12 @@ public static class MirrorChecks
             ? CheckResult.Unhealthy(CaughtUp, "MirrorStalled", $"no records of {behind} are being copied; {LogHint}")
             : CheckResult.Unhealthy(CaughtUp, "MirrorBehind", $"the target is behind in {behind}");
     }
+
+    /// <summary>Returns an included pattern that matches no copied topic, unless it is also excluded.</summary>
+    private static string? FindUnusedPattern(MirrorProgress progress, NameSelection topics) =>
+        topics.Include.FirstOrDefault(pattern =>
+            topics.Matches(pattern) && !progress.Topics.Any(topic => NamePattern.Matches(pattern, topic.Name))
+        );
 
     private static CheckResult CheckGroups(MirrorProgress progress, bool wantsGroups)
     {

@@ -44,6 +44,6 @@ public enum MirrorGapReason
     /// <summary>The topic was deleted before the mirror reported the range as copied.</summary>
     TopicDeleted,
 
-    /// <summary>The source removed the range, and the offsets do not show whether the mirror had copied it.</summary>
+    /// <summary>The offsets do not show that the mirror has copied the range, or the target has lost it.</summary>
     Unverified,
 }

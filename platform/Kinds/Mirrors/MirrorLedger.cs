@@ -95,7 +95,7 @@ public sealed record MirrorLedger
             var entry = entries.GetValueOrDefault(partition);
             var isNew = entry is null && entries.Count > 0 && Topics.Matches(partition.Topic);
             var next = reading.Partitions.TryGetValue(partition, out var current)
-                ? check.Check(entry, current, isNew)
+                ? check.Check(entry, current, isNew, wasMissing: missingSince.GetValueOrDefault(partition) is not null)
                 : check.CheckMissing(entry!, reading.Positions.Of(partition));
             var isMissing = current is null && !check.IsPending;
             rows.Add(

@@ -24,6 +24,9 @@ public sealed class MirrorPositions
         }
     }
 
+    /// <summary>The partitions of which a record has been copied, including deleted and excluded ones.</summary>
+    public IEnumerable<PartitionId> Partitions => _next.Keys;
+
     /// <summary>Returns the offset after the last copied record, or 0 if no record has been copied.</summary>
     public long Of(PartitionId partition) => _next.GetValueOrDefault(partition);
 

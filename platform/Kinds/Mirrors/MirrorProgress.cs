@@ -22,6 +22,9 @@ public sealed record MirrorProgress(
     /// <summary>The selected groups that the source lists, but does not let the worker describe.</summary>
     public IReadOnlyList<string> DeniedGroups { get; init; } = [];
 
+    /// <summary>Why the lag may omit a selected topic or partition. Null if it omits none.</summary>
+    public string? Doubt { get; init; }
+
     /// <summary>The offsets from which gaps are detected. Null if they were not read.</summary>
     public MirrorReading? Reading { get; init; }
 

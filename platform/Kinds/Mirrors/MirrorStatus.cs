@@ -137,7 +137,7 @@ public static class MirrorStatus
 
         var spec = ResourceJson.Read<KafkaMirror>(live.Json).Spec;
         var checks = MirrorChecks.Of(progress, now - (waitingSince ?? now), spec);
-        return status.WithChecks(live, checks, doubt, now) with
+        return status.WithChecks(live, checks, doubt ?? progress.Doubt, now) with
         {
             CheckedAt = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds() / 60 * 60),
             Lag = progress.Lag,

@@ -26,9 +26,39 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
 
     /// <summary>Returns the next entry of a partition that exists in the source.</summary>
     /// <param name="isNew">Whether a partition without an entry was created after the mirror had selected it.</param>
-    public LedgerEntry Check(LedgerEntry? entry, PartitionReading now, bool isNew)
+    /// <param name="wasMissing">Whether an earlier check has found that the source no longer lists it.</param>
+    public LedgerEntry Check(LedgerEntry? entry, PartitionReading now, bool isNew, bool wasMissing)
     {
-        if (entry is { TopicId: not null } && now.TopicId is not null && now.TopicId != entry.TopicId)
+        // One broker may only lack the metadata, so the target is compared when it has the partition again.
+        if (now.IsMissingInTarget && entry is { TargetMax: > 0 })
+            return entry;
+
+        // MirrorMaker recreates a deleted topic in the target, and continues at its position.
+        if (HasTargetLostCopies(entry, now))
+        {
+            Add(0, now.Source.End, MirrorGapReason.Unverified);
+            entry = entry is null ? null : RestartTarget(entry, now);
+        }
+
+        var next = CheckSource(entry, now, isNew, wasMissing);
+        return next with { TargetTopicId = now.TargetTopicId ?? entry?.TargetTopicId };
+    }
+
+    /// <summary>Returns the next entry of a selected partition that the source no longer lists.</summary>
+    public LedgerEntry CheckMissing(LedgerEntry entry, long position)
+    {
+        var next = position > entry.Position ? Math.Max(entry.Next, position) : entry.Next;
+        IsPending = next < entry.End && !IsStopped && !isOverdue;
+        if (IsPending)
+            return entry;
+        Add(next, entry.End, MirrorGapReason.TopicDeleted);
+        return entry with { Next = Math.Max(next, entry.End) };
+    }
+
+    private LedgerEntry CheckSource(LedgerEntry? entry, PartitionReading now, bool isNew, bool wasMissing)
+    {
+        // Without topic IDs, only its absence shows that a topic was recreated.
+        if (entry is not null && (HasChanged(entry.TopicId, now.TopicId) ?? wasMissing))
         {
             Add(entry.Next, entry.End, MirrorGapReason.TopicDeleted);
             Add(0, Math.Max(entry.Position, now.Position), MirrorGapReason.TopicRecreated);
@@ -54,16 +84,24 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
         return Continue(entry, now);
     }
 
-    /// <summary>Returns the next entry of a selected partition that the source no longer lists.</summary>
-    public LedgerEntry CheckMissing(LedgerEntry entry, long position)
-    {
-        var next = position > entry.Position ? Math.Max(entry.Next, position) : entry.Next;
-        IsPending = next < entry.End && !IsStopped && !isOverdue;
-        if (IsPending)
-            return entry;
-        Add(next, entry.End, MirrorGapReason.TopicDeleted);
-        return entry with { Next = Math.Max(next, entry.End) };
-    }
+    /// <returns>Null if one of the IDs is unknown.</returns>
+    private static bool? HasChanged(string? earlierId, string? id) =>
+        earlierId is null || id is null ? null : earlierId != id;
+
+    /// <summary>Retention does not count, because it changes neither the end of a partition nor its topic ID.</summary>
+    private static bool HasTargetLostCopies(LedgerEntry? entry, PartitionReading now) =>
+        entry is null
+            ? now.Position > 0 && now.TargetEnd == 0
+            : now.TargetEnd < entry.TargetMax
+                || (now.Position > 0 && HasChanged(entry.TargetTopicId, now.TargetTopicId) == true);
+
+    /// <summary>Replaces the bounds that belong to an earlier log in the target.</summary>
+    private static LedgerEntry RestartTarget(LedgerEntry entry, PartitionReading now) =>
+        entry with
+        {
+            TargetMin = Math.Max(0, now.TargetEnd - Math.Max(0, now.Source.End - entry.Next)),
+            TargetMax = now.TargetEnd,
+        };
 
     /// <summary>
     /// A position beyond the end belongs to an earlier log, and shows no progress in the current one.
@@ -90,7 +128,9 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
     {
         var position = PositionOf(now);
         var resumedAt = now.Source.Start;
-        if (resetsToEnd && (resumedAt > entry.Next || entry.IsOutOfRange))
+
+        // The consumer also starts at the end of a partition that has no position yet.
+        if (resetsToEnd && (resumedAt > entry.Next || entry.IsOutOfRange || entry.Position == 0))
             resumedAt = Math.Max(resumedAt, position);
         if (resumedAt <= entry.Next)
         {
@@ -142,12 +182,9 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
 
     private LedgerEntry Advance(LedgerEntry entry, PartitionReading now, long next)
     {
-        // Each offset becomes at most one record. A target that has shrunk invalidates the earlier lower bound.
+        // Each offset becomes at most one record.
         var max = Math.Min(now.TargetEnd, entry.TargetMax + (next - entry.Next));
-        var min = Math.Max(
-            entry.TargetMin <= now.TargetEnd ? entry.TargetMin : 0,
-            now.TargetEnd - Math.Max(0, now.Source.End - next)
-        );
+        var min = Math.Max(entry.TargetMin, now.TargetEnd - Math.Max(0, now.Source.End - next));
         if (IsStopped && max == now.TargetEnd)
             min = max;
         return new LedgerEntry(next, min, Math.Max(min, max), now.Position, now.Source.End)

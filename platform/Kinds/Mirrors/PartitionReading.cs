@@ -20,4 +20,9 @@ public sealed record PartitionReading(
 {
     /// <summary>A lower bound for the number of records between the start of the source and the position.</summary>
     public long RecordsBeforePosition { get; init; }
+
+    public bool IsMissingInTarget { get; init; }
+
+    /// <summary>The ID of the topic in the target. Null if it has none.</summary>
+    public string? TargetTopicId { get; init; }
 }

@@ -56,13 +56,13 @@ internal static class MirrorReasonRows
         ],
         [
             "NoTopicsSelected",
-            "No topic in the source matches `spec.topics`.",
+            "No topic in the source matches `spec.topics`, or one of its included patterns.",
             "Check the patterns and the source's ACLs.",
         ],
         ["RecordsSkipped", "The mirror has not copied the offsets in `status.gaps`, and never will.", AcceptGaps],
         [
             "RecordsUnverified",
-            "The target may lack the offsets in `status.gaps`. Without gaps, the check is pending or has failed.",
+            "The target may lack the offsets in `status.gaps`. Without gaps, the check is incomplete or has failed.",
             $"Follow the message. {AcceptGaps}",
         ],
         [

@@ -198,7 +198,7 @@ spec:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
               checkedAt:
-                description: The minute in which the lag was last measured. It does not advance while no worker runs.
+                description: The minute in which the last measurement of the lag began. It does not advance while no worker runs.
                 type: string
                 format: date-time
               commit:

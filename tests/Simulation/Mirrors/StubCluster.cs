@@ -1,0 +1,67 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Tests.Simulation.Mirrors;
+
+/// <summary>The offsets and topic IDs of one side of a mirror. It has no groups and no transactions.</summary>
+internal sealed class StubCluster : DelegatingKafkaAdmin
+{
+    public Dictionary<PartitionId, OffsetRange> Partitions { get; } = [];
+
+    public Dictionary<string, string> TopicIds { get; } = [];
+
+    /// <summary>The topics that the client may not describe.</summary>
+    public HashSet<string> Denied { get; } = [];
+
+    public override Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken)
+    {
+        var topics = Partitions
+            .Keys.Where(partition => !Denied.Contains(partition.Topic))
+            .GroupBy(partition => partition.Topic, partition => new PartitionView(partition.Number, 0, [0], [0]))
+            .ToImmutableSortedDictionary(
+                topic => topic.Key,
+                topic => new TopicView(topic.Key, [.. topic], ImmutableSortedDictionary<string, string>.Empty),
+                StringComparer.Ordinal
+            );
+        return Task.FromResult(new TopicListing(topics));
+    }
+
+    public override Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    ) =>
+        Task.FromResult<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>>(
+            partitions.Where(Partitions.ContainsKey).ToDictionary(partition => partition, OffsetsOf)
+        );
+
+    public override Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    ) => Task.FromResult<IReadOnlyDictionary<string, string>>(TopicIds.ToDictionary());
+
+    public override Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    ) =>
+        Task.FromResult<IReadOnlyDictionary<PartitionId, NextRecord>>(
+            ranges.ToDictionary(range => range.Key, range => new NextRecord(range.Value.Start, IsFound: true))
+        );
+
+    public override Task<ConsumerGroupsView> DescribeGroupsAsync(
+        NameSelection groups,
+        CancellationToken cancellationToken
+    ) => Task.FromResult(new ConsumerGroupsView([], null));
+
+    protected override Task<T> CallAsync<T>(
+        KafkaCall call,
+        Func<IKafkaAdmin, Task<T>> invoke,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException($"{call}");
+
+    private Observed<OffsetRange> OffsetsOf(PartitionId partition) =>
+        Denied.Contains(partition.Topic)
+            ? new Observed<OffsetRange>.Unknown("denied")
+            : new Observed<OffsetRange>.Known(Partitions[partition]);
+}
