@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -8,17 +9,22 @@ using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Controllers.ExternalServices;
 
-/// <summary>Reports the connection of each ExternalSchemaRegistry in its status.</summary>
+/// <summary>Reports the connection and the highest IDs of each ExternalSchemaRegistry in its status.</summary>
 internal sealed class ExternalRegistryLoop(
     IOptions<HealthOptions> options,
     ConnectionReporter reporter,
     IKafkaAdminProvider kafka
 ) : ServerCheckLoop(options, ResourceKinds.ExternalRegistries)
 {
-    protected override Task CheckAsync(WorkItem item, CancellationToken cancellationToken) =>
-        reporter.CheckServiceAsync(
-            item.Live,
-            key => kafka.ForRegistry(key).ProbeAsync(cancellationToken),
-            cancellationToken
+    protected override async Task CheckAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var health = await ServiceChecks.ProbeAsync(item.Live, key =>
+            kafka.ForRegistry(key).ProbeAsync(cancellationToken)
         );
+        var status = ExternalServiceStatus.Of<ExternalRegistryStatus>(item.Live, health, reporter.Now) with
+        {
+            HighestIds = HighestSchemaId.Retain(item.Live, item.Observed),
+        };
+        await reporter.ReportAsync(item.Live, status, cancellationToken);
+    }
 }

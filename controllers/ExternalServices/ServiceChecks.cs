@@ -19,16 +19,22 @@ internal static class ServiceChecks
         CancellationToken cancellationToken
     )
     {
-        Health health = new Health.Ready(ExternalReasons.Connected, "the server responds and accepts the credentials");
+        var health = await ProbeAsync(live, request);
+        var status = ExternalServiceStatus.Of<ExternalServiceStatus>(live, health, reporter.Now);
+        await reporter.ReportAsync(live, status, cancellationToken);
+    }
+
+    /// <summary>Sends requests to the server of a resource, and returns their result.</summary>
+    public static async Task<Health> ProbeAsync(KubeObject live, Func<ResourceKey, Task> request)
+    {
         try
         {
             await request(ResourceKinds.ResourceOf(live.Key));
+            return new Health.Ready(ExternalReasons.Connected, "the server responds and accepts the credentials");
         }
         catch (ServerApiException failure)
         {
-            health = new Health.Stalled(failure.Reason ?? ServiceReasons.UnexpectedResponse, failure.Message);
+            return new Health.Stalled(failure.Reason ?? ServiceReasons.UnexpectedResponse, failure.Message);
         }
-
-        await reporter.ReportAsync(live, ExternalServiceStatus.Of(live, health, reporter.Now), cancellationToken);
     }
 }

@@ -61,7 +61,7 @@ internal sealed class SchemaIdChecker(ISchemaRegistry registry, RecordedIds reco
     )
     {
         var check = new SchemaIdCheck(recorded.Acceptance, [], null);
-        foreach (var context in recorded.Schemas.Select(RecordedIds.ContextOf).Distinct().Order(StringComparer.Ordinal))
+        foreach (var context in recorded.Contexts)
         {
             var checker = new SchemaIdChecker(registry, recorded.InContext(context));
             check = await checker.CheckAsync([], 0, cancellationToken);

@@ -387,6 +387,30 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - type
+              highestIds:
+                description: The highest schema ID that a Schema has recorded, for each context. It shows whether the registry has lost its data, also after that Schema is deleted.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    acceptedIdLoss:
+                      description: Value of the annotation gitopskafka.io/accept-schema-id-loss when the ID was recorded.
+                      type: string
+                    fingerprint:
+                      description: Hash of the schema that the registry returned for this ID.
+                      type: string
+                    id:
+                      description: Schema ID.
+                      type: integer
+                      format: int32
+                    subject:
+                      description: Subject that had this ID.
+                      type: string
+                    version:
+                      description: Version of the subject that had this ID.
+                      type: integer
+                      format: int32
+                x-kubernetes-list-type: atomic
               observedGeneration:
                 description: The metadata.generation that this status is based on.
                 type: integer

@@ -17,7 +17,7 @@ public sealed record ExternalSchemaRegistry : ExternalService
     [Required]
     public ExternalSchemaRegistrySpec Spec { get; init; } = new();
 
-    public ExternalServiceStatus? Status { get; init; }
+    public ExternalRegistryStatus? Status { get; init; }
 
     internal override ExternalServiceSpec Common => Spec;
 

@@ -6,12 +6,13 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Platform.Kinds.ExternalServices;
 
 /// <summary>The status of an external registry or Connect cluster. Immutable.</summary>
-public sealed record ExternalServiceStatus : ResourceStatus
+public record ExternalServiceStatus : ResourceStatus
 {
     /// <summary>Returns the status after a check of the connection.</summary>
-    public static ExternalServiceStatus Of(KubeObject live, Health health, DateTimeOffset now)
+    public static T Of<T>(KubeObject live, Health health, DateTimeOffset now)
+        where T : ExternalServiceStatus, new()
     {
-        var previous = live.Status.Json?.Deserialize<ExternalServiceStatus>(ResourceJson.Options) ?? new();
+        var previous = live.Status.Json?.Deserialize<T>(ResourceJson.Options) ?? new T();
         return previous with
         {
             ObservedGeneration = live.Generation,

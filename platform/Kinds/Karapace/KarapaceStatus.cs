@@ -40,7 +40,11 @@ public static class KarapaceStatus
         var health = MissingParent.HealthOf(live, observed)
             ?? (work is null || (work.IsRetried && arePodsReady) ? idleHealth : HealthDuringWork(work));
         HttpServiceStatus status = identity.Resource is SchemaRegistry registry
-            ? new SchemaRegistryStatus { Subjects = CountSubjects(registry, observed) }
+            ? new SchemaRegistryStatus
+            {
+                Subjects = CountSubjects(registry, observed),
+                HighestIds = HighestSchemaId.Retain(live, observed),
+            }
             : new RestProxyStatus();
         return status with
         {

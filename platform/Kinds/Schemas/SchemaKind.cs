@@ -15,7 +15,13 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Schemas;
 
 /// <summary>The definition of <see cref="Schema"/>, a subject in a schema registry.</summary>
-public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IHeldKind, ITenantKind, IProfiledKind
+public sealed class SchemaKind
+    : KindDefinition<Schema>,
+        ILocallyPlannedKind,
+        IHeldKind,
+        ITenantKind,
+        IProfiledKind,
+        ISchemaIdKind
 {
     private SchemaKind()
         : base("schemas") { }
@@ -100,6 +106,9 @@ public sealed class SchemaKind : KindDefinition<Schema>, ILocallyPlannedKind, IH
 
     IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related) =>
         related.WithSameKey((Schema)resource, SubjectRules.BySubjectName);
+
+    IReadOnlyList<HighestSchemaId>? ISchemaIdKind.RetainIds(KubeObject registry, ObservedState observed) =>
+        RecordedIds.Retain(registry, observed);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         LiveRelatedResources.Read(live) is Schema schema && SubjectState.Of(schema, observed) is { IsObserved: true };

@@ -56,18 +56,68 @@ public sealed class SchemaIdTests : ServiceScenario
     [Theory]
     [InlineData(Own)]
     [InlineData(External)]
+    public void Id_of_a_removed_schema_is_not_assigned_again_until_its_loss_is_accepted(string kind) =>
+        Run(kind, async () =>
+        {
+            await CommitSchemasAsync(Subject(Orders, "a"));
+            await CommitSchemasAsync();
+            Assert.Null(await Platform.FindAsync(Orders));
+            Registry.LoseData();
+            Platform.KillWorker();
+            Platform.KillReconciler();
+
+            await CommitSchemasAsync(Subject(Returns, "c"));
+            await Platform.WaitAsync(minutes: 3);
+            Assert.Empty(Registry.Subjects);
+            Assert.Contains("has lost schema IDs", $"{EventsOf<PlatformEvent.ChangeBlocked>(Returns).Last()}");
+
+            await CommitAsync(AcceptingManifest(), Subject(Returns, "c"));
+            await Platform.WaitAsync(minutes: 2);
+            await AssertReadyAsync(Returns);
+        });
+
+    [Theory]
+    [InlineData(Own)]
+    [InlineData(External)]
+    public void Backup_that_lacks_only_the_id_of_a_removed_schema_is_a_loss(string kind) => Run(kind, async () =>
+        {
+            await CommitSchemasAsync(Subject(Orders, "a"));
+            var restore = Registry.LoseData();
+            await RegisterDirectlyAsync(Orders, "a");
+
+            await CommitSchemasAsync(Subject(Orders, "a"), Subject(Returns, "c"));
+            await Platform.WaitAsync(minutes: 2);
+            Assert.DoesNotContain(Returns.Name, Registry.Subjects.Keys);
+
+            restore();
+            await Platform.WaitAsync(minutes: 3);
+            await AssertReadyAsync(Orders, Returns);
+            Assert.Equal(3, (await StatusAsync(Returns)).Id);
+        });
+
+    [Theory]
+    [InlineData(Own)]
+    [InlineData(External)]
+    public void Schemas_that_are_recreated_during_a_loss_are_not_registered(string kind) => Run(kind, async () =>
+        {
+            Registry.LoseData();
+            foreach (var key in new[] { Orders, Loans })
+                await Platform.Environment.Kubernetes.DeleteAsync(ResourceKinds.ObjectOf(key), null, default);
+            await Platform.WaitAsync(minutes: 3);
+
+            Assert.Empty(Registry.Subjects);
+        });
+
+    [Theory]
+    [InlineData(Own)]
+    [InlineData(External)]
     public void Each_value_of_the_annotation_accepts_one_loss(string kind) => Run(kind, async () =>
         {
             Registry.LoseData();
             await Platform.WaitAsync(minutes: 1);
             await AssertReasonAsync(Orders, "Ready", Lost);
 
-            var accepting = RegistryManifest()
-                .Replace(
-                    "namespace: streaming",
-                    $"namespace: streaming, annotations: {{{MetadataKeys.AcceptSchemaIdLoss}: first}}"
-                );
-            await CommitAsync(accepting, Subject(Orders, "a"), Subject(Loans, "b"));
+            await CommitAsync(AcceptingManifest(), Subject(Orders, "a"), Subject(Loans, "b"));
             await Platform.WaitAsync(minutes: 2);
             await AssertReadyAsync(Orders, Loans);
 
@@ -187,6 +237,13 @@ public sealed class SchemaIdTests : ServiceScenario
 
     private string RegistryManifest() =>
         _key.Kind == Own ? Manifest(_key, "clusterRef: {name: orders}") : Service(_key);
+
+    private string AcceptingManifest() =>
+        RegistryManifest()
+            .Replace(
+                "namespace: streaming",
+                $"namespace: streaming, annotations: {{{MetadataKeys.AcceptSchemaIdLoss}: first}}"
+            );
 
     private Task CommitSchemasAsync(params string[] schemas) => CommitAsync([RegistryManifest(), .. schemas]);
 

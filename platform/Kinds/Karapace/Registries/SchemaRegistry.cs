@@ -44,4 +44,7 @@ public sealed record SchemaRegistryStatus : HttpServiceStatus
 {
     [Description("Number of subjects that are registered by Schema resources.")]
     public int? Subjects { get; init; }
+
+    [Description(HighestSchemaId.ListDescription)]
+    public IReadOnlyList<HighestSchemaId>? HighestIds { get; init; }
 }

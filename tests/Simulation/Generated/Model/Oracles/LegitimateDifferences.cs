@@ -149,6 +149,11 @@ internal static partial class LegitimateDifferences
             @"status\.(id|version|ids\b.*)",
             "A registry numbers versions and IDs in the order of registration."
         ),
+        new(
+            "SchemaRegistry|ExternalSchemaRegistry",
+            @"status\.highestIds\b.*",
+            "It copies those IDs, and outlives them."
+        ),
         new("ConfigMap", ".*", "Baselines, ledgers and the canary's results record the past.")
         {
             When = (difference, _) =>

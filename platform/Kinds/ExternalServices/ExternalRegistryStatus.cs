@@ -1,0 +1,10 @@
+using System.ComponentModel;
+
+namespace GitOpsKafka.Platform.Kinds.ExternalServices;
+
+/// <summary>The status of an <see cref="ExternalSchemaRegistry"/>. Immutable.</summary>
+public sealed record ExternalRegistryStatus : ExternalServiceStatus
+{
+    [Description(HighestSchemaId.ListDescription)]
+    public IReadOnlyList<HighestSchemaId>? HighestIds { get; init; }
+}
