@@ -49,6 +49,9 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
         Print(operation);
         return operation.Status.Phase switch
         {
+            OperationPhase.Waiting when operation.Status.Interrupted == true => Succeed(
+                "does not start again, but the server may have applied an earlier attempt"
+            ),
             OperationPhase.Waiting or OperationPhase.Canceled => Succeed("is canceled"),
             OperationPhase.Running => Succeed(
                 "has started, so the worker stops it only if that is safe; follow it with 'gitopskafka operations'"

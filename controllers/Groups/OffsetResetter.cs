@@ -31,6 +31,9 @@ internal sealed class OffsetResetter(
     /// <summary>How long a reset waits for a topic or a partition, which the same commit may create.</summary>
     private static readonly TimeSpan PartitionTimeout = TimeSpan.FromMinutes(5);
 
+    /// <summary>After this time, no write of an interrupted reset is still on its way to Kafka.</summary>
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromMinutes(2);
+
     public override string Type => GroupResets.Type;
 
     public override bool IsRequested(KafkaOperation record, KubeObject live) =>
@@ -94,7 +97,9 @@ internal sealed class OffsetResetter(
                 await operation.FinishAsync(OperationPhase.Rejected, invalid.Message, cancellationToken);
             }
 
-            return new StepResult.Replan();
+            return operation.Record.IsRunning
+                ? operations.Wait(run, "Progressing", "waiting to find out whether Kafka applies the canceled reset")
+                : new StepResult.Replan();
         }
     }
 
@@ -185,9 +190,12 @@ internal sealed class OffsetResetter(
         var position = await kafka
             .For(cluster)
             .DescribeGroupPositionAsync(operation.Record.Spec.Target, started.IsShareGroup, cancellationToken);
+
+        // A postponed reset would be canceled immediately, although Kafka may still receive its write.
+        var mustWait = operation.Record.IsCancelRequested && time.GetUtcNow() - operation.Status.Since < WriteTimeout;
         if (ResetEvidence.Of(started, position) is { } state)
             await FinishAsync(operation, state, cancellationToken);
-        else
+        else if (!mustWait)
             await operation.PostponeAsync(cancellationToken);
     }
 

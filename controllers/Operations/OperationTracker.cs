@@ -199,6 +199,7 @@ internal sealed class OperationTracker(
             new()
             {
                 Attempt = (previous?.Status.Attempt ?? 0) + 1,
+                Interrupted = previous is { IsRunning: true } ? true : previous?.Status.Interrupted,
                 ApprovalReason = previous?.Status.ApprovalReason ?? doubt ?? request.ApprovalReason,
             };
 
@@ -239,6 +240,10 @@ internal sealed class OperationTracker(
     /// <summary>Returns why a request may have run although its record does not say so, or null.</summary>
     private async Task<string?> FindDoubtAsync(ChangeRun run, ObjectKey key, CancellationToken cancellationToken)
     {
+        // After a restore, another tool applies its manifest again, which looks the same as a new edit.
+        if (run.Desired.IsUnmanaged)
+            return "its resource is not managed by Git, so it may have run before a restore or a rebuild";
+
         if (!run.Request.HasNewRequest)
             return "the reconciler has not seen it arrive, so it may have run before a restore or a rebuild";
 

@@ -60,6 +60,13 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             message = message is null ? request : $"{message}; {request}";
         }
 
+        // Both results claim that the server has received nothing.
+        if (Status.Interrupted == true && result is OperationPhase.Canceled or OperationPhase.Withdrawn)
+        {
+            result = OperationPhase.Unconfirmed;
+            message = $"{message}, but the server may have applied an earlier attempt";
+        }
+
         return SaveAsync(
             Status with
             {

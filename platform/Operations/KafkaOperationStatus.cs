@@ -13,6 +13,9 @@ public sealed record KafkaOperationStatus
     [Description("Increases when the request is edited, returns or may have run. An approval is for one attempt.")]
     public int Attempt { get; init; } = 1;
 
+    [Description("True if an earlier attempt was interrupted after its start, so the server may have its write.")]
+    public bool? Interrupted { get; init; }
+
     [Description("What the operation waits for, as one word.")]
     public string? Reason { get; init; }
 

@@ -23,12 +23,11 @@ internal sealed class RequestArrivals
             if (!ReferenceEquals(revision, _revision))
                 AddDeclared(revision, kind.Name, observed);
 
-            // Outside Git, a new resource looks the same as one that another tool creates again in a rebuild.
-            foreach (var (_, before, after) in ChangesOf(kind.Type, observed))
+            // Outside Git, a new request looks the same as one that another tool applies again after a restore.
+            foreach (var (_, _, after) in ChangesOf(kind.Type, observed))
             {
                 if (
                     after is not null
-                    && before?.Uid != after.Uid
                     && UnmanagedResources.IsUnmanaged(after)
                     && ResourceKinds.ParentOf(after) is not null
                     && RequestIn(UnmanagedResources.DesiredOf(after)) is { } request

@@ -18,7 +18,7 @@ public static class ResetEvidence
 
     /// <returns>
     /// Applied if Kafka has or had the new offsets; Unconfirmed if it has only some, or if clients have replaced all
-    /// evidence; null if the reset has not reached Kafka and can start again.
+    /// evidence in a topic; null if the reset has not reached Kafka and can start again.
     /// </returns>
     public static ResetState? Of(ResetRecord started, GroupPosition position)
     {
@@ -30,15 +30,18 @@ public static class ResetEvidence
                 ? ResetState.Applied
                 : ResetState.Unconfirmed;
 
-        var isUntouched = offsets.Any(entry =>
-            entry.Stored is null ? entry.Move.From is null : entry.Stored.Metadata == PreparedMark(started.Id)
-        );
+        var untouchedTopics = offsets
+            .Where(entry =>
+                entry.Stored is null ? entry.Move.From is null : entry.Stored.Metadata == PreparedMark(started.Id)
+            )
+            .Select(entry => entry.Move.Topic)
+            .ToHashSet(StringComparer.Ordinal);
 
         // Kafka stores the offsets of one commit in one batch, but omits the topics that it rejects.
         if (offsets.Any(entry => entry.Stored?.Metadata == AppliedMark(started.Id)))
-            return isUntouched ? ResetState.Unconfirmed : ResetState.Applied;
+            return untouchedTopics.Count > 0 ? ResetState.Unconfirmed : ResetState.Applied;
 
-        return isUntouched ? null : ResetState.Unconfirmed;
+        return started.Moves.All(move => untouchedTopics.Contains(move.Topic)) ? null : ResetState.Unconfirmed;
     }
 
     /// <summary>Kafka Streams decodes the metadata as Base64, and ignores a version that it does not know.</summary>

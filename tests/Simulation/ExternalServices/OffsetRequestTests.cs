@@ -210,6 +210,65 @@ public sealed class OffsetRequestTests : ServiceScenario
             Assert.Equal("ApprovalRequired", (await api.GetAsync(record, default))!.At("status")?.Text("reason"));
         });
 
+    /// <summary>Connect also reports a failure if it has changed the offsets and then times out.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Request_that_ends_in_its_second_attempt_is_unconfirmed(bool isCanceled) =>
+        Platform.Run(async () =>
+        {
+            var api = Platform.Environment.Kubernetes;
+            await CommitConnectorAsync("");
+            Advance(7);
+            Connect.FailsOffsetChanges = true;
+            await CommitConnectorAsync(Reset);
+            Connect.Offsets[Import.Name] = [];
+
+            // Without its first request, the next worker cannot distinguish the record from a restored one.
+            Platform.KillReconciler();
+            await CommitConnectorAsync($"config: {{table: orders}}, {Reset}");
+            Platform.KillWorker();
+            await CommitConnectorAsync($"config: {{table: refunds}}, {Reset}");
+            var record = Assert.Single(api.Store.List(ResourceType.KafkaOperations, null).Items);
+            Assert.Equal("ApprovalRequired", record.At("status")?.Text("reason"));
+
+            var cancel = JsonNode.Parse("""{"metadata": {"annotations": {"gitopskafka.io/cancel": "true"}}}""");
+            if (isCanceled)
+                await api.PatchAsync(record.Key, cancel!.AsObject(), "kubectl", default);
+            else
+                await CommitConnectorAsync("");
+            await Platform.WaitAsync(minutes: 1);
+
+            Assert.Equal("Unconfirmed", Assert.Single(EventsOf<PlatformEvent.OperationDecided>(Import)).Decision);
+        });
+
+    [Fact]
+    public void Edit_outside_Git_needs_an_approval() =>
+        Platform.Run(async () =>
+        {
+            await CommitAsync(Service(Legacy));
+            await ApplyAsync("");
+            Advance(9);
+
+            await ApplyAsync(""", "offsets": {"id": "first", "action": "reset"}""");
+
+            Assert.Equal(("9", "RUNNING"), (Offsets, Connect.Connectors[Import.Name].State));
+            await AssertReasonAsync(Import, "Ready", "ApprovalRequired");
+
+            async Task ApplyAsync(string fields)
+            {
+                await Platform.ApplyAsync(
+                    ResourceKinds.Connectors,
+                    $$"""
+                    {"metadata": {"name": "import", "namespace": "streaming"},
+                     "spec": {"connectRef": {"kind": "{{Legacy.Kind}}", "name": "legacy"},
+                       "class": "com.example.Source" {{fields}} } }
+                    """
+                );
+                await Platform.WaitAsync(minutes: 2);
+            }
+        });
+
     private void Advance(int row) =>
         Connect.Offsets[Import.Name] = [
             new ConnectorOffset(

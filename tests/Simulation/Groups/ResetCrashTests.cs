@@ -1,5 +1,9 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Groups;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Simulation.Generated;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using Xunit.Abstractions;
@@ -91,6 +95,46 @@ public sealed class ResetCrashTests(ITestOutputHelper output)
 
         Assert.Equal(ResetState.Unconfirmed, ResetEvidence.Of(started, new GroupPosition(HasMembers: false, stored)));
     }
+
+    [Fact]
+    public void Untouched_topic_does_not_show_that_the_other_topics_were_not_reset()
+    {
+        OffsetMove[] moves = [new("allowed", 0, From: 5, To: 0), new("denied", 0, From: null, To: 0)];
+        var started = new ResetRecord("first", [.. moves], IsShareGroup: false);
+        var consumed = new Dictionary<PartitionId, StoredOffset> { [moves[0].Id] = new(3, null) };
+
+        Assert.Equal(ResetState.Unconfirmed, ResetEvidence.Of(started, new GroupPosition(HasMembers: false, consumed)));
+    }
+
+    [Theory]
+    [InlineData(true, "Succeeded")]
+    [InlineData(false, "Canceled")]
+    public void Cancellation_waits_for_a_write_that_may_be_on_its_way(bool arrives, string result) =>
+        Run(async group =>
+        {
+            var api = group.Platform.Environment.Kubernetes;
+
+            await CrashAsync(group, new Fault.CrashBefore(TheMove), Cancel, DeliverAsync);
+
+            await group.Platform.WaitAsync(TimeSpan.FromMinutes(5));
+            Assert.Equal(result, group.Platform.Events.OfType<PlatformEvent.OperationDecided>().Last().Decision);
+            Assert.Equal(arrives ? "0 0 0" : "50 50 50", group.Offsets);
+
+            void Cancel() =>
+                api.Verbs.Update(
+                    api.Store.List(ResourceType.KafkaOperations, null).Items.Single().Key,
+                    new WriteRequest("kubectl-annotate", "", SimulatedUser.Person),
+                    json => json["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/cancel"] = "true" }
+                );
+
+            Task DeliverAsync()
+            {
+                var moved = new StoredOffset(0, ResetEvidence.AppliedMark("first"));
+                var offsets = Enumerable.Range(0, 3).ToDictionary(number => new PartitionId(Topic, number), _ => moved);
+                Assert.True(!arrives || group.Kafka.Groups.TrySetOffsets(Group, offsets));
+                return Task.CompletedTask;
+            }
+        });
 
     private static bool IsOfReset(ProcessWrite write) =>
         write.Channel == WriteChannel.Kafka || write.Target.Contains("group-reset-", StringComparison.Ordinal);

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 
@@ -140,6 +141,44 @@ public sealed class ResetHistoryTests
             await WaitAsync(group, minutes: 3);
 
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+        });
+
+    /// <summary>The edit is all that the platform sees if a restore has undone it and its record.</summary>
+    [Fact]
+    public void Reset_that_another_tool_applies_as_an_edit_needs_an_approval() =>
+        Run(async group =>
+        {
+            const string Fields = $$"""
+                , "offsetReset": {"id": "first", "until": "2026-01-31",
+                  "topics": [{"name": "{{Topic}}", "to": "earliest"}]}
+                """;
+            await group.CommitAsync(spec: null);
+            await ApplyAsync("");
+
+            await ApplyAsync(Fields);
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+
+            await AnnotateAsync(group, "approve", "1");
+            Assert.Equal(AtStart, group.Offsets);
+
+            group.Consume(50, 50, 50);
+            await ApplyAsync("");
+            await ApplyAsync(Fields);
+            Assert.Equal(("GroupReady", Untouched), (group.Reason, group.Offsets));
+
+            async Task ApplyAsync(string fields)
+            {
+                var json = JsonNode.Parse(
+                    $$"""
+                    {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaGroup",
+                     "metadata": {"name": "{{Group}}", "namespace": "streaming"},
+                     "spec": {"clusterRef": {"kind": "ExternalKafkaCluster", "name": "legacy"} {{fields}} } }
+                    """
+                );
+                var manifest = KubeObject.Of(ResourceKinds.ObjectOf(group.Key).Type, json!);
+                await group.Platform.Environment.Kubernetes.ApplyAsync(manifest, new ApplyOptions("argocd"), default);
+                await WaitAsync(group, minutes: 2);
+            }
         });
 
     [Fact]

@@ -11,6 +11,7 @@ using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Karapace;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Schemas;
@@ -195,6 +196,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
                 typeof(ExternalConnectLoop),
                 typeof(RegistryScanLoop),
                 typeof(ConnectScanLoop),
+                typeof(OperationLoop),
                 typeof(RejectionRetryLoop)
             );
         }

@@ -109,6 +109,9 @@ spec:
                 items:
                   type: string
                 x-kubernetes-list-type: atomic
+              interrupted:
+                description: True if an earlier attempt was interrupted after its start, so the server may have its write.
+                type: boolean
               message:
                 description: The progress, the way out of a wait, or the explanation of the result.
                 type: string
