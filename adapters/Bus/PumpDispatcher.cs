@@ -6,7 +6,7 @@ namespace GitOpsKafka.Adapters.Bus;
 /// <summary>
 /// Dispatches events to the handler, sequentially for one key and concurrently for different keys. A failed event is
 /// retried indefinitely and delays only its own key. Blocked and unblocked events have a separate queue, so they
-/// neither wait for a change of their resource nor delay it. Thread-safe.
+/// neither wait for a change of their resource nor delay it. So do confirmations. Thread-safe.
 /// </summary>
 /// <remarks>
 /// All clusters share the partitions, so the pump must read past the events of a slow cluster to reach the others.
@@ -72,7 +72,12 @@ internal sealed class PumpDispatcher(
             }
 
             delivery = new ChangeDelivery(record, envelope);
-            var key = envelope.Data is PlatformEvent.ChangeRequested ? record.Key : $"{record.Key} blocks";
+            var key = envelope.Data switch
+            {
+                PlatformEvent.ChangeRequested => record.Key,
+                PlatformEvent.ChangeConfirmed => $"{record.Key} confirmations",
+                _ => $"{record.Key} blocks",
+            };
             earlier = Enqueue(assigned, key, delivery);
         }
 

@@ -25,12 +25,13 @@ public sealed class PumpOptions
     public string? GroupInstanceId { get; set; }
 
     /// <summary>The CloudEvents types that are passed to the handler. Other events count as handled.</summary>
-    /// <value>Default: requested, blocked and unblocked changes.</value>
+    /// <value>Default: requested, blocked, unblocked and confirmed changes.</value>
     public IReadOnlyList<string> EventTypes { get; set; } =
     [
         PlatformEvent.ChangeRequested.TypeName,
         PlatformEvent.ChangeBlocked.TypeName,
         PlatformEvent.ChangeUnblocked.TypeName,
+        PlatformEvent.ChangeConfirmed.TypeName,
     ];
 
     /// <summary>

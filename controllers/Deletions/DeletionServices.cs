@@ -16,6 +16,7 @@ internal static class DeletionServices
         services
             .AddSingleton<DeletionCheck>()
             .AddHostedService(provider => provider.GetRequiredService<DeletionCheck>())
+            .AddSingleton<ConfirmationInbox>()
             .AddSingleton<WriteGate>()
             .AddSingleton<DeletionMarker>()
             .AddSingleton<DeletionGate>()

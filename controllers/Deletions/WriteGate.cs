@@ -11,15 +11,24 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// Asks the <see cref="EffectGate"/> immediately before an update that cannot be undone. A revert sends no request if
 /// it is blocked or rejected, or if it removes a manifest from a source that does not prune. Thread-safe.
 /// </summary>
-internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, WorkTracker workTracker, TimeProvider time)
+internal sealed class WriteGate(
+    WatchCaches caches,
+    DeletionCheck deletions,
+    ConfirmationInbox inbox,
+    WorkTracker workTracker,
+    TimeProvider time
+)
 {
     /// <summary>A write this soon after its confirmation has not waited for anything.</summary>
     private static readonly TimeSpan MaxLatency = TimeSpan.FromSeconds(1);
 
-    /// <summary>Replaces <see cref="MaxLatency"/> if only a new request can confirm the update.</summary>
+    /// <summary>Replaces <see cref="MaxLatency"/> for a deletion, whose request follows a fetch.</summary>
     private static readonly TimeSpan MaxRequestLatency = TimeSpan.FromSeconds(5);
 
     private static readonly TimeSpan SourceTimeout = TimeSpan.FromMinutes(1);
+
+    /// <summary>Replaces <see cref="SourceTimeout"/> in a retry, so that a slow fetch cannot starve a change.</summary>
+    private static readonly TimeSpan SlowSourceTimeout = TimeSpan.FromMinutes(4);
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
 
@@ -31,7 +40,7 @@ internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, Wor
         if (WriteScope.Current?.Run is not ChangeRun run)
             return;
         Enforce(run, effect, FactsOf(run));
-        // Without Git, the live resource is the desired state. The requests of the event cluster cannot be confirmed.
+        // Without Git, the live resource is the desired state. A request without a time has no reconciler.
         if (run.Desired.IsUnmanaged || (effect.NeedsFetch && run.Request.PublishedAt is null))
             return;
         if (effect.IsStoppedBy(Blocker.UnknownHead) && caches.IsSynced && IsHeadUnknown(run, Observe()))
@@ -62,19 +71,9 @@ internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, Wor
     /// <returns>Null if the deletion may be sent now; otherwise the reason.</returns>
     public async Task<string?> ConfirmDeletionAsync(DeleteRun run, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
-        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
-        {
-            var doubt = await RequestConfirmationAsync(run, EffectClass.Deletion, cancellationToken);
-            run.FetchedAt = run.ConfirmedAt;
-            return doubt;
-        }
-
-        // Each request follows a fetch. The limit grows, so a long queue or a checkpoint cannot starve a deletion.
-        var age = time.GetUtcNow() - run.Request.PublishedAt.GetValueOrDefault();
-        return run.HasAwaitedServer || age / MaxRequestLatency > Math.Pow(2, run.Request.EarlierRequests)
-            ? "Git may have changed while the deletion was waiting"
-            : null;
+        var doubt = await RequestConfirmationAsync(run, EffectClass.Deletion, cancellationToken);
+        run.FetchedAt = run.ConfirmedAt;
+        return doubt;
     }
 
     private static void Enforce(Run run, EffectClass effect, GateFacts facts)
@@ -118,19 +117,7 @@ internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, Wor
         if ((time.GetUtcNow() - run.ConfirmedAt)?.Duration() < MaxLatency)
             return null;
 
-        await caches.WaitForSyncAsync(cancellationToken);
-        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
-            return await RequestConfirmationAsync(run, effect, cancellationToken);
-
-        if (run.Request.IsHeadUnknown)
-            return "the newest commit of the source is unread or has errors";
-
-        // The limit grows with each request, so a long queue or a wrong clock cannot starve an update.
-        var age = time.GetUtcNow() - run.Request.PublishedAt;
-        var isOld = age / MaxRequestLatency > Math.Pow(2, run.Request.EarlierRequests);
-        return run.WasDelayed || run.HasAwaitedSource || isOld
-            ? "Git may have changed while the update was waiting"
-            : null;
+        return await RequestConfirmationAsync(run, effect, cancellationToken);
     }
 
     /// <summary>Obtains a new <see cref="UpdateConfirmation"/> for each attempt of a finalization.</summary>
@@ -143,20 +130,13 @@ internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, Wor
     {
         if (run.HasAwaitedSource)
             return "the source may have a new commit";
-        if (run.Request.PublishedAt is not { } requestedAt)
+        if (run.Request.PublishedAt is null)
             return null;
 
         // A confirmation changes the status, which ends the next wait, so a failing write would fetch without a pause.
         if (time.GetUtcNow() - run.ConfirmedAt < MaxRequestLatency)
             await Task.Delay(MaxRequestLatency, time, cancellationToken);
-        await caches.WaitForSyncAsync(cancellationToken);
-        if (UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe()))
-            return await RequestConfirmationAsync(run, effect, cancellationToken);
-
-        // This limit must not grow with each request, because the reconciler repeats the request during a soak time.
-        return time.GetUtcNow() - requestedAt > SourceTimeout
-            ? "Git may have changed while the finalization was waiting"
-            : null;
+        return await RequestConfirmationAsync(run, effect, cancellationToken);
     }
 
     private async Task<string?> RequestConfirmationAsync(
@@ -165,11 +145,40 @@ internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, Wor
         CancellationToken cancellationToken
     )
     {
-        var step = UpdateConfirmation.StepAt(time.GetUtcNow());
+        await caches.WaitForSyncAsync(cancellationToken);
+        var hasStatus = UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe());
+        var step = UpdateConfirmation.StepAt(time.GetUtcNow(), needsEvent: !hasStatus);
+        var token = run is ChangeRun update
+            ? UpdateConfirmation.TokenOf(update.Desired, step)
+            : UpdateConfirmation.TokenOfDeletion(run.Request.Resource, step);
+        inbox.Await(token);
+        try
+        {
+            return await ReportStepAsync(
+                run,
+                step,
+                () => AwaitConfirmationAsync(run, effect, token, cancellationToken),
+                cancellationToken
+            );
+        }
+        finally
+        {
+            inbox.Forget(token);
+        }
+    }
+
+    /// <summary>Shows a step in the status of the resource during a wait.</summary>
+    private async Task<string?> ReportStepAsync(
+        Run run,
+        string step,
+        Func<Task<string?>> wait,
+        CancellationToken cancellationToken
+    )
+    {
         if (Dependencies.IsAppliedInParent(run.Request.Resource.Kind))
         {
             await run.Controller!.ReportAsync(run, new Health.Progressing("Progressing", step), cancellationToken);
-            return await AwaitConfirmationAsync(run, effect, step, cancellationToken);
+            return await wait();
         }
 
         // A loop writes the status of a cluster. Its controller would reword the step, or skip it after a recent one.
@@ -177,7 +186,7 @@ internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, Wor
         workTracker.Set(run.Request.Resource, new Work(step));
         try
         {
-            return await AwaitConfirmationAsync(run, effect, step, cancellationToken);
+            return await wait();
         }
         finally
         {
@@ -188,21 +197,19 @@ internal sealed class WriteGate(WatchCaches caches, DeletionCheck deletions, Wor
     private async Task<string?> AwaitConfirmationAsync(
         Run run,
         EffectClass effect,
-        string step,
+        string token,
         CancellationToken cancellationToken
     )
     {
         var source = run.Request.Cause.ActiveCommit.Source;
         var start = time.GetTimestamp();
-        while (time.GetElapsedTime(start) < SourceTimeout)
+        var timeout = run.Request.EarlierRequests == 0 ? SourceTimeout : SlowSourceTimeout;
+        while (time.GetElapsedTime(start) < timeout)
         {
             await Task.Delay(CheckInterval, time, cancellationToken);
             // The DeletionCheck that follows the confirmation of a deletion asks for the other facts.
             Enforce(run, effect, run is ChangeRun change ? FactsOf(change) : new() { IsSuperseded = run.IsSuperseded });
-            var isConfirmed = run is ChangeRun update
-                ? UpdateConfirmation.IsReportedBy(source, update.Desired, step, Observe())
-                : UpdateConfirmation.IsDeletionReportedBy(source, run.Request.Resource, step, Observe());
-            if (isConfirmed)
+            if (inbox.HasReceived(token) || UpdateConfirmation.IsReportedBy(source, token, Observe()))
             {
                 run.ConfirmedAt = time.GetUtcNow();
                 return null;

@@ -11,7 +11,8 @@ namespace GitOpsKafka.Controllers.Runner;
 /// <summary>
 /// Reports on a resource that one of its changes is blocked. It sets a condition for the duration of the block, and
 /// records a Kubernetes event when the block starts, changes its reason or ends. It does not rewrite a block that is
-/// already reported. Thread-safe; the caller keeps the events of one resource in order.
+/// already reported. It also receives the confirmations, which reach a running change in the same way. Thread-safe; the
+/// caller keeps the events of one resource in order.
 /// </summary>
 internal sealed class BlockReporter(
     UncachedObserver observer,
@@ -19,10 +20,11 @@ internal sealed class BlockReporter(
     DelayReporter delays,
     StatusWriter status,
     KubernetesEventRecorder events,
+    ConfirmationInbox confirmations,
     ILogger<BlockReporter> logger
 )
 {
-    /// <param name="notification">A blocked or unblocked event.</param>
+    /// <param name="notification">A blocked, unblocked or confirmed event.</param>
     /// <param name="supersededToken">
     /// Canceled when a later event for the same resource is queued, because only the last one matters.
     /// </param>
@@ -32,6 +34,12 @@ internal sealed class BlockReporter(
         CancellationToken stoppingToken
     )
     {
+        if (notification is PlatformEvent.ChangeConfirmed confirmed)
+        {
+            confirmations.Receive(confirmed.Token);
+            return;
+        }
+
         if (
             notification is PlatformEvent.ChangeBlocked { Resource: var resource, Reason: var reason }
             && !ReportedBlock.BelongsInStatus(resource, reason)

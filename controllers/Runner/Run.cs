@@ -33,9 +33,6 @@ internal abstract class Run(RunContext context)
 
     public DateTimeOffset StartedAt => context.StartedAt;
 
-    /// <summary>Whether the run has waited for something other than its own work, such as a server.</summary>
-    public bool WasDelayed { get; set; }
-
     /// <summary>
     /// When a fetch last confirmed the change; null after a wait for a dependency. The request itself does not count,
     /// because the fetch that caused it can be much older.

@@ -121,7 +121,6 @@ internal sealed class RunWaiter(
         }
 
         run.ConfirmedAt = null;
-        run.WasDelayed |= wait.Progress.Length == 0 || wait.IsQueued;
         var liveParent = parent is null ? null : await cache.GetParentAsync(parent, stoppingToken);
         // A reference to the parent is immutable, so creating the new parent would not lift the denial.
         var isDeniedMove =

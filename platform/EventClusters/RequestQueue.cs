@@ -18,8 +18,9 @@ public sealed record QueuedRequest(string Key, string Text, PlatformEvent Data)
     /// <summary>The W3C Trace Context of the span that published the event; null if it has none.</summary>
     public string? TraceParent { get; init; }
 
-    /// <summary>The entries of one lane are handled in order. Reports of blocks do not wait for changes.</summary>
-    public (ResourceKey Resource, bool IsChange) Lane => (Data.About, Data is PlatformEvent.ChangeRequested);
+    /// <summary>The entries of one lane are handled in order. Other events do not wait for changes.</summary>
+    public (ResourceKey Resource, bool IsChange, bool IsConfirmation) Lane =>
+        (Data.About, Data is PlatformEvent.ChangeRequested, Data is PlatformEvent.ChangeConfirmed);
 }
 
 /// <summary>
@@ -40,7 +41,11 @@ public sealed class RequestQueue
 
     /// <summary>Returns whether the event is delivered through the queue instead of the event topic.</summary>
     public static bool Carries(PlatformEvent data, EventCluster cluster) =>
-        data is PlatformEvent.ChangeRequested or PlatformEvent.ChangeBlocked or PlatformEvent.ChangeUnblocked
+        data
+            is PlatformEvent.ChangeRequested
+                or PlatformEvent.ChangeBlocked
+                or PlatformEvent.ChangeUnblocked
+                or PlatformEvent.ChangeConfirmed
         && cluster.Contains(data.About);
 
     /// <summary>

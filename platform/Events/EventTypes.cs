@@ -13,6 +13,7 @@ internal static class EventTypes
             [PlatformEvent.ChangeRequested.TypeName] = typeof(PlatformEvent.ChangeRequested),
             [PlatformEvent.ChangeBlocked.TypeName] = typeof(PlatformEvent.ChangeBlocked),
             [PlatformEvent.ChangeUnblocked.TypeName] = typeof(PlatformEvent.ChangeUnblocked),
+            [PlatformEvent.ChangeConfirmed.TypeName] = typeof(PlatformEvent.ChangeConfirmed),
             [PlatformEvent.ReconciliationSuspended.TypeName] = typeof(PlatformEvent.ReconciliationSuspended),
             [PlatformEvent.ReconciliationResumed.TypeName] = typeof(PlatformEvent.ReconciliationResumed),
             [PlatformEvent.ChangeStarted.TypeName] = typeof(PlatformEvent.ChangeStarted),

@@ -212,6 +212,22 @@ public abstract record PlatformEvent
     }
 
     /// <summary>
+    /// A fetch has found that the newest commit still has a change that cannot be undone. The event replaces
+    /// <c>status.confirmedUpdates</c> for a source that has no status.
+    /// </summary>
+    /// <param name="Token">Identifies the manifest and the time at which its worker asked.</param>
+    public sealed record ChangeConfirmed(ResourceKey Resource, string Token) : PlatformEvent
+    {
+        public const string TypeName = "io.gitopskafka.change.confirmed.v1";
+
+        public override string EventType => TypeName;
+
+        public override ResourceKey About => Resource;
+
+        public override string EventId => $"{Resource}/{Token}/confirmed";
+    }
+
+    /// <summary>
     /// A resource or a source was suspended. The reconciler publishes the event again when it restarts during the
     /// suspension.
     /// </summary>

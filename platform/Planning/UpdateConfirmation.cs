@@ -7,13 +7,22 @@ namespace GitOpsKafka.Platform.Planning;
 /// <summary>
 /// The exchange before an update that cannot be undone. The worker reports a unique step in the status of the resource.
 /// The reconciler then fetches the branch, and lists the token of that step in the status of the source if the head
-/// still has the manifest. The result thus follows every wait of the change, and no clocks are compared. Pure.
+/// still has the manifest. The result thus follows every wait of the change, and no clocks are compared. If
+/// the worker finds no status of the source, its step asks for an event instead. Pure.
 /// </summary>
 public static class UpdateConfirmation
 {
     private const string StepPrefix = "waiting for the reconciler to confirm that Git still has this update, since ";
 
-    public static string StepAt(DateTimeOffset time) => StepPrefix + time.ToString("O", CultureInfo.InvariantCulture);
+    private const string EventSuffix = " (the source has no status)";
+
+    private const string EventPrefix = "event-";
+
+    public static string StepAt(DateTimeOffset time, bool needsEvent) =>
+        StepPrefix + time.ToString("O", CultureInfo.InvariantCulture) + (needsEvent ? EventSuffix : "");
+
+    /// <summary>Returns whether the reconciler must answer a token with an event.</summary>
+    public static bool NeedsEvent(string token) => token.StartsWith(EventPrefix, StringComparison.Ordinal);
 
     /// <returns>The token that a worker waits for; null if there is none, or if the change must not proceed.</returns>
     public static string? TokenOf(Change change) =>
@@ -43,25 +52,22 @@ public static class UpdateConfirmation
         && ReconcileProgress.CurrentStep(live) is { } step
         && step.StartsWith(StepPrefix, StringComparison.Ordinal)
         && !KeptObjects.IsKept(deletion)
-            ? TokenOf(deletion.Key, ConfirmedDeletions.Mark, step)
+            ? TokenOfDeletion(deletion.Key, step)
             : null;
 
     /// <summary>Returns whether a source has a status. The configured repository needs its ConfigMap.</summary>
     public static bool IsSupportedBy(ResourceKey source, ObservedState observed) =>
         UnknownHeads.StatusOf(source, observed) is not null;
 
-    public static bool IsReportedBy(ResourceKey source, DesiredResource desired, string step, ObservedState observed) =>
-        HasToken(source, TokenOf(desired, step), observed);
-
-    public static bool IsDeletionReportedBy(ResourceKey source, ResourceKey key, string step, ObservedState observed) =>
-        HasToken(source, TokenOf(key, ConfirmedDeletions.Mark, step), observed);
-
-    private static bool HasToken(ResourceKey source, string token, ObservedState observed) =>
+    public static bool IsReportedBy(ResourceKey source, string token, ObservedState observed) =>
         UnknownHeads.StatusOf(source, observed)?.Text("confirmedUpdates") is { } tokens
         && tokens.Contains(token, StringComparison.Ordinal);
 
-    private static string TokenOf(DesiredResource desired, string step) => TokenOf(desired.Key, desired.Hash, step);
+    public static string TokenOf(DesiredResource desired, string step) => TokenOf(desired.Key, desired.Hash, step);
+
+    public static string TokenOfDeletion(ResourceKey key, string step) => TokenOf(key, ConfirmedDeletions.Mark, step);
 
     private static string TokenOf(ResourceKey key, string hash, string step) =>
-        Planner.Hash([$"{key}", hash, step])[..16];
+        (step.EndsWith(EventSuffix, StringComparison.Ordinal) ? EventPrefix : "")
+        + Planner.Hash([$"{key}", hash, step])[..16];
 }

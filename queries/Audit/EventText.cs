@@ -87,6 +87,7 @@ public static class EventText
                     + $"{change.Reason.Explanation} [{change.Reason.Code}]",
             PlatformEvent.ChangeUnblocked unblocked =>
                 $"no longer blocked; the block began at {unblocked.Since:yyyy-MM-ddTHH:mm:ssZ} [{unblocked.Reason}]",
+            PlatformEvent.ChangeConfirmed => "the newest commit still has the change",
             PlatformEvent.ReconciliationSuspended { Managers.IsEmpty: true } => "suspended by a commit",
             PlatformEvent.ReconciliationSuspended started => $"suspended by {Managers(started.Managers)}",
             PlatformEvent.ReconciliationResumed ended =>

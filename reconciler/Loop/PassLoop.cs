@@ -33,6 +33,7 @@ internal sealed class PassLoop(
             }
         );
     private readonly DeletionConfirmation _deletions = new(tracker);
+    private readonly UpdateConfirmer _updates = new(answersWithEvents: true);
     private volatile PlannedRevision? _lastPlanned;
     private volatile FailedPass? _lastFailure;
     private long _completedVersion;
@@ -100,6 +101,7 @@ internal sealed class PassLoop(
                     ?? DeclaredResources.First(StoredSource.Find(tracker.Key, observed), revision, plan, observed, now);
                 _lastPlanned = PlannedRevision.AfterPass(reconciler, revision, plan, _lastPlanned);
                 _lastFailure = null;
+                await reconciler.ConfirmAsync(_updates.Advance(tracker, _lastPlanned, observed), cancellationToken);
             }
         }
         catch (Exception exception) when (exception is not OperationCanceledException)

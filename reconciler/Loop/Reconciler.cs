@@ -47,6 +47,7 @@ internal sealed class Reconciler(
     private readonly List<Change> _requested = [];
     private readonly HashSet<RiskClass> _newRisks = [];
     private readonly Dictionary<ResourceKey, ImmutableArray<Violation>> _newViolations = [];
+    private List<PlatformEvent.ChangeConfirmed> _confirmed = [];
     private long _fullPlanAt = time.GetTimestamp();
     private (long Sequence, bool IsUsable) _lastPublished;
 
@@ -68,7 +69,7 @@ internal sealed class Reconciler(
     /// <summary>Whether the next passes publish no request to delete. See <see cref="DeletionConfirmation"/>.</summary>
     public bool WithholdsDeletions { get; set; }
 
-    /// <summary>Whether the last pass withheld a deletion, or an unconfirmed update, that was due.</summary>
+    /// <summary>Whether the last pass withheld a deletion that was due.</summary>
     public bool HasWithheldDeletions { get; private set; }
 
     /// <summary>The next passes request its missing resources even if they are not due; null for none.</summary>
@@ -105,7 +106,8 @@ internal sealed class Reconciler(
         Unconfirmed = due.FindAll(_open.IsUnconfirmedDrift);
         due = [.. due.Except<Change>(Unconfirmed, ReferenceEqualityComparer.Instance)];
         if (WithholdsDeletions)
-            HasWithheldDeletions = due.RemoveAll(change => NeedsPoll(change, revision, observed)) > 0;
+            HasWithheldDeletions =
+                due.RemoveAll(change => change is { Operation: ChangeOperation.Delete, Blocked: null }) > 0;
         // A worker applies only the last event of a resource, so the blocks that a status reports come last.
         var endedBlocks = _creations
             .FindReverted(plan, revision)
@@ -126,14 +128,14 @@ internal sealed class Reconciler(
         return plan;
     }
 
-    /// <summary>A source without a status confirms an update or a finalization with a new request.</summary>
-    private static bool NeedsPoll(Change change, Revision revision, ObservedState observed) =>
-        change is { Operation: ChangeOperation.Delete, Blocked: null }
-        || (
-            change is { Blocked: null, IsUnmanaged: false }
-            && (change.IsFinalization || change.Failure?.Reason == FailedAttempt.UpdateUnconfirmed)
-            && !UpdateConfirmation.IsSupportedBy(revision.Commit.Source, observed)
-        );
+    /// <summary>Publishes the confirmations that the previous call did not have.</summary>
+    public async Task ConfirmAsync(List<PlatformEvent.ChangeConfirmed> confirmed, CancellationToken cancellationToken)
+    {
+        PlatformEvent[] batch = [.. confirmed.Except(_confirmed)];
+        if (batch.Length > 0)
+            await PublishAsync(batch, cancellationToken);
+        _confirmed = confirmed;
+    }
 
     private bool IsDue(Change change) =>
         (requests.IsDue(change) && !_open.IsRedundant(change))

@@ -20,7 +20,7 @@ internal sealed class SourceStatusReporter(
     ILogger<SourceStatusReporter> logger
 )
 {
-    private readonly UpdateConfirmer _updates = new();
+    private readonly UpdateConfirmer _updates = new(answersWithEvents: false);
     private GitSourceStatus? _lastStatus = ResourceJson.Read<GitSource>(live.Json).Status;
     private DateTimeOffset? _readAt;
     private long _successfulPolls;
@@ -64,12 +64,13 @@ internal sealed class SourceStatusReporter(
         // Wait for the pass, which determines the resources that other sources own.
         if (tracker.Active is not null && !ReferenceEquals(passes.LastPlanned?.Revision, tracker.Active))
             return;
+        var confirmed = _updates.Advance(tracker, passes.LastPlanned, new ObservedState(caches.Observe()));
         var report = CreateReport(tracker, passes.LastPlanned) with
         {
             IsSuspended = Suspension.IsInSpec(live) || (FindStored() is { } stored && Suspension.IsAnnotated(stored)),
             Missing = passes.LastFailure is null && tracker.Active is not null ? tracker.Declared?.Missing : null,
             ReadAt = _readAt,
-            ConfirmedUpdates = _updates.Advance(tracker, passes.LastPlanned, caches),
+            ConfirmedUpdates = confirmed.Count == 0 ? null : string.Join(' ', confirmed.Select(answer => answer.Token)),
             HandledRequest = handled,
         };
         await ReportAsync(report, cancellationToken);

@@ -1,4 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
@@ -6,43 +6,55 @@ using GitOpsKafka.Reconciler.Loop;
 namespace GitOpsKafka.Reconciler.Sources;
 
 /// <summary>The reconciler's part of the <see cref="UpdateConfirmation"/> for one source. Not thread-safe.</summary>
-internal sealed class UpdateConfirmer
+/// <param name="answersWithEvents">Selects the tokens that need an event, or those for the status.</param>
+internal sealed class UpdateConfirmer(bool answersWithEvents)
 {
     /// <summary>For each token, the first poll that starts after the token was seen.</summary>
-    private Dictionary<string, long> _requiredPolls = [];
+    private Dictionary<PlatformEvent.ChangeConfirmed, long> _requiredPolls = [];
 
-    /// <summary>Takes the next step without waiting. Call it after each poll and each pass.</summary>
-    /// <returns>The confirmed tokens, separated by spaces; null if there are none.</returns>
-    public string? Advance(RevisionTracker tracker, PlannedRevision? planned, WatchCaches caches)
+    /// <summary>Takes the next step without waiting. Call it after each requested poll and each pass.</summary>
+    /// <returns>The confirmations that workers are waiting for.</returns>
+    public List<PlatformEvent.ChangeConfirmed> Advance(
+        RevisionTracker tracker,
+        PlannedRevision? planned,
+        ObservedState observed
+    )
     {
         if (planned is null)
-            return null;
-        var parentTokens = ResourceKinds
-            .All.Where(kind => !Dependencies.IsAppliedInParent(kind.Name))
-            .SelectMany(kind => caches.Of(kind.Type).Snapshot.Values)
-            .Select(live => UpdateConfirmation.TokenOf(live, planned.Revision, planned.Plan));
+            return [];
+        var parentTokens =
+            from kind in ResourceKinds.All
+            where !Dependencies.IsAppliedInParent(kind.Name)
+            from live in observed.OfType(kind.Type).Values
+            select ToAnswer(
+                ResourceKinds.ResourceOf(live.Key),
+                UpdateConfirmation.TokenOf(live, planned.Revision, planned.Plan)
+            );
         var deletionTokens =
             from change in planned.Plan.Changes
             where change.Operation == ChangeOperation.Delete
-            let key = ResourceKinds.ObjectOf(change.Key)
-            select UpdateConfirmation.TokenOfDeletion(change, caches.Of(key.Type).Snapshot.GetValueOrDefault(key));
+            let live = observed.Find(ResourceKinds.ObjectOf(change.Key))
+            select ToAnswer(change.Key, UpdateConfirmation.TokenOfDeletion(change, live));
         _requiredPolls = planned
-            .Plan.Changes.Select(UpdateConfirmation.TokenOf)
+            .Plan.Changes.Select(change => ToAnswer(change.Key, UpdateConfirmation.TokenOf(change)))
             .Concat(parentTokens)
             .Concat(deletionTokens)
-            .OfType<string>()
-            .Distinct(StringComparer.Ordinal)
+            .OfType<PlatformEvent.ChangeConfirmed>()
+            .Distinct()
             .ToDictionary(
-                token => token,
-                token => _requiredPolls.TryGetValue(token, out var poll) ? poll : tracker.RequestPoll(),
-                StringComparer.Ordinal
+                answer => answer,
+                answer => _requiredPolls.TryGetValue(answer, out var poll) ? poll : tracker.RequestPoll()
             );
 
         // The count is read first, so that the head is at least as new as that poll.
         var completed = tracker.CompletedPolls;
         if (tracker.LastError is not null || !ReferenceEquals(tracker.Current, planned.Revision))
-            return null;
-        var confirmed = _requiredPolls.Where(entry => entry.Value <= completed).Select(entry => entry.Key).ToList();
-        return confirmed.Count == 0 ? null : string.Join(' ', confirmed);
+            return [];
+        return [.. _requiredPolls.Where(entry => entry.Value <= completed).Select(entry => entry.Key)];
     }
+
+    private PlatformEvent.ChangeConfirmed? ToAnswer(ResourceKey key, string? token) =>
+        token is not null && UpdateConfirmation.NeedsEvent(token) == answersWithEvents
+            ? new PlatformEvent.ChangeConfirmed(key, token)
+            : null;
 }

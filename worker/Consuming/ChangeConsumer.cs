@@ -29,11 +29,8 @@ internal sealed class ChangeConsumer(
                 delivery.Superseded,
                 cancellationToken
             ),
-            PlatformEvent.ChangeBlocked or PlatformEvent.ChangeUnblocked => blockReporter.ReportAsync(
-                delivery.Envelope.Data,
-                delivery.Superseded,
-                cancellationToken
-            ),
+            PlatformEvent.ChangeBlocked or PlatformEvent.ChangeUnblocked or PlatformEvent.ChangeConfirmed =>
+                blockReporter.ReportAsync(delivery.Envelope.Data, delivery.Superseded, cancellationToken),
             var other => throw new InvalidOperationException(
                 $"the worker does not handle events of type {other.EventType}"
             ),

@@ -199,6 +199,73 @@ public sealed class WithdrawnWorkTests
             Assert.Equal("100 100 100", group.Offsets);
         });
 
+    [Theory]
+    [InlineData(0, 2, true)]
+    [InlineData(1, 7, true)]
+    [InlineData(3, 30, true)]
+    [InlineData(3, 30, false)]
+    public void Each_queued_attempt_is_followed_by_a_fetch_without_the_status_of_the_source(
+        int earlierAttempts,
+        int queueSeconds,
+        bool isReverted
+    ) =>
+        Run(async group =>
+        {
+            var environment = group.Platform.Environment;
+            await group.CommitAsync(null, Dependent(Orders, "partitions: 3"));
+            var original = environment.Repository.Files;
+            await environment.Kubernetes.DeleteAsync(RepositoryConfigMap.KeyIn("gitopskafka"), null, default);
+            environment.LateKind = Orders.Kind;
+            await group.PushAsync(null, Dependent(Orders, "partitions: 6"));
+
+            // A restarted worker does not trust its request, so each restart causes another one.
+            for (var attempt = 0; attempt < earlierAttempts; attempt++)
+            {
+                await group.Platform.WaitAsync(TimeSpan.FromSeconds(1));
+                group.Platform.Kill("worker");
+                await group.Platform.WaitAsync(TimeSpan.FromSeconds(5));
+                environment.LateKind = null;
+                await group.Platform.WaitAsync(TimeSpan.FromSeconds(2));
+                environment.LateKind = Orders.Kind;
+                var requests = CountRequests();
+                for (var second = 0; second < 120 && CountRequests() == requests; second++)
+                    await group.Platform.WaitAsync(TimeSpan.FromSeconds(1));
+            }
+
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(queueSeconds));
+            Assert.Equal(3, CountPartitions());
+            if (isReverted)
+                group.Platform.RestoreCommits([original]);
+            environment.LateKind = null;
+            await group.Platform.WaitAsync(TimeSpan.FromMinutes(2));
+
+            Assert.Equal(isReverted ? 3 : 6, CountPartitions());
+
+            int CountPartitions() => group.Kafka.Topics.View([Topic])[Topic].Partitions.Length;
+
+            int CountRequests() => group.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Count();
+        });
+
+    [Theory]
+    [InlineData(20, true)]
+    [InlineData(20, false)]
+    [InlineData(90, true)]
+    [InlineData(90, false)]
+    public void Slow_Git_host_does_not_starve_an_update(int fetchSeconds, bool hasStatus) =>
+        Run(async group =>
+        {
+            var environment = group.Platform.Environment;
+            await group.CommitAsync(null, Dependent(Orders, "partitions: 3"));
+            if (!hasStatus)
+                await environment.Kubernetes.DeleteAsync(RepositoryConfigMap.KeyIn("gitopskafka"), null, default);
+            environment.Repository.Latency = TimeSpan.FromSeconds(fetchSeconds);
+
+            await group.PushAsync(null, Dependent(Orders, "partitions: 6"));
+            await group.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+
+            Assert.Equal(6, group.Kafka.Topics.View([Topic])[Topic].Partitions.Length);
+        });
+
     private static async Task SuspendSourceAsync(GroupPlatform group, bool isSuspended)
     {
         var key = RepositoryConfigMap.KeyIn("gitopskafka");

@@ -28,6 +28,9 @@ internal sealed class InMemoryRepository(TimeProvider clock)
 
     public bool IsUnreachable { get; set; }
 
+    /// <summary>In a full installation, the time between reading the head and the end of a fetch.</summary>
+    public TimeSpan Latency { get; set; }
+
     public string Head => ShaOf(_pushes.Count);
 
     public int CommitCount => _pushes[^1].CommitCount;
@@ -53,6 +56,8 @@ internal sealed class InMemoryRepository(TimeProvider clock)
         );
         _commits.Add(new PastCommit(commit, [.. changed]));
     }
+
+    public Task TransferAsync(CancellationToken cancellationToken) => Task.Delay(Latency, clock, cancellationToken);
 
     public Push PushOf(string sha) => _pushes[(int)PushNumberOf(sha) - 1];
 

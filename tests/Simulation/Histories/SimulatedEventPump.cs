@@ -96,6 +96,8 @@ internal sealed class SimulatedEventPump(
 
     private async Task DeliverBlockAsync(BusRecord record, CancellationToken cancellationToken)
     {
+        if (record.Event.EventType == PlatformEvent.ChangeConfirmed.TypeName)
+            await reportBlock(record.Event, CancellationToken.None, cancellationToken);
         if (!IsBlockEvent(record))
             return;
         using var superseded = new CancellationTokenSource();

@@ -33,7 +33,7 @@ internal sealed class ValidatedSource : IDesiredSource
 
     public ResourceKey Key => InMemoryRepository.Source;
 
-    public Task<Revision> ReadAsync(CancellationToken cancellationToken)
+    public async Task<Revision> ReadAsync(CancellationToken cancellationToken)
     {
         if (_last?.Commit.Sha != _repository.Head)
         {
@@ -42,7 +42,8 @@ internal sealed class ValidatedSource : IDesiredSource
             _last = head.IsValid ? head : head with { LastValid = _lastValid };
         }
 
-        return Task.FromResult(_last!);
+        await _repository.TransferAsync(cancellationToken);
+        return _last!;
     }
 
     /// <summary>Reads the commit that was active before a restart.</summary>

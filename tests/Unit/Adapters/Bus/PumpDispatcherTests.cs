@@ -152,6 +152,30 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
     }
 
     [Fact]
+    public async Task Confirmation_neither_waits_for_nor_cancels_a_change_or_a_block()
+    {
+        var confirmed = new TaskCompletionSource();
+        var dispatcher = CreateDispatcher(new PumpOptions(), async (delivery, cancellationToken) =>
+        {
+            if (delivery.Envelope.Data is PlatformEvent.ChangeConfirmed)
+                confirmed.SetResult();
+            else
+                await GateOf(delivery.Offset == 0 ? "change" : "block").PassAsync(delivery.Superseded);
+        });
+
+        Accept(dispatcher, 0, "orders", 7);
+        Accept(dispatcher, 1, SampleEvents.OneOfEach.OfType<PlatformEvent.ChangeBlocked>().Single());
+        await Task.WhenAll(GateOf("change").Entered, GateOf("block").Entered);
+        Accept(dispatcher, 2, SampleEvents.OneOfEach.OfType<PlatformEvent.ChangeConfirmed>().Single());
+        await confirmed.Task.WaitAsync(WaitTimeout);
+
+        GateOf("change").Open();
+        GateOf("block").Open();
+        await WaitUntilAsync(() => dispatcher.OpenCount == 0);
+        Assert.Equal((0, 3), Assert.Single(dispatcher.TakeCommittableOffsets()));
+    }
+
+    [Fact]
     public async Task Topic_does_not_wait_for_a_slow_cluster_change()
     {
         var dispatcher = CreateDispatcher(new PumpOptions { Concurrency = 1, ClusterConcurrency = 1 });

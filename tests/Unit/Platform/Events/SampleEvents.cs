@@ -62,6 +62,7 @@ internal static class SampleEvents
                 []
             ),
             new PlatformEvent.ChangeUnblocked(topic, "DeletionProtected", Noon),
+            new PlatformEvent.ChangeConfirmed(topic, "event-0123456789abcdef"),
             new PlatformEvent.ReconciliationSuspended(topic, ["gitopskafka-cli-suspend"], Noon),
             new PlatformEvent.ReconciliationResumed(topic, Noon),
             new PlatformEvent.ChangeStarted(id, topic, "worker-0", 1),
