@@ -128,8 +128,18 @@ internal sealed partial class RequestQueueConsumer(
         using var span = Spans.Start("handle event", ActivityKind.Consumer, Spans.ParseContext(entry.TraceParent));
         try
         {
+            // An entry has no time. A repair must not end because its request is old, and a fetch precedes each
+            // irreversible write of a request that has a time.
             if (entry.Data is PlatformEvent.ChangeRequested request)
-                await handler.HandleAsync(request, attempt, supersededToken, stoppingToken);
+                await handler.HandleAsync(
+                    request with
+                    {
+                        PublishedAt = time.GetUtcNow(),
+                    },
+                    attempt,
+                    supersededToken,
+                    stoppingToken
+                );
             else
                 await blockReporter.ReportAsync(entry.Data, supersededToken, stoppingToken);
         }

@@ -142,6 +142,48 @@ public sealed class EventClusterTests
         Assert.Null(ReportedBlock.Of(LiveCluster()));
     }
 
+    [Theory]
+    [InlineData("KafkaCluster", true)]
+    [InlineData("KafkaCluster", false)]
+    [InlineData("KafkaTopic", true)]
+    [InlineData("KafkaTopic", false)]
+    public void Irreversible_update_that_has_waited_is_followed_by_a_fetch(string kind, bool isReverted)
+    {
+        var defaults = _installation.Cluster.Defaults.Single(desired => desired.Key.Kind == kind);
+        var edited = defaults.Manifest.ToNode();
+        if (kind == "KafkaTopic")
+            edited["spec"]!["partitions"] = 48;
+        else
+            (edited["spec"]!["config"] ??= new JsonObject())["log.retention.ms"] = "60000";
+        _installation.Push("orders.yaml", Orders);
+
+        _installation.Run(async () =>
+        {
+            await _installation.WaitUntilReadyAsync(OrdersKey);
+            _installation.Push("events.yaml", defaults.Manifest.Json.GetRawText());
+            await _installation.SettleAsync();
+
+            // The request waits until the other worker has the Lease.
+            _installation.KillWorker(StartedChanges()[^1].Worker);
+            var requests = CountRequests();
+            _installation.Push("events.yaml", edited.ToJsonString());
+            await _installation.WaitUntilAsync(() => CountRequests() > requests, "the request");
+            if (isReverted)
+                _installation.Push("events.yaml", defaults.Manifest.Json.GetRawText(), isAnnounced: false);
+
+            var seconds = 0;
+            await _installation.WaitUntilAsync(() => IsApplied() || ++seconds > 150, "the update");
+            Assert.Equal(!isReverted, IsApplied());
+            await _installation.WaitUntilReadyAsync(defaults.Key);
+        });
+
+        int CountRequests() => _installation.EventsAbout<PlatformEvent.ChangeRequested>(defaults.Key).Count;
+
+        bool IsApplied() =>
+            _installation.IsConfigured("log.retention.ms=60000")
+            || _installation.Find(_installation.Cluster.TopicKey)!.At("status", "partitions")?.GetInt32() == 48;
+    }
+
     private KubeObject LiveCluster() => _installation.Find(_installation.ClusterKey)!;
 
     private List<PlatformEvent.ChangeStarted> StartedChanges() =>

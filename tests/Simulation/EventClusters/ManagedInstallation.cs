@@ -73,12 +73,14 @@ internal sealed class ManagedInstallation
         _environment.Kubernetes.Store.List(ResourceType.Pods, Cluster.Namespace).Items;
 
     /// <summary>Commits a file and triggers the reconciler. A null text deletes the file.</summary>
-    public void Push(string file, string? text)
+    /// <param name="isAnnounced">Whether a Git webhook announces the commit.</param>
+    public void Push(string file, string? text, bool isAnnounced = true)
     {
         _files = text is null ? _files.Remove(file) : _files.SetItem(file, text);
         _environment.Repository.Push(new Push($"Write {file}", _files, ++_commits));
         Assert.Empty(_environment.Repository.RevisionOf(Head).Errors);
-        _hook.Signal();
+        if (isAnnounced)
+            _hook.Signal();
     }
 
     /// <summary>Runs the processes until the scenario completes.</summary>
@@ -105,6 +107,12 @@ internal sealed class ManagedInstallation
                 await Task.WhenAll(running);
             }
         });
+
+    /// <summary>Returns whether a ConfigMap with the configuration of a node contains a line.</summary>
+    public bool IsConfigured(string line) =>
+        _environment
+            .Kubernetes.Store.List(ResourceType.ConfigMaps, Cluster.Namespace)
+            .Items.Any(found => found.Json.GetRawText().Contains($"{line}\\n", StringComparison.Ordinal));
 
     /// <summary>Kills a worker for good. It cannot release its Lease.</summary>
     public void KillWorker(string name) => _processes[name].Crash();
