@@ -150,6 +150,7 @@ internal sealed class ChangeHandler(
             IsUnmanaged = request.Cause.IsHandApplied,
             IsReleased = request.Cause.IsLetGo,
             File = request.File,
+            UsedAcknowledgements = request.UsedAcknowledgements,
             ChangedIn = request.Cause.LastChangeSha ?? request.Cause.Commit.Sha,
         };
         return Autoscaling.AdoptLiveReplicas(desired, resource.Live);

@@ -112,6 +112,13 @@ public abstract record PlatformEvent
         public bool HasNewRequest { get; init; }
 
         /// <summary>
+        /// For a resource that does not exist, the hashes of the acknowledgments of data loss that may already have
+        /// been used for its object. Absent from the JSON when null.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? UsedAcknowledgements { get; init; }
+
+        /// <summary>
         /// For a deletion, whether its cluster was removed from Git too. Absent from the JSON when false.
         /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

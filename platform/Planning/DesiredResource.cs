@@ -36,6 +36,9 @@ public sealed record DesiredResource(Resource Value, KubeObject Manifest, string
     /// <summary>The file that the request for a worker names; null if it names none.</summary>
     public string? File { get; init; }
 
+    /// <summary>The hashes of the acknowledgements that a new resource inherits; null if there are none.</summary>
+    public string? UsedAcknowledgements { get; init; }
+
     /// <summary>
     /// The manifest with the fields that GitOpsKafka adds. The live resource is compared with this object.
     /// </summary>

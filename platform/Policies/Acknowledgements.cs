@@ -32,11 +32,20 @@ internal static class Acknowledgements
     /// <returns>Null if no manifest with an acknowledgement has been replaced yet.</returns>
     public static string? Record(DesiredResource desired, KubeObject? live)
     {
-        var hashes = RecordedIn(live);
-        if (Of(live) is { Length: > 0 } replaced && PolicyChecks.IsNewManifest(desired, live))
-            hashes = [.. hashes.Union([HashOf(replaced)]).TakeLast(MaxRecorded)];
-        return hashes.Length == 0 ? null : string.Join(' ', hashes);
+        if (live is null)
+            return desired.UsedAcknowledgements;
+        return Join(PolicyChecks.IsNewManifest(desired, live) ? HashesOf(live) : RecordedIn(live));
     }
+
+    /// <summary>Returns the hashes of the value that a resource has, and of those that it had, oldest first.</summary>
+    public static string[] HashesOf(KubeObject found) =>
+        Of(found) is { Length: > 0 } value ? [.. RecordedIn(found), HashOf(value)] : RecordedIn(found);
+
+    /// <summary>Returns the value of <see cref="MetadataKeys.Acknowledged"/> for hashes; null for none.</summary>
+    public static string? Join(IEnumerable<string> hashes) =>
+        string.Join(' ', hashes.Distinct(StringComparer.Ordinal).TakeLast(MaxRecorded)) is { Length: > 0 } text
+            ? text
+            : null;
 
     /// <summary>
     /// Like <see cref="Record"/> for a resource outside Git, whose previous value is gone when a worker sees an edit.

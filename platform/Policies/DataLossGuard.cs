@@ -109,7 +109,9 @@ public static class DataLossGuard
 
     /// <summary>Returns the first policy that blocks an unacknowledged loss of a resource, or null.</summary>
     internal static AppliedPolicy? FindEnforcing(Resource resource, IRelatedResources related) =>
-        PoliciesFor(resource, related).FirstOrDefault(found => found.Policy.Action == PolicyAction.Deny);
+        PoliciesFor(resource, related)
+            .Concat(PoliciesFor(resource, new LastAppliedResources(related)))
+            .FirstOrDefault(found => found.Policy.Action == PolicyAction.Deny);
 
     /// <summary>Returns the policies that guard a resource, including those that it declares itself.</summary>
     internal static IEnumerable<AppliedPolicy> PoliciesFor(Resource resource, IRelatedResources related) =>
@@ -174,9 +176,19 @@ public static class DataLossGuard
         reason.Code == DataLossNotAcknowledged
         && (WasWriteDenied(live) || LiveRelatedResources.Read(live) is IServerObject { AdoptedName: null });
 
-    /// <summary>Returns the block of the update that removes a guard which still blocks another change.</summary>
-    internal static BlockReason BlockRemoval(AppliedPolicy guard, ResourceKey guarded) =>
-        Block(guard, $"the change removes the guard that blocks {guarded}; acknowledge or revert that change first");
+    /// <summary>Returns the block of an update that removes a guard too early.</summary>
+    internal static BlockReason BlockRemoval(AppliedPolicy guard, string obstacle) =>
+        Block(guard, $"the change removes the guard against data loss, but {obstacle}");
+
+    /// <summary>Returns whether a manifest, applied or not, acknowledges what it overwrites in its server.</summary>
+    internal static bool HasAcknowledgement(DesiredResource desired, KubeObject? live)
+    {
+        if (live is not null && (desired.IsUnmanaged || !PolicyChecks.IsNewManifest(desired, live)))
+            return IsAcknowledged(desired, live);
+        var given = Acknowledgements.Of(desired.Manifest);
+        return Acknowledgements.IsUnused(given, live)
+            && (!IsAdoption(desired.Value, live) || Acknowledgements.AllowsAdoption(given, desired.Manifest));
+    }
 
     /// <summary>
     /// Checks the deletion of a resource that a commit has removed. A running delay has passed the guard.
@@ -237,8 +249,8 @@ public static class DataLossGuard
         policies.Select(policy => policy.Attribute(Finding.Required(AnnotationPath, explanation)));
 
     /// <summary>
-    /// Returns the block of an unacknowledged loss, or null if nothing guards it. A block outlasts its policy, because
-    /// the plan that removes the policy does not show the changes of other sources.
+    /// Returns the block of an unacknowledged loss, or null if nothing guards it. A block outlasts a policy whose
+    /// removal <see cref="GuardRemovals"/> could not stop, such as one that had already been requested.
     /// </summary>
     private static BlockReason? Guard(AppliedPolicy? policy, KubeObject? live, string explanation)
     {
@@ -270,9 +282,11 @@ public static class DataLossGuard
         + $"{MetadataKeys.AcknowledgeDataLoss}: {Print.Value(Acknowledgements.Suggest(loss, adopted, isUnused))}";
 
     private static bool IsAcknowledged(DesiredResource desired, KubeObject live) =>
-        IsAdoption(desired.Value, live)
-            ? Acknowledgements.AllowsAdoption(Acknowledgements.Of(live), desired.Manifest)
-            : Acknowledgements.IsCurrent(live);
+        Acknowledgements.IsCurrent(live)
+        && (
+            !IsAdoption(desired.Value, live)
+            || Acknowledgements.AllowsAdoption(Acknowledgements.Of(live), desired.Manifest)
+        );
 
     private static bool WasWriteDenied(KubeObject live) =>
         live.FindTrueCondition("Stalled")?.Reason == DataLossNotAcknowledged;

@@ -37,10 +37,14 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     {
         var planned = changes.Select(Check).ToList();
         var blocks = ResourceKinds.All.SelectMany(kind => kind.CheckSharedLimits(planned, this)).ToDictionary();
-        foreach (var (owner, block) in HoldGuards(planned))
-            blocks.TryAdd(owner, block);
+        var removals = new GuardRemovals(revision, observed, planned);
         return planned.Select(change =>
-            blocks.TryGetValue(change.Key, out var block) ? change with { Blocked = block } : change
+            (blocks.GetValueOrDefault(change.Key) ?? removals.Check(change)) is { } block
+                ? change with
+                {
+                    Blocked = block,
+                }
+                : change
         );
     }
 
@@ -48,7 +52,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     {
         var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
 
-        // Another reason must not replace a block of the guard, because the status is its only record.
+        // The status is the only record of a block whose policy was removed without a plan, or by an earlier release.
         var kept = live is not null && DataLossGuard.IsBlocked(live) ? CheckLoss(change, live) : null;
         var block = kept ?? change.Blocked ?? CheckRules(change, live) ?? CheckLoss(change, live);
         return block == change.Blocked ? change : change with { Blocked = block };
@@ -69,7 +73,8 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
         return UnmanagedPlanning.ToBlock(AcceptanceChecks.FindDenials(change.Desired!.Value, parent));
     }
 
-    private BlockReason? CheckLoss(Change change, KubeObject? live)
+    /// <summary>Returns why a change needs an acknowledgement, or null if it needs none.</summary>
+    public BlockReason? CheckLoss(Change change, KubeObject? live)
     {
         if (!AppliesNewManifest(change, observed))
         {
@@ -120,20 +125,6 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
         (related.Find(change.Key) ?? change.Desired?.Value) is { } resource
             ? DataLossGuard.FindEnforcing(resource, related)
             : null;
-
-    /// <summary>
-    /// Blocks the update that removes a guard while that guard blocks a change from the same source. The next plan
-    /// would otherwise find no guard, and apply a change whose block no status reports yet.
-    /// </summary>
-    private IEnumerable<(ResourceKey Owner, BlockReason Block)> HoldGuards(List<Change> planned) =>
-        from change in planned
-        where change is { IsUnmanaged: false, Blocked.Code: DataLossGuard.DataLossNotAcknowledged }
-        where FindGuard(change, _committed) is null
-        let guard = FindGuard(change)
-        where guard is not null
-        join owner in planned on guard.Owner.Key equals owner.Key
-        where owner is { IsUnmanaged: false, Blocked: null } && AppliesNewManifest(owner, observed)
-        select (owner.Key, DataLossGuard.BlockRemoval(guard, change.Key));
 
     private sealed class CommittedResources(Revision revision) : IRelatedResources
     {

@@ -16,9 +16,23 @@ internal static class PolicyStrictness
         where !AppliedPolicy.PoliciesOf(desired).Any(policy => IsAsStrict(policy, old))
         select old;
 
-    private static bool IsAsStrict(Policy policy, Policy old) =>
+    /// <summary>Returns a previous guard against data loss that no new one replaces, or null.</summary>
+    public static Policy? FindRemovedGuard(Resource previous, Resource desired) =>
+        AppliedPolicy
+            .PoliciesOf(previous)
+            .FirstOrDefault(old =>
+                old is { AcknowledgeDataLoss: true, Action: PolicyAction.Deny }
+                && !AppliedPolicy
+                    .PoliciesOf(desired)
+                    .Any(policy => policy.AcknowledgeDataLoss && EnforcesScopeOf(policy, old))
+            );
+
+    private static bool EnforcesScopeOf(Policy policy, Policy old) =>
         policy.Action == PolicyAction.Deny
-        && (policy.Scope == PolicyScope.All || (old.Scope == policy.Scope && IsSubset(old.Tenants, policy.Tenants)))
+        && (policy.Scope == PolicyScope.All || (old.Scope == policy.Scope && IsSubset(old.Tenants, policy.Tenants)));
+
+    private static bool IsAsStrict(Policy policy, Policy old) =>
+        EnforcesScopeOf(policy, old)
         && (policy.AcknowledgeDataLoss || !old.AcknowledgeDataLoss)
         && (old.AllowExceptions || !policy.AllowExceptions)
         && IsSubset<string>(old.RequiredLabels ?? [], policy.RequiredLabels ?? [])

@@ -75,6 +75,7 @@ internal static class ReconcilerEvents
                 EarlierRequests = attempt.EarlierRequests,
                 IsHeadUnknown = attempt.IsHeadUnknown,
                 HasNewRequest = attempt.HasNewRequest,
+                UsedAcknowledgements = attempt.UsedAcknowledgements,
                 IsParentRemoved = change.IsParentRemoved,
                 File = change.Desired is { } desired ? ManifestOrigin.FileOf(desired, cause.Commit) : null,
                 Warnings = MessagesOf(attempt, Severity.Warn),

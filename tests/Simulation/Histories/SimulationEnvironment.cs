@@ -62,6 +62,9 @@ internal sealed class SimulationEnvironment
     /// <summary>A kind whose requests the worker does not start, as if a slow worker had them. Usually null.</summary>
     public string? LateKind { get; set; }
 
+    /// <summary>The manifests in each commit of the repository of a GitSource. The first commit has none.</summary>
+    public List<string> SourceCommits { get; } = [""];
+
     /// <summary>Whether a reconciler that starts deletes the resources that Git no longer contains.</summary>
     public bool Prunes { get; set; } = true;
 

@@ -1,6 +1,10 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Groups;
@@ -17,6 +21,19 @@ public sealed class GuardedTopicTests
     private const string Week = "604800000";
     private const string Day = "86400000";
     private const string Hour = "3600000";
+
+    private const string TeamSource = """
+        ---
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: GitSource
+        metadata: {name: team, namespace: streaming}
+        spec: {url: 'https://git.example.com/team.git'}
+
+        """;
+
+    private static readonly ResourceKey Cluster = ResourceKey.Of("ExternalKafkaCluster", "streaming", "legacy");
+
+    private static readonly ResourceKey Carts = ResourceKey.Of("KafkaTopic", "streaming", "carts");
 
     private static readonly ResourceKey Orders = ResourceKey.Of("KafkaTopic", "streaming", Topic);
 
@@ -35,6 +52,166 @@ public sealed class GuardedTopicTests
             await platform.CommitAsync(null, Manifest(Week));
             await platform.CommitAsync(null, Manifest(Hour));
             Assert.Equal(Hour, RetentionOf(platform));
+        });
+
+    [Theory]
+    [InlineData(true, 3, false)]
+    [InlineData(true, 3, true)]
+    [InlineData(true, 1, false)]
+    [InlineData(false, 3, true)]
+    [InlineData(false, 1, false)]
+    public void Removal_of_the_guard_releases_no_loss_of_another_source(bool isAdoption, int partitions, bool erases) =>
+        Run(async platform =>
+        {
+            SetRetention(platform, Week);
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, TeamSource);
+            if (!isAdoption)
+                await CommitInTeamSourceAsync(platform, Manifest(Week));
+            await CommitInTeamSourceAsync(platform, Manifest(Hour, partitions: partitions));
+
+            platform.ClusterSpec = "";
+            await platform.CommitAsync(null, TeamSource);
+            if (erases)
+                await EraseConditionsAsync(platform);
+            await CommitInTeamSourceAsync(platform, Manifest(Hour));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await CommitInTeamSourceAsync(platform, Manifest(Hour, SuggestionOf(platform)));
+            Assert.Equal(Hour, RetentionOf(platform));
+            Assert.Null(Find(platform, Cluster)!.At("spec", "policies"));
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Removal_of_the_guard_releases_no_loss_that_another_reason_blocks(bool isAdoption) =>
+        Run(async platform =>
+        {
+            SetRetention(platform, Week);
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, isAdoption ? "" : Manifest(Week));
+            await platform.CommitAsync(null, Manifest(Hour, partitions: 1));
+
+            platform.ClusterSpec = "";
+            await platform.CommitAsync(null, Manifest(Hour, partitions: 1));
+            await platform.CommitAsync(null, Manifest(Hour));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await platform.CommitAsync(null, Manifest(Week));
+            Assert.Null(Find(platform, Cluster)!.At("spec", "policies"));
+        });
+
+    [Fact]
+    public void Removal_of_the_guard_releases_no_deletion_that_another_reason_blocks() =>
+        Run(async platform =>
+        {
+            var topic = Dependent(Orders, "partitions: 3, deletionProtection: false");
+            platform.ClusterSpec = $"allowDeletion: true, {Guard}";
+            await platform.CommitAsync(null, TeamSource);
+            await CommitInTeamSourceAsync(platform, topic);
+            await CommitInTeamSourceAsync(platform, "");
+            Assert.Equal("EmptyRevision", BlockOf(platform));
+
+            platform.ClusterSpec = "allowDeletion: true";
+            await platform.CommitAsync(null, TeamSource);
+            await CommitInTeamSourceAsync(platform, Dependent(Carts, "partitions: 1"));
+
+            Assert.NotNull(platform.Kafka.Topics.Find(Topic));
+        });
+
+    [Fact]
+    public void Removal_of_the_guard_with_kubectl_releases_no_adoption() =>
+        Run(async platform =>
+        {
+            SetRetention(platform, Week);
+            await PushAsync(Dependent(Carts, "partitions: 1"));
+            await ApplyClusterAsync("""[{"name": "guard", "scope": "All", "acknowledgeDataLoss": true}]""");
+            await PushAsync(Dependent(Carts, "partitions: 1") + Manifest(Hour));
+
+            await ApplyClusterAsync("[]");
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await PushAsync(Dependent(Carts, "partitions: 1") + Manifest(Hour, SuggestionOf(platform)));
+            Assert.Equal(Hour, RetentionOf(platform));
+            Assert.True(UnmanagedResources.IsAdopted(Find(platform, Cluster)!));
+
+            async Task PushAsync(string text)
+            {
+                await platform.Platform.PushAsync(
+                    new HistoryStep("Edit", ImmutableSortedDictionary<string, string>.Empty.Add("kafka.yaml", text))
+                );
+                await platform.Platform.WaitAsync(TimeSpan.FromMinutes(3));
+            }
+
+            async Task ApplyClusterAsync(string policies)
+            {
+                var json = $$"""
+                    {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "ExternalKafkaCluster",
+                     "metadata": {"name": "legacy", "namespace": "streaming"},
+                     "spec": {"connection": {"bootstrapServers": "{{ExternalHosts.Kafka}}:9092"},
+                       "policies": {{policies}} } }
+                    """;
+                var cluster = KubeObject.Of(ResourceKinds.ObjectOf(Cluster).Type, JsonNode.Parse(json)!.AsObject());
+                await platform.Platform.Environment.Kubernetes.ApplyAsync(
+                    cluster,
+                    new ApplyOptions("kubectl"),
+                    default
+                );
+                await platform.Platform.WaitAsync(TimeSpan.FromMinutes(7));
+            }
+        });
+
+    [Theory]
+    [InlineData("renamed")]
+    [InlineData("recreated")]
+    public void Used_acknowledgement_outlasts_its_resource(string how) =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(null, Manifest(Week));
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Hour, "cleanup"));
+            await platform.CommitAsync(null, Manifest(Week));
+
+            var name = how == "renamed" ? "orders" : Topic;
+            if (how == "recreated")
+                await platform.Platform.CauseAsync(new Incident.ResourceDeleted(Orders));
+            await platform.CommitAsync(null, Manifest(Week, name: name));
+            await platform.CommitAsync(null, Manifest(Hour, "cleanup", name: name));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await platform.CommitAsync(null, Manifest(Hour, SuggestionOf(platform), name: name));
+            Assert.Equal(Hour, RetentionOf(platform));
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Acknowledged_adoption_is_not_repeated_for_a_lost_resource(bool isRebuild) =>
+        Run(async platform =>
+        {
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Day));
+            var adoption = SuggestionOf(platform);
+            await platform.CommitAsync(null, Manifest(Day, adoption));
+            await platform.CommitAsync(null, Manifest(Week, adoption));
+            await platform.CommitAsync(null, Manifest(Day, adoption));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            if (isRebuild)
+            {
+                platform.Platform.Kill("reconciler");
+                platform.Platform.Kill("worker");
+            }
+
+            await platform.Platform.CauseAsync(new Incident.ResourceDeleted(Orders));
+            if (isRebuild)
+                await platform.Platform.CauseAsync(new Incident.ResourceDeleted(Cluster));
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await platform.CommitAsync(null, Manifest(Day, SuggestionOf(platform)));
+            Assert.Equal(Day, RetentionOf(platform));
         });
 
     [Fact]
@@ -183,6 +360,33 @@ public sealed class GuardedTopicTests
             Assert.Equal(Week, RetentionOf(platform));
         });
 
+    private static Task CommitInTeamSourceAsync(GroupPlatform platform, string manifests)
+    {
+        platform.Platform.Environment.SourceCommits.Add(manifests);
+        return platform.Platform.WaitAsync(TimeSpan.FromMinutes(4));
+    }
+
+    /// <summary>Erases the conditions of the topic while no process can write them again.</summary>
+    private static async Task EraseConditionsAsync(GroupPlatform platform)
+    {
+        platform.Platform.Kill("reconciler");
+        platform.Platform.Kill("worker");
+        if (Find(platform, Orders) is not { } live)
+            return;
+        var status = live.ToNode()["status"]!.DeepClone().AsObject();
+        status.Remove("conditions");
+        foreach (var manager in new[] { MetadataKeys.StatusManager, MetadataKeys.BlockManager })
+        {
+            var patch = live.ToApplyPatch("status", manager == MetadataKeys.StatusManager ? status : []);
+            await platform.Platform.Environment.Kubernetes.ApplyStatusAsync(patch, new ApplyOptions(manager), default);
+        }
+
+        Assert.Null(BlockOf(platform));
+    }
+
+    private static KubeObject? Find(GroupPlatform platform, ResourceKey key) =>
+        platform.Platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(key))?.Object;
+
     private static void SetRetention(GroupPlatform platform, string retention) =>
         platform.Kafka.Topics.AlterConfig(Topic, new Dictionary<string, string?> { ["retention.ms"] = retention });
 
@@ -209,8 +413,17 @@ public sealed class GuardedTopicTests
     private static string? RetentionOf(GroupPlatform platform) =>
         platform.Kafka.Topics.Find(Topic)!.Config.GetValueOrDefault("retention.ms");
 
-    private static string Manifest(string retention, string acknowledgement = "") =>
-        Dependent(Orders, $"partitions: 3, config: {{retention.ms: {retention}}}")
+    private static string Manifest(
+        string retention,
+        string acknowledgement = "",
+        int partitions = 3,
+        string name = Topic
+    ) =>
+        Dependent(
+                ResourceKey.Of(Orders.Kind, Orders.Namespace, name),
+                (name == Topic ? "" : $"topicName: {Topic}, ")
+                    + $"partitions: {partitions}, config: {{retention.ms: {retention}}}"
+            )
             .Replace(
                 "metadata: {",
                 $"metadata: {{annotations: {{{MetadataKeys.AcknowledgeDataLoss}: '{acknowledgement}'}}, ",

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Webhook;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
@@ -119,7 +120,37 @@ public sealed class DataLossGuardTests
         Assert.Equal(Blocked, platform.ChangeOf(cluster, Cluster(null) + Carts(days: 1)).Blocked?.Code);
         Assert.Equal(Blocked, platform.ChangeOf(cluster, Cluster(null)).Blocked?.Code);
         Assert.Equal(Blocked, platform.ChangeOf(cluster, warning + Carts(days: 1)).Blocked?.Code);
+
+        // The topic is not adopted yet, so only Kafka can show that its manifest loses nothing.
+        Assert.Equal(Blocked, platform.ChangeOf(cluster, Cluster(null) + Carts(days: 7)).Blocked?.Code);
+        platform.World.HasTopic("shop.carts", 1, ("retention.ms", "604800000"));
         Assert.Null(platform.ChangeOf(cluster, Cluster(null) + Carts(days: 7)).Blocked);
+    }
+
+    [Fact]
+    public void Guard_stays_while_a_source_is_unread()
+    {
+        var platform = new PolicyPlatform().Has(Guarded);
+        var others = new OtherSources([], [ResourceKey.Of("GitSource", "shop", "team")]);
+
+        Assert.Equal(Blocked, BlockOf(Cluster(null)));
+        Assert.Null(BlockOf(Cluster("acknowledgeDataLoss: true, scope: All, message: Ask first")));
+
+        string? BlockOf(string cluster) =>
+            Assert
+                .Single(
+                    Planner
+                        .Plan(
+                            platform.Read(cluster),
+                            platform.World.Observed with
+                            {
+                                Others = others,
+                            },
+                            PlanPolicy.Default
+                        )
+                        .Changes
+                )
+                .Blocked?.Code;
     }
 
     [Theory]

@@ -39,7 +39,7 @@ internal sealed class SimulatedInstallation(
             ));
 
     public Task TrackSourcesAsync(IServiceProvider reconciler, CancellationToken cancellationToken) =>
-        new SourceTracker(reconciler).RunAsync(cancellationToken);
+        new SourceTracker(reconciler, environment.SourceCommits).RunAsync(cancellationToken);
 
     /// <summary>A failed request and a crash are expected. Any other exception is a fault of the product.</summary>
     public void OnFailure(string process, Exception failure)

@@ -1,3 +1,4 @@
+using System.Text;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Manifests;
@@ -12,10 +13,10 @@ using Microsoft.Extensions.DependencyInjection;
 namespace GitOpsKafka.Tests.Simulation.Generated.Platform;
 
 /// <summary>
-/// Tracks each GitSource resource with an empty repository in place of its URL. Commit statuses and notifications are
+/// Tracks each GitSource resource with the given commits in place of its URL. Commit statuses and notifications are
 /// left out, because they would be sent to the hosts that the manifest names.
 /// </summary>
-internal sealed class SourceTracker(IServiceProvider reconciler)
+internal sealed class SourceTracker(IServiceProvider reconciler, List<string> commits)
 {
     private readonly WatchCaches _caches = reconciler.GetRequiredService<WatchCaches>();
 
@@ -67,7 +68,7 @@ internal sealed class SourceTracker(IServiceProvider reconciler)
                 .GetRequiredService<GitSourceRunner>()
                 .ReconcileAsync(
                     KubeObject.Of(live.Key.Type, json),
-                    new EmptyRepository(live, sequence),
+                    new Repository(live, sequence, commits),
                     sequence,
                     cancellationToken
                 );
@@ -88,10 +89,8 @@ internal sealed class SourceTracker(IServiceProvider reconciler)
         }
     }
 
-    private sealed class EmptyRepository(KubeObject source, RevisionSequence sequence) : IDesiredSource
+    private sealed class Repository(KubeObject source, RevisionSequence sequence, List<string> commits) : IDesiredSource
     {
-        private static readonly string Sha = new('e', 40);
-
         private Revision? _revision;
 
         public ResourceKey Key { get; } = ResourceKinds.ResourceOf(source.Key);
@@ -100,9 +99,16 @@ internal sealed class SourceTracker(IServiceProvider reconciler)
         {
             const string Author = "Grace <grace@example.com>";
             var (url, branch) = ($"{source.At("spec", "url")}", $"{source.At("spec", "branch")}");
-            var number = sequence.Next(Sha, commitCount: 1);
-            var commit = new Commit(Key, url, branch, Sha, Author, Author, "Start", DateTimeOffset.UnixEpoch, number);
-            return Task.FromResult(_revision ??= RevisionReader.Read(commit, []));
+            var sha = $"{new string('e', 39)}{(13 + commits.Count) % 16:x}";
+            var number = sequence.Next(sha, commits.Count);
+            if (_revision is not null && _revision.Commit.Sha == sha)
+                return Task.FromResult(_revision);
+
+            var commit = new Commit(Key, url, branch, sha, Author, Author, "Start", DateTimeOffset.UnixEpoch, number);
+            var text = Encoding.UTF8.GetBytes(commits[^1]);
+            ManifestFile[] files =
+                text.Length == 0 ? [] : [ManifestParser.Parse("team.yaml", text, ManifestLimits.Default)];
+            return Task.FromResult(_revision = RevisionReader.Read(commit, files));
         }
     }
 }
