@@ -255,15 +255,15 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
         CancellationToken cancellationToken
     ) => _controllers.DescribeQuorumAsync(controllers, cancellationToken);
 
-    public Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
-        _membership.AddVoterAsync(quorum, voter, cancellationToken);
+    public Task AddVoterDirectlyAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
+        _membership.AddVoterDirectlyAsync(quorum, voter, cancellationToken);
 
-    public Task RemoveVoterAsync(
+    public Task RemoveVoterDirectlyAsync(
         QuorumAddress quorum,
         int id,
         DirectoryId directory,
         CancellationToken cancellationToken
-    ) => _membership.RemoveVoterAsync(quorum, id, directory, cancellationToken);
+    ) => _membership.RemoveVoterDirectlyAsync(quorum, id, directory, cancellationToken);
 
     public Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken) =>
         _zooKeeper.DescribeAsync(address, cancellationToken);

@@ -29,14 +29,14 @@ internal sealed class KafkaMembership(
         CancellationToken cancellationToken
     ) => _controller.RequestAsync(VoterMessage.Remove(clusterId, id, directory), cancellationToken);
 
-    public Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
+    public Task AddVoterDirectlyAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
         controllers.RequestLeaderAsync(
             quorum,
             VoterMessage.Add(quorum.ClusterId, voter, timeout / 2),
             cancellationToken
         );
 
-    public Task RemoveVoterAsync(
+    public Task RemoveVoterDirectlyAsync(
         QuorumAddress quorum,
         int id,
         DirectoryId directory,

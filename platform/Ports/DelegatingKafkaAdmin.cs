@@ -216,15 +216,19 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
             cancellationToken
         );
 
-    public virtual Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
+    public virtual Task AddVoterDirectlyAsync(
+        QuorumAddress quorum,
+        NewVoter voter,
+        CancellationToken cancellationToken
+    ) =>
         WriteWithoutResultAsync(
             "add-voter",
             $"{voter.Id}",
-            admin => admin.AddVoterAsync(quorum, voter, cancellationToken),
+            admin => admin.AddVoterDirectlyAsync(quorum, voter, cancellationToken),
             cancellationToken
         );
 
-    public virtual Task RemoveVoterAsync(
+    public virtual Task RemoveVoterDirectlyAsync(
         QuorumAddress quorum,
         int id,
         DirectoryId directory,
@@ -233,7 +237,7 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
         WriteWithoutResultAsync(
             "remove-voter",
             $"{id}",
-            admin => admin.RemoveVoterAsync(quorum, id, directory, cancellationToken),
+            admin => admin.RemoveVoterDirectlyAsync(quorum, id, directory, cancellationToken),
             cancellationToken
         );
 

@@ -16,10 +16,15 @@ public interface IKafkaMigration
     );
 
     /// <summary>Like <see cref="IKafkaMembership.AddVoterAsync"/>, but without a broker.</summary>
-    Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken);
+    Task AddVoterDirectlyAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken);
 
     /// <summary>Like <see cref="IKafkaMembership.RemoveVoterAsync"/>, but without a broker.</summary>
-    Task RemoveVoterAsync(QuorumAddress quorum, int id, DirectoryId directory, CancellationToken cancellationToken);
+    Task RemoveVoterDirectlyAsync(
+        QuorumAddress quorum,
+        int id,
+        DirectoryId directory,
+        CancellationToken cancellationToken
+    );
 
     Task<ZooKeeperView> DescribeZooKeeperAsync(ZooKeeperAddress address, CancellationToken cancellationToken);
 

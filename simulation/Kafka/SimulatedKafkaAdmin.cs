@@ -221,10 +221,10 @@ internal sealed class SimulatedKafkaAdmin(SimulatedKafkaCluster cluster) : IKafk
             ((Observed<QuorumView>.Known)cluster.Quorum.Describe([], cluster.Now)).Value
         );
 
-    public Task AddVoterAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
+    public Task AddVoterDirectlyAsync(QuorumAddress quorum, NewVoter voter, CancellationToken cancellationToken) =>
         cluster.RespondWithoutBrokerAsync(HasQuorum, () => cluster.Quorum.AddVoter(voter, cluster.Now));
 
-    public Task RemoveVoterAsync(
+    public Task RemoveVoterDirectlyAsync(
         QuorumAddress quorum,
         int id,
         DirectoryId directory,

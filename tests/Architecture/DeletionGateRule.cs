@@ -28,7 +28,7 @@ internal static partial class DeletionGateRule
     private static readonly string[] Reversible =
     [
         "IKafkaMembership.RemoveVoterAsync",
-        "IKafkaMigration.RemoveVoterAsync",
+        "IKafkaMigration.RemoveVoterDirectlyAsync",
         "IKafkaUsers.RemoveAclsAsync",
         "IKubernetesApi.RemoveFinalizerAsync",
         "ReplicaThrottle.RemoveAsync",

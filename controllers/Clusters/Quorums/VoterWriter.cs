@@ -37,13 +37,13 @@ internal sealed class VoterWriter(IKafkaAdminProvider kafka, KubernetesEventReco
                 if (direct is null)
                     await admin.AddVoterAsync(clusterId, add.Voter, cancellationToken);
                 else
-                    await admin.AddVoterAsync(direct, add.Voter, cancellationToken);
+                    await admin.AddVoterDirectlyAsync(direct, add.Voter, cancellationToken);
                 return await RecordEventAsync(live, "VoteGiven", $"add voter {add.Pod}", cancellationToken);
             case VoterAction.Remove { Directory: { } directory } remove:
                 if (direct is null)
                     await admin.RemoveVoterAsync(clusterId, remove.Id, directory, cancellationToken);
                 else
-                    await admin.RemoveVoterAsync(direct, remove.Id, directory, cancellationToken);
+                    await admin.RemoveVoterDirectlyAsync(direct, remove.Id, directory, cancellationToken);
                 return await RecordEventAsync(live, "VoteTaken", $"remove voter {remove.Pod}", cancellationToken);
             default:
                 return null;

@@ -80,9 +80,18 @@ public sealed class MigrationRollbackTests(ITestOutputHelper output)
             "the empty controller to catch up"
         );
 
-        await admin.RemoveVoterAsync(quorum, lost, view.Voters.Single(voter => voter.Id == lost).Directory!, default);
+        await admin.RemoveVoterDirectlyAsync(
+            quorum,
+            lost,
+            view.Voters.Single(voter => voter.Id == lost).Directory!,
+            default
+        );
         var endpoint = new VoterEndpoint("CONTROLLER", LoopbackPort.Host, servers.PortOf(lost).Number);
-        await admin.AddVoterAsync(quorum, new NewVoter(lost, view.Observers.Single().Directory!, [endpoint]), default);
+        await admin.AddVoterDirectlyAsync(
+            quorum,
+            new NewVoter(lost, view.Observers.Single().Directory!, [endpoint]),
+            default
+        );
 
         // The remaining two controllers commit a record only if both vote.
         await servers.KillAsync(stopped);
