@@ -10,6 +10,13 @@ namespace GitOpsKafka.Platform.Kinds.Topics;
 /// <summary>Computes the status of a KafkaTopic. Pure.</summary>
 public static class TopicStatus
 {
+    /// <summary>Reports <c>status.onlyObserved</c> while the condition Ready has another reason than Observed.</summary>
+    private static readonly CheckResult NotAdopted = CheckResult.Unhealthy(
+        "Adopted",
+        ExternalReasons.Observed,
+        "the topic was only observed, and it is adopted when it matches its manifest in the mode Manage"
+    );
+
     /// <summary>Returns the current status.</summary>
     /// <param name="view">The topic in Kafka, or null if it does not exist or could not be described.</param>
     public static KafkaTopicStatus Of(KubeObject live, TopicView? view, Health health, DateTimeOffset now)
@@ -29,7 +36,14 @@ public static class TopicStatus
         var isOnlyObserved =
             ExternalReasons.IsFromObserveMode(status)
             || (previous is not null && (previous.OnlyObserved == true || ExternalReasons.IsFromObserveMode(previous)));
-        return status with { OnlyObserved = isOnlyObserved ? true : null };
+        if (!isOnlyObserved)
+            return status;
+        status = status with { OnlyObserved = true };
+        if (ExternalReasons.IsFromObserveMode(status) || health is Health.Ready || status.Partitions is null)
+            return status;
+
+        var notAdopted = Conditions.Next(previous!.Conditions, [NotAdopted], [NotAdopted.Type], live.Generation, now);
+        return status with { Conditions = [.. status.Conditions, .. notAdopted] };
     }
 
     /// <summary>Returns the status of a topic that matches its manifest.</summary>

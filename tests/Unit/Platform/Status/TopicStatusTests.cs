@@ -58,6 +58,10 @@ public sealed class TopicStatusTests
 
         IServerObject topic = (KafkaTopic)World.Topic().Value with { Status = status };
         Assert.Equal((isAdopted, 3), (topic.AdoptedName is not null, status.Partitions));
+        Assert.Equal(
+            isAdopted ? null : "False",
+            status.Conditions.FirstOrDefault(found => found.Type == "Adopted")?.Status
+        );
     }
 
     private static void Terminating(JsonObject json) => json["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z";
