@@ -34,7 +34,7 @@ internal static class ReplaceCommand
         };
         var dryRun = CommonOptions.Flag(
             "--dry-run",
-            "Print what would change and whether that is safe now, and change nothing."
+            "Print what would change, and change nothing. Also checks with Kafka whether that is safe now."
         );
         var yes = CommonOptions.Flag("--yes", "Do not ask for confirmation.", "-y");
         var timeout = new Option<string>("--timeout")
