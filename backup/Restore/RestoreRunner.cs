@@ -33,7 +33,7 @@ internal sealed class RestoreRunner(
     private readonly CancellationTokenSource _canceled = new();
     private BackupRepository? _repository;
     private RestoreSteps? _steps;
-    private long _pinnedAt = time.GetTimestamp();
+    private long? _pinnedAt;
     private bool _hasReadJournal;
     private bool _isDiscarded;
 
@@ -62,6 +62,8 @@ internal sealed class RestoreRunner(
     public JobReport Report => Status.Current;
 
     private RestoreStatus Status => _context.Status;
+
+    private bool IsPinDue => _pinnedAt is not { } at || time.GetElapsedTime(at) >= PinRenewalInterval;
 
     private RestoreRetries Retries => new(Status, RetryTimeout, time, logger);
 
@@ -137,6 +139,7 @@ internal sealed class RestoreRunner(
             return;
         if (await EndIfCompletedAsync(repository, cancellationToken))
             return;
+        await KeepPinAsync(repository, cancellationToken);
         _context.RequireWritable();
         _steps ??= await PlanAsync(repository, journal, cancellationToken);
 
@@ -171,6 +174,16 @@ internal sealed class RestoreRunner(
         await RestorePins.ReleaseAsync(repository, settings.Id, cancellationToken);
         Status.End(report, fault: null);
         logger.RestoreCompleted(settings.Id, report.TotalRecords, report.Groups);
+    }
+
+    /// <summary>Renews an existing pin, because a restore can be paused for longer than its pin lasts.</summary>
+    private async Task KeepPinAsync(BackupRepository repository, CancellationToken cancellationToken)
+    {
+        if (!IsPinDue)
+            return;
+        if (await repository.Store.GetAsync(ObjectKeys.Pins + settings.Id, cancellationToken) is not null)
+            await RestorePins.RenewAsync(repository, settings.Id, time, cancellationToken);
+        _pinnedAt = time.GetTimestamp();
     }
 
     private async Task<bool> EndIfResultIsGoneAsync(RestoreJournal journal, CancellationToken cancellationToken)
@@ -266,7 +279,7 @@ internal sealed class RestoreRunner(
                 await Task.Delay(JournalPollInterval, time, attempt.Token);
                 steps.RequireAllowed();
                 await journal.RequireCurrentAsync(steps.Stored, attempt.Token);
-                if (time.GetElapsedTime(_pinnedAt) < PinRenewalInterval)
+                if (!IsPinDue)
                     continue;
                 await RestorePins.RenewAsync(repository, settings.Id, time, attempt.Token);
                 _pinnedAt = time.GetTimestamp();
