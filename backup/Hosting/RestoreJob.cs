@@ -39,6 +39,7 @@ internal sealed class RestoreJob : IJob, IDisposable
     {
         // Only the worker knows the KafkaTopics, the current limits, and whether the restore is paused.
         await _synced.Task.WaitAsync(cancellationToken);
+        await _context.WaitForLimitsAsync(cancellationToken);
         await Task.WhenAll(_runner.RunAsync(cancellationToken), ServeCancelRequestsAsync(cancellationToken));
     }
 

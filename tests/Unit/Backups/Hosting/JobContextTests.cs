@@ -1,4 +1,7 @@
 using GitOpsKafka.Backup.Hosting;
+using GitOpsKafka.Backup.Storage;
+using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Tests.Unit.Backups.Format;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
@@ -28,5 +31,41 @@ public sealed class JobContextTests
         context.UpdateLimits(null);
         Assert.True(context.WaitForLimitsAsync(default).IsCompletedSuccessfully);
         Assert.True(context.Kafka.External!.IsReadOnly);
+    }
+
+    /// <summary>The restore is paused, so it reports its start without a connection to Kafka.</summary>
+    [Fact]
+    public async Task Restore_does_not_start_after_a_request_without_limits()
+    {
+        using var folder = new TemporaryFolder();
+        var time = new FakeTimeProvider();
+        var path = folder.Folder("backup");
+        using var store = new VolumeObjectStore(path, time);
+        await SampleBackup.CreateAsync(store);
+        var file = folder.File("job.json", Job.Replace("/backup", path, StringComparison.Ordinal));
+        var options = Options.Create(new JobOptions { File = file, Shard = 0 });
+        using var context = new JobContext(options, time, NullLoggerFactory.Instance);
+        using var job = new RestoreJob(context.Job.Restore!, context);
+        using var stop = new CancellationTokenSource();
+
+        job.Sync(new SyncRequest { Pause = "it is suspended" });
+        var run = job.RunAsync(stop.Token);
+        Assert.Null(await PollAsync(attempts: 50));
+
+        context.UpdateLimits(context.Job.Kafka.External);
+        Assert.Equal(BackupReasons.Paused, await PollAsync(attempts: 3000));
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => run);
+
+        async Task<string?> PollAsync(int attempts)
+        {
+            for (; attempts > 0 && job.Report.Fault is null; attempts--)
+            {
+                time.Advance(TimeSpan.FromSeconds(5));
+                await Task.Delay(10);
+            }
+
+            return job.Report.Fault?.Reason;
+        }
     }
 }
