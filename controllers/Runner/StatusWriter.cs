@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Runner;
@@ -251,7 +252,7 @@ internal sealed class StatusWriter(
         }
     }
 
-    private Task<KubeObject> ApplyAsync(
+    private async Task<KubeObject> ApplyAsync(
         KubeObject live,
         JsonElement status,
         string manager,
@@ -268,10 +269,30 @@ internal sealed class StatusWriter(
         };
         if (resourceVersion is not null)
             desired["metadata"]!["resourceVersion"] = resourceVersion;
-        return kubernetes.ApplyStatusAsync(
-            KubeObject.Of(live.Key.Type, desired),
-            new ApplyOptions(manager) { Live = live },
-            cancellationToken
+        var patch = KubeObject.Of(live.Key.Type, desired);
+        try
+        {
+            var options = new ApplyOptions(manager) { Live = live };
+            return await kubernetes.ApplyStatusAsync(patch, options, cancellationToken);
+        }
+        catch (KubernetesApiException failure) when (FindOmittableField(patch, failure) is { } field)
+        {
+            return await ApplyAsync(live, Without(status, field), manager, resourceVersion, cancellationToken);
+        }
+    }
+
+    /// <summary>
+    /// Returns a field that the CRD of an earlier release has rejected, if the readers can do without it. An object
+    /// would count as adopted, and could be deleted, if neither the field nor a condition marked it as observed.
+    /// </summary>
+    private static string? FindOmittableField(KubeObject patch, KubernetesApiException failure)
+    {
+        string[] fields = ExternalReasons.ShowObserveMode(Conditions.Of(patch))
+            ? [RemovalStatus.Field, "highestIds", "onlyObserved"]
+            : [RemovalStatus.Field, "highestIds"];
+        return Array.Find(fields, field =>
+            patch.Status.Field(field) is not null
+            && failure.Message.Contains($".status.{field}: field not declared in schema", StringComparison.Ordinal)
         );
     }
 
@@ -319,12 +340,14 @@ internal sealed class StatusWriter(
     }
 
     /// <summary>The other writers of a status must not own the record, or it would outlast its block.</summary>
-    private static JsonElement WithoutRemoval(JsonElement status)
+    private static JsonElement WithoutRemoval(JsonElement status) => Without(status, RemovalStatus.Field);
+
+    private static JsonElement Without(JsonElement status, string field)
     {
-        if (status.ValueKind != JsonValueKind.Object || !status.TryGetProperty(RemovalStatus.Field, out _))
+        if (status.ValueKind != JsonValueKind.Object || !status.TryGetProperty(field, out _))
             return status;
         var json = JsonObject.Create(status)!;
-        json.Remove(RemovalStatus.Field);
+        json.Remove(field);
         return JsonSerializer.SerializeToElement(json);
     }
 }
