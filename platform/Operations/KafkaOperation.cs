@@ -105,15 +105,8 @@ public sealed record KafkaOperation
     }
 
     /// <summary>Returns the object to apply. It has no owner, so that it outlives the resources.</summary>
-    public KubeObject ToObject()
-    {
-        var status = JsonSerializer.SerializeToNode(Status, ResourceJson.Options)!;
-
-        // An apply keeps an omitted field that another manager owns, such as the tool that has restored the record.
-        if (Status.ApprovedBy is null && Live?.At("status")?.Text("approvedBy") is { Length: > 0 })
-            status["approvedBy"] = "";
-
-        return KubeObject.Of(
+    public KubeObject ToObject() =>
+        KubeObject.Of(
             Key.Type,
             new JsonObject
             {
@@ -121,10 +114,9 @@ public sealed record KafkaOperation
                 ["kind"] = Key.Type.Kind,
                 ["metadata"] = new JsonObject { ["name"] = Key.Name, ["namespace"] = Key.Namespace },
                 ["spec"] = JsonSerializer.SerializeToNode(Spec, ResourceJson.Options),
-                ["status"] = status,
+                ["status"] = JsonSerializer.SerializeToNode(Status, ResourceJson.Options),
             }
         );
-    }
 
     /// <summary>Returns the event of the result or, before that, of the approval.</summary>
     public PlatformEvent ToEvent() =>
