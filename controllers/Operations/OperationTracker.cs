@@ -198,7 +198,7 @@ internal sealed class OperationTracker(
         KafkaOperationStatus NewAttempt(KafkaOperation? previous) =>
             new()
             {
-                Attempt = (previous?.Status.Attempt ?? 0) + 1,
+                Attempt = previous is null ? 1 : NextAttemptOf(previous),
                 Interrupted = previous is { IsRunning: true } ? true : previous?.Status.Interrupted,
                 ApprovalReason = previous?.Status.ApprovalReason ?? doubt ?? request.ApprovalReason,
             };
@@ -227,6 +227,13 @@ internal sealed class OperationTracker(
 
         var earlier = new KafkaOperation { Spec = SpecOf(run, request), Status = status };
         return earlier.IsFinal ? earlier : null;
+    }
+
+    /// <summary>Skips a number that is already approved, because its approver cannot have seen that attempt.</summary>
+    private static int NextAttemptOf(KafkaOperation stored)
+    {
+        var next = stored.Status.Attempt + 1;
+        return stored.Live?.Annotation(KafkaOperation.ApproveAnnotation) == $"{next}" ? next + 1 : next;
     }
 
     /// <summary>Returns whether the next step sends what the manifest requests now, which may be an edit.</summary>
