@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
@@ -111,6 +112,15 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
                 _inherited.Remove(key);
         }
     }
+
+    /// <summary>
+    /// Returns whether a one-time request, such as an offset reset, is in progress although this process has not
+    /// requested it. The restart may have lost its event, and the clients are stopped while it waits.
+    /// </summary>
+    public bool IsInheritedRequest(Change change) =>
+        change is { IsInProgress: true, Blocked: null, Failure: null }
+        && !_changes.ContainsKey(change.Key)
+        && change.Effects.Any(effect => effect is IOneTimeEffect);
 
     /// <summary>
     /// Returns whether a change is due only because an unrelated commit gave it another id, although its block is
