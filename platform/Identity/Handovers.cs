@@ -181,7 +181,14 @@ public sealed class Handovers
 
     private bool IsReady(Resource successor) =>
         _observed.Find(ResourceKinds.ObjectOf(successor.Key)) is { IsTerminating: false } live
-        && (live.IsConditionTrue("Ready") || IsOnlyObserved(successor, live))
+        && (
+            live.IsConditionTrue("Ready")
+            || IsOnlyObserved(successor, live)
+            || (
+                successor is IServerObject declared
+                && declared.IsAppliedDespite(live.FindTrueCondition("Stalled")?.Reason)
+            )
+        )
         && Removals.BlockOf(live)?.Reason.Code != OrderingBlocks.HandoverPending
         && !ReconcileProgress.IsReconciling(live);
 

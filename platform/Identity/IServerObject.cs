@@ -13,6 +13,9 @@ internal interface IServerObject
     /// </summary>
     string? AdoptedName => null;
 
+    /// <summary>Returns whether a resource that is Stalled for this reason has still applied its manifest.</summary>
+    bool IsAppliedDespite(string? reason) => false;
+
     /// <summary>
     /// Returns why clients would be harmed if the successor took over, with the remedy, or null if it can. By default,
     /// it can.

@@ -83,5 +83,8 @@ public static class GroupStatus
 
     /// <summary>Returns whether a reason of Stalled is final until the manifest changes.</summary>
     internal static bool IsResultOfReset(string? reason) =>
-        reason is ResetExpired or ResetUnconfirmed or ResetCanceled or InvalidReset or OperationRequest.ResetIdReused;
+        IsEndOfReset(reason) || reason is InvalidReset or OperationRequest.ResetIdReused;
+
+    /// <summary>Returns whether a reason of Stalled reports a reset that is over, in a configured group.</summary>
+    internal static bool IsEndOfReset(string? reason) => reason is ResetExpired or ResetUnconfirmed or ResetCanceled;
 }

@@ -22,6 +22,8 @@ public sealed record KafkaGroup : Resource, IServerObject
     string? IServerObject.AdoptedName =>
         Status is { ConfigKeys: not null } or { OffsetReset: not null } ? GroupId : null;
 
+    bool IServerObject.IsAppliedDespite(string? reason) => GroupStatus.IsEndOfReset(reason);
+
     /// <summary>The ID in Kafka: <c>spec.groupId</c>, or <c>metadata.name</c> by default.</summary>
     public string GroupId => Spec.GroupId ?? Metadata.Name;
 

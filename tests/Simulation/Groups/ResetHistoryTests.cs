@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Histories;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Groups;
@@ -45,9 +46,31 @@ public sealed class ResetHistoryTests
         });
 
     [Fact]
+    public void Approval_of_a_future_attempt_does_not_approve_an_edit() =>
+        Run(async group =>
+        {
+            group.HasCluster = true;
+            await group.PushAsync(Reset("old", to: "latest"));
+            await WaitAsync(group, minutes: 1);
+            await AnnotateAsync(group, "approve", "2");
+
+            await group.PushAsync(Reset("old"));
+            await WaitAsync(group, minutes: 7);
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+
+            await AnnotateAsync(group, "approve", "3");
+            Assert.Equal(AtStart, group.Offsets);
+        });
+
+    [Fact]
     public void New_attempt_ends_an_approval_that_another_field_manager_owns() =>
         Run(async group =>
         {
+            group.Platform.DecoratePorts = (_, _, ports) =>
+                ports with
+                {
+                    Kubernetes = new EarlierKubernetes(ports.Kubernetes),
+                };
             group.HasCluster = true;
             await group.PushAsync(Reset("old", to: "latest"));
             await WaitAsync(group, minutes: 1);
@@ -123,6 +146,45 @@ public sealed class ResetHistoryTests
             await WaitAsync(group, minutes: 7);
 
             Assert.Equal((reason, offsets), (group.Reason, group.Offsets));
+        });
+
+    [Fact]
+    public void Waiting_reset_is_requested_promptly_after_a_restart() =>
+        Run(async group =>
+        {
+            group.StartMember();
+            await group.PushAsync(Reset("first"));
+            await WaitAsync(group, minutes: 1);
+            var requests = group.Requests;
+
+            group.Platform.Kill("reconciler");
+            await WaitAsync(group, minutes: 2);
+            Assert.Equal(requests + 1, group.Requests);
+
+            group.StopMember();
+            await WaitAsync(group, minutes: 1);
+            Assert.Equal((AtStart, 1), (group.Offsets, group.Moves));
+        });
+
+    [Fact]
+    public void Group_whose_reset_was_canceled_can_be_renamed() =>
+        Run(async group =>
+        {
+            const string Config = "config: {consumer.session.timeout.ms: 50000}";
+            group.StartMember();
+            await group.PushAsync($"{Config}, {Reset("first")}");
+            await WaitAsync(group, minutes: 1);
+            await AnnotateAsync(group, "cancel", "true");
+            group.StopMember();
+            var old = ResourceKinds.ObjectOf(group.Key);
+
+            group.Key = ResourceKey.Of("KafkaGroup", "streaming", "renamed");
+            await group.PushAsync($"groupId: {Group}, {Config}, {Reset("first")}");
+            await WaitAsync(group, minutes: 3);
+
+            Assert.Null(group.Platform.Environment.Kubernetes.Store.Find(old));
+            Assert.Equal(("ResetCanceled", Untouched), (group.Reason, group.Offsets));
+            Assert.Equal("consumer.session.timeout.ms", group.Live!.At("status", "configKeys")?[0].GetString());
         });
 
     [Fact]
