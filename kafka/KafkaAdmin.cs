@@ -119,6 +119,11 @@ public sealed class KafkaAdmin : IKafkaAdmin, IDisposable
     public Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
         _topics.ListAsync(cancellationToken);
 
+    public Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
+        NameSelection topics,
+        CancellationToken cancellationToken
+    ) => _topics.ListPartitionsAsync(topics, cancellationToken);
+
     public Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
         _users.ListAsync(name, cancellationToken);
 

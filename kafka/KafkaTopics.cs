@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
 using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -57,6 +58,28 @@ internal sealed class KafkaTopics
 
     /// <inheritdoc cref="IKafkaAdmin.ListTopicsAsync"/>
     public Task<TopicListing> ListAsync(CancellationToken cancellationToken) => _listAll(cancellationToken);
+
+    /// <inheritdoc cref="IKafkaAdmin.ListPartitionsAsync"/>
+    public async Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
+        NameSelection selection,
+        CancellationToken cancellationToken
+    )
+    {
+        var partitions = new List<PartitionId>();
+        var topics = (await _metadata.ReadAsync(null, cancellationToken))
+            .Topics.Where(topic => !topic.IsInternal && topic.Name != CanaryTopic.Name && selection.Matches(topic.Name))
+            .OrderBy(topic => topic.Name, StringComparer.Ordinal);
+        foreach (var topic in topics)
+        {
+            var error = new Error(topic.Error);
+            if (!error.IsError)
+                partitions.AddRange(topic.Partitions.Select(view => new PartitionId(topic.Name, view.Id)));
+            else if (!KafkaErrors.IsNoSuchTopic(error))
+                throw KafkaErrors.ToException($"describe topic {topic.Name}", error);
+        }
+
+        return partitions;
+    }
 
     /// <inheritdoc cref="IKafkaAdmin.AlterTopicConfigAsync"/>
     public Task AlterConfigAsync(

@@ -33,6 +33,11 @@ public abstract class DelegatingKafkaAdmin : IKafkaAdmin
     public virtual Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
         ReadAsync("describe-topics", admin => admin.ListTopicsAsync(cancellationToken), cancellationToken);
 
+    public virtual Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
+        NameSelection topics,
+        CancellationToken cancellationToken
+    ) => ReadAsync("list-partitions", admin => admin.ListPartitionsAsync(topics, cancellationToken), cancellationToken);
+
     public virtual Task<UserListing> ListUsersAsync(string? name, CancellationToken cancellationToken) =>
         ReadAsync("describe-users", admin => admin.ListUsersAsync(name, cancellationToken), cancellationToken);
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 
@@ -52,6 +53,20 @@ public interface IKafkaAdmin
     /// </summary>
     async Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken) =>
         new(await DescribeTopicsAsync(null, cancellationToken));
+
+    /// <summary>
+    /// Lists the partitions of the selected non-internal topics with one Metadata request, which omits a denied topic.
+    /// The default implementation also reads the configuration.
+    /// </summary>
+    async Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
+        NameSelection topics,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. (await DescribeTopicsAsync(null, cancellationToken))
+                .Where(topic => topics.Matches(topic.Key))
+                .SelectMany(topic => topic.Value.Partitions.Select(view => new PartitionId(topic.Key, view.Id))),
+        ];
 
     /// <summary>
     /// Describes the named user, or all users if <paramref name="name"/> is null. If Kafka rejects the request for
