@@ -107,6 +107,7 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
             )
             {
                 ResetsToEnd = MirrorSettings.ResetsToEnd(mirror),
+                HiddenTopics = listing.HiddenTopics,
             };
 
             server = target;
@@ -134,7 +135,7 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
     /// <summary>Returns why the offsets may omit a selected partition, or null.</summary>
     private static string? FindDoubt(Listing listing, MirrorOffsets source)
     {
-        if (listing.HiddenTopic is { } hidden)
+        if (listing.HiddenTopics.Min(StringComparer.Ordinal) is { } hidden)
         {
             return $"the source neither lists the copied topic {hidden} nor reports it as deleted; check the ACLs in "
                 + "the source, or add the topic to spec.topics.exclude";
@@ -164,27 +165,21 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
     {
         var source = kafka.For(mirror.SourceKey);
         var selection = MirrorSelection.TopicsOf(mirror, connection);
-        var listing = await source.ListTopicsAsync(cancellationToken);
-        if (listing.Unreadable.Keys.Where(selection.Matches).Min(StringComparer.Ordinal) is { } unreadable)
-            throw listing.Unreadable[unreadable];
-        var partitions = listing
-            .Topics.Where(topic => selection.Matches(topic.Key))
-            .SelectMany(topic => topic.Value.Partitions.Select(view => new PartitionId(topic.Key, view.Id)))
-            .ToList();
+        var partitions = (await source.ListPartitionsAsync(selection, cancellationToken)).ToList();
 
         // A listing omits a denied topic like a deleted one. A request that names the topic distinguishes them.
         var unlisted = positions
             .Partitions.Except(partitions)
             .Where(partition => selection.Matches(partition.Topic))
             .ToList();
-        string? hidden = null;
+        var hidden = TopicsOf([]);
         if (unlisted.Count > 0)
         {
             var ranges = await source.ListOffsetsAsync(unlisted, cancellationToken);
             partitions.AddRange(
                 unlisted.Where(partition => ranges.GetValueOrDefault(partition) is Observed<OffsetRange>.Known)
             );
-            hidden = TopicsOf(ranges.Keys.Except(partitions)).Min(StringComparer.Ordinal);
+            hidden = TopicsOf(ranges.Keys.Except(partitions));
         }
 
         var result = new Listing(mirror.Metadata.Generation, time.GetTimestamp(), [.. partitions], hidden);
@@ -243,11 +238,11 @@ internal sealed class MirrorProgressReader(IKafkaAdminProvider kafka, IConnectAp
             ? known.Value
             : throw new ServerApiException(isRejection: false, ((Observed<T>.Unknown)observed).Reason);
 
-    /// <param name="HiddenTopic">A copied topic that the source neither lists nor reports as deleted, or null.</param>
+    /// <param name="HiddenTopics">The copied topics that the source neither lists nor reports as deleted.</param>
     private sealed record Listing(
         long Generation,
         long ListedAt,
         ImmutableArray<PartitionId> Partitions,
-        string? HiddenTopic
+        IReadOnlySet<string> HiddenTopics
     );
 }

@@ -15,4 +15,7 @@ public sealed record LedgerEntry(long Next, long TargetMin, long TargetMax, long
 
     /// <summary>Whether the source had removed the offset at which the mirror would resume.</summary>
     public bool IsOutOfRange { get; init; }
+
+    /// <summary>Whether a mirror that starts at the end found the partition empty, and has no position yet.</summary>
+    public bool StartedEmpty { get; init; }
 }

@@ -17,6 +17,9 @@ public sealed record MirrorLedger
     /// <summary>More recent ones are always remembered, because they may only be invisible.</summary>
     private static readonly TimeSpan MinMissingTime = TimeSpan.FromDays(7);
 
+    /// <summary>A broker can lack a topic briefly, and the worker reuses one listing for up to a minute.</summary>
+    private static readonly TimeSpan MinAbsence = TimeSpan.FromSeconds(90);
+
     /// <summary>The KafkaConnect and the source alias, to which the positions belong.</summary>
     public string Scope { get; init; } = "";
 
@@ -80,26 +83,23 @@ public sealed record MirrorLedger
         DateTimeOffset now
     )
     {
-        var entries = Partitions.ToDictionary(row => row.Partition, row => row.Entry);
+        var entries = Partitions.ToDictionary(row => row.Partition);
         var partitions = reading
             .Partitions.Keys.Union(entries.Keys.Where(partition => reading.Topics.Matches(partition.Topic)))
             .OrderBy(partition => partition.Topic, StringComparer.Ordinal)
             .ThenBy(partition => partition.Number);
-        var missingSince = Partitions.ToDictionary(row => row.Partition, row => row.MissingSince);
         var rows = new List<LedgerRow>();
         var found = new List<MirrorGap>();
         var pending = new List<PartitionId>();
         foreach (var partition in partitions)
         {
             var check = new PartitionCheck(reading.State, reading.ResetsToEnd, overdue.Contains(partition));
-            var entry = entries.GetValueOrDefault(partition);
-            var isNew = entry is null && entries.Count > 0 && Topics.Matches(partition.Topic);
-            var next = reading.Partitions.TryGetValue(partition, out var current)
-                ? check.Check(entry, current, isNew, wasMissing: missingSince.GetValueOrDefault(partition) is not null)
-                : check.CheckMissing(entry!, reading.Positions.Of(partition));
-            var isMissing = current is null && !check.IsPending;
+            var last = entries.GetValueOrDefault(partition);
+            var isNew = last is null && entries.Count > 0 && Topics.Matches(partition.Topic);
             rows.Add(
-                new LedgerRow(partition, next) { MissingSince = isMissing ? missingSince[partition] ?? now : null }
+                reading.Partitions.TryGetValue(partition, out var current)
+                    ? new LedgerRow(partition, check.Check(last?.Entry, current, isNew, last?.IsDeleted == true))
+                    : CheckMissing(check, last!, reading, now)
             );
             if (check.IsPending)
                 pending.Add(partition);
@@ -129,13 +129,35 @@ public sealed record MirrorLedger
         };
         return (ledger, pending);
     }
+
+    /// <summary>Returns the next row of a partition that the source does not list. A hidden one may exist.</summary>
+    private static LedgerRow CheckMissing(
+        PartitionCheck check,
+        LedgerRow row,
+        MirrorReading reading,
+        DateTimeOffset now
+    )
+    {
+        if (reading.HiddenTopics.Contains(row.Partition.Topic))
+            return row.IsDeleted ? row : row with { MissingSince = null };
+
+        var since = row.MissingSince ?? now;
+        return new LedgerRow(row.Partition, check.CheckMissing(row.Entry, reading.Positions.Of(row.Partition)))
+        {
+            MissingSince = since,
+            IsDeleted = now - since >= MinAbsence,
+        };
+    }
 }
 
 /// <summary>The entry of one partition in a <see cref="MirrorLedger"/>. Immutable.</summary>
 public sealed record LedgerRow(PartitionId Partition, LedgerEntry Entry)
 {
-    /// <summary>Since when the source has not listed the partition. Null while it exists or is pending.</summary>
+    /// <summary>Since when the source has not listed the partition. Null while it exists or is hidden.</summary>
     public DateTimeOffset? MissingSince { get; init; }
+
+    /// <summary>Whether the partition was missing for so long that its return is a recreation.</summary>
+    public bool IsDeleted { get; init; }
 }
 
 /// <summary>A gap that was detected or accepted. Immutable.</summary>

@@ -26,7 +26,7 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
 
     /// <summary>Returns the next entry of a partition that exists in the source.</summary>
     /// <param name="isNew">Whether a partition without an entry was created after the mirror had selected it.</param>
-    /// <param name="wasMissing">Whether an earlier check has found that the source no longer lists it.</param>
+    /// <param name="wasMissing">Whether an earlier check has found that the source had deleted it.</param>
     public LedgerEntry Check(LedgerEntry? entry, PartitionReading now, bool isNew, bool wasMissing)
     {
         // One broker may only lack the metadata, so the target is compared when it has the partition again.
@@ -130,7 +130,7 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
         var resumedAt = now.Source.Start;
 
         // The consumer also starts at the end of a partition that has no position yet.
-        if (resetsToEnd && (resumedAt > entry.Next || entry.IsOutOfRange || entry.Position == 0))
+        if (resetsToEnd && (resumedAt > entry.Next || entry.IsOutOfRange || MayHaveSkippedStart(entry, now)))
             resumedAt = Math.Max(resumedAt, position);
         if (resumedAt <= entry.Next)
         {
@@ -168,6 +168,21 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
         return Advance(entry, now, Math.Max(resumedAt, position));
     }
 
+    /// <summary>If no check has seen the first records arrive, the target must have one for each offset.</summary>
+    private static bool MayHaveSkippedStart(LedgerEntry entry, PartitionReading now) =>
+        entry.Position == 0
+        && (!entry.StartedEmpty || (entry.End == 0 && now.TargetEnd - entry.TargetMax < now.Position));
+
+    /// <summary>
+    /// Returns whether the mirror has been running since the partition was empty. Its first records must reach the
+    /// target by the next check, because MirrorMaker may not have found the partition yet.
+    /// </summary>
+    private bool HasStartedEmpty(LedgerEntry entry, PartitionReading now) =>
+        resetsToEnd
+        && state == ConnectorState.Running
+        && now is { Position: 0, IsMissingInTarget: false }
+        && (now.Source.End == 0 || (entry.StartedEmpty && (entry.End == 0 || now.TargetEnd > entry.TargetMax)));
+
     /// <summary>
     /// The position of a stopped mirror is final, unless a crash left records in the target beyond it.
     /// </summary>
@@ -191,6 +206,7 @@ internal sealed class PartitionCheck(ConnectorState? state, bool resetsToEnd, bo
         {
             TopicId = now.TopicId ?? entry.TopicId,
             IsOutOfRange = now.Position > 0 && now.Position < now.Source.Start,
+            StartedEmpty = HasStartedEmpty(entry, now),
         };
     }
 

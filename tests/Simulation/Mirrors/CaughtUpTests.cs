@@ -34,6 +34,8 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
         """
     )!;
     private MirrorLedger _ledger = new();
+    private DateTimeOffset _now = DateTimeOffset.UnixEpoch;
+    private ConnectorState? _state;
 
     public CaughtUpTests()
     {
@@ -115,18 +117,69 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
         Assert.Equal(Copied, await CheckAsync());
     }
 
-    [Fact]
-    public async Task Topic_without_an_id_that_returns_was_recreated()
+    [Theory]
+    [InlineData(60, Copied)]
+    [InlineData(90, "SourceTopicRecreated")]
+    public async Task Topic_without_an_id_that_returns_after_a_lasting_absence_was_recreated(int seconds, string reason)
     {
         Copy(Drafts, 10);
         await CheckAsync();
         _source.Partitions.Remove(Drafts);
         Assert.Equal(Copied, await CheckAsync());
+        _now += TimeSpan.FromSeconds(seconds);
+        await CheckAsync();
 
+        _now += TimeSpan.FromHours(1);
         _source.Partitions[Drafts] = new OffsetRange(0, 10);
         _reader.Remove("");
 
-        Assert.Equal("SourceTopicRecreated", await CheckAsync());
+        Assert.Equal(reason, await CheckAsync());
+    }
+
+    [Fact]
+    public async Task Topic_without_an_id_that_was_denied_was_not_recreated()
+    {
+        Copy(Drafts, 10);
+        await CheckAsync();
+        _source.Denied.Add(Drafts.Topic);
+        _reader.Remove("");
+        await CheckAsync();
+        _now += TimeSpan.FromHours(1);
+        await CheckAsync();
+
+        _source.Denied.Clear();
+        _reader.Remove("");
+
+        Assert.Equal(Copied, await CheckAsync());
+    }
+
+    /// <summary>The numbers are the ends of the target when the source ends at 10, 20 and 60.</summary>
+    [Theory]
+    [InlineData(false, 8, 18, 58)]
+    [InlineData(false, 0, 10, 30)]
+    [InlineData(true, 0, 0, 40)]
+    public async Task Start_at_the_end_of_an_empty_partition_is_a_gap_only_if_the_copying_starts_late(
+        bool hasGap,
+        params int[] targetEnds
+    )
+    {
+        _manifest["spec"]!["config"] = new JsonObject { ["consumer.auto.offset.reset"] = "latest" };
+        _state = ConnectorState.Running;
+        await GrowAsync(0, 0);
+        await GrowAsync(10, targetEnds[0]);
+        await GrowAsync(20, targetEnds[1]);
+
+        Copy(Drafts, 50);
+        await GrowAsync(60, targetEnds[2]);
+
+        Assert.Equal(hasGap, _ledger.Gaps.Count > 0);
+
+        Task<string> GrowAsync(long source, long target)
+        {
+            _source.Partitions[Drafts] = new OffsetRange(0, source);
+            _target.Partitions[Drafts] = new OffsetRange(0, target);
+            return CheckAsync();
+        }
     }
 
     [Theory]
@@ -169,8 +222,8 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
     {
         var mirror = ResourceJson.Read<KafkaMirror>(Live.Json);
         var observed = await _reader.ReadAsync(mirror, new MirrorConnection { Target = "payments" }, default);
-        var reading = Assert.IsType<Observed<MirrorProgress>.Known>(observed).Value.Reading!;
-        _ledger = _ledger.Check(reading, reading.Partitions.Keys.ToHashSet(), DateTimeOffset.UnixEpoch).Ledger;
+        var reading = Assert.IsType<Observed<MirrorProgress>.Known>(observed).Value.Reading! with { State = _state };
+        _ledger = _ledger.Check(reading, reading.Partitions.Keys.ToHashSet(), _now).Ledger;
         var status = new KafkaMirrorStatus()
             .WithGaps(_ledger.Gaps)
             .WithProgress(Live, observed, DateTimeOffset.UnixEpoch);

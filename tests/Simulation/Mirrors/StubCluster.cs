@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -15,18 +14,14 @@ internal sealed class StubCluster : DelegatingKafkaAdmin
     /// <summary>The topics that the client may not describe.</summary>
     public HashSet<string> Denied { get; } = [];
 
-    public override Task<TopicListing> ListTopicsAsync(CancellationToken cancellationToken)
-    {
-        var topics = Partitions
-            .Keys.Where(partition => !Denied.Contains(partition.Topic))
-            .GroupBy(partition => partition.Topic, partition => new PartitionView(partition.Number, 0, [0], [0]))
-            .ToImmutableSortedDictionary(
-                topic => topic.Key,
-                topic => new TopicView(topic.Key, [.. topic], ImmutableSortedDictionary<string, string>.Empty),
-                StringComparer.Ordinal
-            );
-        return Task.FromResult(new TopicListing(topics));
-    }
+    /// <summary>A mirror must not call <c>ListTopicsAsync</c>, which reads the configuration of every topic.</summary>
+    public override Task<IReadOnlyList<PartitionId>> ListPartitionsAsync(
+        NameSelection topics,
+        CancellationToken cancellationToken
+    ) =>
+        Task.FromResult<IReadOnlyList<PartitionId>>(
+            Partitions.Keys.Where(id => topics.Matches(id.Topic) && !Denied.Contains(id.Topic)).ToList()
+        );
 
     public override Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListOffsetsAsync(
         IReadOnlyCollection<PartitionId> partitions,
