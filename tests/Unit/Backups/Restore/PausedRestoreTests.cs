@@ -18,12 +18,8 @@ public sealed class PausedRestoreTests
         var backup = await SampleBackup.CreateAsync(store);
         if (hasStarted)
             await RestorePins.AcquireAsync(backup.Repository, "undo", backup.Time, default);
-        using var client = new ClusterClient(
-            "kafka.invalid:9092",
-            (_, _) => throw new NotSupportedException(),
-            TimeSpan.FromSeconds(30),
-            backup.Time
-        );
+        var connection = new KafkaConnection { Bootstrap = "kafka.invalid:9092" };
+        using var client = ClusterClientFactory.Create(connection, backup.Time);
         using var runner = new RestoreRunner(
             _ => Task.FromResult(backup.Repository),
             client,
