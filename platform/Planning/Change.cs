@@ -41,6 +41,9 @@ public sealed record Change(
     /// <summary>Whether the change makes an upgrade or a migration final.</summary>
     public bool IsFinalization { get; init; }
 
+    /// <summary>Whether the change may take a guard against data loss from a resource of any source.</summary>
+    public bool MayRemoveGuard { get; init; }
+
     /// <summary>The step that the status reports for work in progress; null if there is none.</summary>
     public string? Step { get; init; }
 

@@ -20,8 +20,8 @@ internal sealed class GuardRemovals(Revision revision, ObservedState observed, I
 
     private IEnumerable<Revision> Sources => observed.Others.Revisions.Prepend(revision);
 
-    /// <returns>Why the change must not be applied, or null if it may be.</returns>
-    public BlockReason? Check(Change change)
+    /// <summary>Marks a change that may take a guard from a resource, and blocks it if necessary.</summary>
+    public Change Apply(Change change)
     {
         if (
             change is not { Blocked: null, Desired.Value: { } desired }
@@ -31,8 +31,18 @@ internal sealed class GuardRemovals(Revision revision, ObservedState observed, I
             || !AppliedPolicy.PoliciesOf(previous).Any(policy => policy is { AcknowledgeDataLoss: true })
             || AppliedPolicy.FingerprintOf(previous) == AppliedPolicy.FingerprintOf(desired)
         )
-            return null;
+            return change;
 
+        return change with
+        {
+            MayRemoveGuard = true,
+            Blocked = Check(change, previous, desired),
+        };
+    }
+
+    /// <returns>Why the change must not be applied, or null if it may be.</returns>
+    private BlockReason? Check(Change change, Resource previous, Resource desired)
+    {
         var after = new OverlaidResources(_live, new RelatedResourceSet([desired], isComplete: false));
         if (FindPendingLosses(LosesGuard).FirstOrDefault() is { } loss)
         {
@@ -44,11 +54,12 @@ internal sealed class GuardRemovals(Revision revision, ObservedState observed, I
         }
 
         return
-            observed.Others.UnreadSources is [var unread, ..]
+            observed.Others.UncertainSources.FirstOrDefault() is { } uncertain
             && PolicyStrictness.FindRemovedGuard(previous, desired) is { } guard
             ? DataLossGuard.BlockRemoval(
                 new AppliedPolicy(guard, previous),
-                $"{unread} is unread and may have a change that loses data; fix or delete that source"
+                $"{uncertain} is unread or has errors, and may have a change that loses data; "
+                    + "fix or delete that source"
             )
             : null;
 

@@ -39,12 +39,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
         var blocks = ResourceKinds.All.SelectMany(kind => kind.CheckSharedLimits(planned, this)).ToDictionary();
         var removals = new GuardRemovals(revision, observed, planned);
         return planned.Select(change =>
-            (blocks.GetValueOrDefault(change.Key) ?? removals.Check(change)) is { } block
-                ? change with
-                {
-                    Blocked = block,
-                }
-                : change
+            blocks.GetValueOrDefault(change.Key) is { } block ? change with { Blocked = block } : removals.Apply(change)
         );
     }
 

@@ -4,13 +4,17 @@ namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
 /// Polls every source again before one of them requests a deletion. Each source polls on its own schedule, so a
-/// manifest that one commit moves between two sources is at first missing from both. Not thread-safe.
+/// manifest that one commit moves between two sources is at first missing from both. The removal of a guard against
+/// data loss waits too, because the same commit may lose data in another source. Not thread-safe.
 /// </summary>
 internal sealed class DeletionConfirmation(RevisionTracker own)
 {
     private Dictionary<RevisionTracker, long>? _awaitedPolls;
     private Dictionary<RevisionTracker, Revision?> _headsBefore = [];
     private Revision? _revision;
+
+    public static bool IsNeededFor(Change change) =>
+        change is { Blocked: null } and ({ Operation: ChangeOperation.Delete } or { MayRemoveGuard: true });
 
     /// <summary>
     /// Returns whether all sources have completed the requested polls, and ends the request if so. Call it before the

@@ -66,7 +66,7 @@ internal sealed class Reconciler(
     /// <summary>The drift that the last pass did not publish, because a newer view must confirm it first.</summary>
     public IReadOnlyList<Change> Unconfirmed { get; private set; } = [];
 
-    /// <summary>Whether the next passes publish no request to delete. See <see cref="DeletionConfirmation"/>.</summary>
+    /// <summary>Whether the next passes publish no request that needs a <see cref="DeletionConfirmation"/>.</summary>
     public bool WithholdsDeletions { get; set; }
 
     /// <summary>Whether the last pass withheld a deletion that was due.</summary>
@@ -106,8 +106,7 @@ internal sealed class Reconciler(
         Unconfirmed = due.FindAll(_open.IsUnconfirmedDrift);
         due = [.. due.Except<Change>(Unconfirmed, ReferenceEqualityComparer.Instance)];
         if (WithholdsDeletions)
-            HasWithheldDeletions =
-                due.RemoveAll(change => change is { Operation: ChangeOperation.Delete, Blocked: null }) > 0;
+            HasWithheldDeletions = due.RemoveAll(DeletionConfirmation.IsNeededFor) > 0;
         // A worker applies only the last event of a resource, so the blocks that a status reports come last.
         var endedBlocks = _creations
             .FindReverted(plan, revision)

@@ -85,6 +85,30 @@ public sealed class GuardedTopicTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    public void Removal_of_the_guard_waits_for_the_newest_commit_of_another_source(bool isRejected) =>
+        Run(async platform =>
+        {
+            platform.ClusterSpec = Guard;
+            SetRetention(platform, Week);
+            await platform.CommitAsync(null, TeamSource);
+            await CommitInTeamSourceAsync(platform, Manifest(Week));
+
+            // Only the source of the cluster is notified of the commit.
+            platform.Platform.Environment.SourceCommits.Add(Manifest(Hour, partitions: isRejected ? -1 : 3));
+            platform.ClusterSpec = "";
+            await platform.PushAsync(null, TeamSource);
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(4));
+            await CommitInTeamSourceAsync(platform, Manifest(Hour));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await CommitInTeamSourceAsync(platform, Manifest(Hour, SuggestionOf(platform)));
+            Assert.Equal(Hour, RetentionOf(platform));
+            Assert.Null(Find(platform, Cluster)!.At("spec", "policies"));
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
     public void Removal_of_the_guard_releases_no_loss_that_another_reason_blocks(bool isAdoption) =>
         Run(async platform =>
         {
