@@ -107,6 +107,10 @@ public static class DataLossGuard
         bool IsUnused(string? value) => Acknowledgements.IsUnused(value, live);
     }
 
+    /// <summary>Returns whether a value of <see cref="MetadataKeys.AppliedSpec"/> contains a guard.</summary>
+    public static bool IsRecordedIn(string appliedSpec) =>
+        appliedSpec.Contains("\"acknowledgeDataLoss\":true", StringComparison.Ordinal);
+
     /// <summary>Returns the first policy that blocks an unacknowledged loss of a resource, or null.</summary>
     internal static AppliedPolicy? FindEnforcing(Resource resource, IRelatedResources related) =>
         PoliciesFor(resource, related)

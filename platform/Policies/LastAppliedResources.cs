@@ -18,7 +18,7 @@ internal sealed class LastAppliedResources(IRelatedResources live) : IRelatedRes
         if (
             live.Metadata.Labels.ContainsKey(MetadataKeys.Source)
             || live.Metadata.Annotations.GetValueOrDefault(MetadataKeys.AppliedSpec) is not { } spec
-            || !spec.Contains("\"acknowledgeDataLoss\"", StringComparison.Ordinal)
+            || !DataLossGuard.IsRecordedIn(spec)
         )
             return null;
         try

@@ -112,9 +112,21 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
             ? observed.Find(ResourceKinds.ObjectOf(other.Key))
             : null;
 
-    /// <summary>The live policies count too, so that one commit cannot both remove the guard and lose data.</summary>
-    private AppliedPolicy? FindGuard(Change change) =>
-        FindGuard(change, new LiveRelatedResources(observed)) ?? FindGuard(change, _committed);
+    /// <summary>
+    /// The live policies count too, so that one commit cannot both remove the guard and lose data. So do those of the
+    /// other sources, because an edit with kubectl can remove the guard from their resource until it is reverted.
+    /// </summary>
+    private AppliedPolicy? FindGuard(Change change)
+    {
+        var live = new LiveRelatedResources(observed);
+        return FindGuard(change, live)
+            ?? FindGuard(change, _committed)
+            ?? observed
+                .Others.Revisions.Select(other =>
+                    FindGuard(change, new OverlaidResources(live, new CommittedResources(other)))
+                )
+                .FirstOrDefault(guard => guard is not null);
+    }
 
     private static AppliedPolicy? FindGuard(Change change, IRelatedResources related) =>
         (related.Find(change.Key) ?? change.Desired?.Value) is { } resource

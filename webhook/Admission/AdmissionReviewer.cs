@@ -170,7 +170,11 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
     private static ReviewResponse Mutate(ReviewRequest request, List<JsonObject> reverts)
     {
         var patch = AdmissionDefaults.PatchFor(request);
-        foreach (var edit in reverts.Concat(OperationRecords.RecordUser(request)))
+        foreach (
+            var edit in reverts
+                .Concat(WorkerMetadata.RestoreGuard(request))
+                .Concat(OperationRecords.RecordUser(request))
+        )
             (patch ??= []).Add((JsonNode)edit);
         var summary = new ReviewSummary(
             request.Operation,

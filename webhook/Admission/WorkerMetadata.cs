@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -10,7 +11,7 @@ namespace GitOpsKafka.Webhook.Admission;
 /// <summary>
 /// Implements GEN-147: a user cannot write the metadata that records what a worker has done, which the planner and the
 /// rules rely on. A user can remove the annotations, as <c>kubectl replace</c> does, because the resource then counts
-/// as new. Pure.
+/// as new. Only an applied spec with a guard against data loss must stay. Pure.
 /// </summary>
 internal static class WorkerMetadata
 {
@@ -29,6 +30,7 @@ internal static class WorkerMetadata
             [
                 .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
                 .. FindRemovedSource(request),
+                .. FindRemovedGuard(request),
                 .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
                 .. FindManagers(request).Select(detail => Deny(FieldPath.Metadata.Field("managedFields"), detail)),
             ];
@@ -60,6 +62,44 @@ internal static class WorkerMetadata
                 : new JsonObject { ["op"] = "remove", ["path"] = path },
         ];
     }
+
+    /// <summary>
+    /// Returns the JSON patch operation that keeps an applied spec with a guard, which <c>kubectl replace</c> drops. It
+    /// is the only record of that guard until the planner has allowed its removal.
+    /// </summary>
+    public static IEnumerable<JsonObject> RestoreGuard(ReviewRequest request)
+    {
+        if (MetadataKeys.AutomatedManagers.Contains(request.FieldManager) || FindDroppedSpec(request) is not { } spec)
+            yield break;
+        var name = MetadataKeys.AppliedSpec.Replace("/", "~1", StringComparison.Ordinal);
+        var hasMap = request.Object.At("metadata", "annotations") is { ValueKind: JsonValueKind.Object };
+        yield return new JsonObject
+        {
+            ["op"] = "add",
+            ["path"] = hasMap ? $"/metadata/annotations/{name}" : "/metadata/annotations",
+            ["value"] = hasMap ? (JsonNode)spec : new JsonObject { [MetadataKeys.AppliedSpec] = spec },
+        };
+    }
+
+    /// <summary>Covers a request that did not pass <see cref="RestoreGuard"/>.</summary>
+    private static IEnumerable<Violation> FindRemovedGuard(ReviewRequest request)
+    {
+        if (FindDroppedSpec(request) is not null)
+            yield return Deny(
+                FieldPath.Metadata.Field("annotations").Key(MetadataKeys.AppliedSpec),
+                "it records a guard against data loss; keep the annotation"
+            );
+    }
+
+    /// <summary>Returns the applied spec that an update outside Git removes, if it has a guard.</summary>
+    private static string? FindDroppedSpec(ReviewRequest request) =>
+        request is { Operation: Operation.Update, SubResource: "", KnownKind: not null }
+        && TextAt(request.Object, "metadata", "labels", MetadataKeys.Source) is null
+        && TextAt(request.Object, "metadata", "annotations", MetadataKeys.AppliedSpec) is null
+        && TextAt(request.OldObject, "metadata", "annotations", MetadataKeys.AppliedSpec) is { } spec
+        && DataLossGuard.IsRecordedIn(spec)
+            ? spec
+            : null;
 
     /// <summary>Without its label, a resource would survive the commit that removes it.</summary>
     private static IEnumerable<Violation> FindRemovedSource(ReviewRequest request)

@@ -145,6 +145,31 @@ public sealed class GuardedTopicTests
         });
 
     [Fact]
+    public void Drift_of_the_guard_releases_no_adoption_of_another_source() =>
+        Run(async platform =>
+        {
+            SetRetention(platform, Week);
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, TeamSource);
+            await CommitInTeamSourceAsync(platform, Manifest(Hour));
+
+            // The request that reverts the drift is late.
+            platform.Platform.Environment.LateKind = Cluster.Kind;
+            var spec = JsonNode.Parse("""{"policies": [{"name": "guard", "acknowledgeDataLoss": false}]}""")!;
+            var edit = Find(platform, Cluster)!.ToApplyPatch("spec", spec.AsObject());
+            await platform.Platform.Environment.Kubernetes.ApplyAsync(edit, new ApplyOptions("kubectl"), default);
+            var policy = Assert.Single(Find(platform, Cluster)!.At("spec", "policies").Items());
+            Assert.False(policy.GetProperty("acknowledgeDataLoss").GetBoolean());
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(1));
+            platform.Platform.Environment.LateKind = null;
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(7));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await CommitInTeamSourceAsync(platform, Manifest(Hour, SuggestionOf(platform)));
+            Assert.Equal(Hour, RetentionOf(platform));
+        });
+
+    [Fact]
     public void Removal_of_the_guard_with_kubectl_releases_no_adoption() =>
         Run(async platform =>
         {

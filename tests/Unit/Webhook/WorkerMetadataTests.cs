@@ -38,6 +38,40 @@ public sealed class WorkerMetadataTests
     }
 
     [Theory]
+    [InlineData("shop", true, true, "/metadata/annotations/gitopskafka.io~1applied-spec")]
+    [InlineData("system:masters", true, false, "/metadata/annotations")]
+    [InlineData("shop", false, true, null)]
+    public void Applied_spec_with_a_guard_outlasts_a_replacement(string group, bool guards, bool hasMap, string? path)
+    {
+        var policy = new JsonObject { ["name"] = "guard", ["acknowledgeDataLoss"] = guards };
+        var spec = new JsonObject { ["policies"] = new JsonArray(policy) }.ToJsonString();
+        var (old, replacement) = (JsonNode.Parse(Reviews.Prod)!, JsonNode.Parse(Reviews.Prod)!);
+        old["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.AppliedSpec] = spec };
+        if (hasMap)
+            replacement["metadata"]!["annotations"] = new JsonObject { ["owner"] = "shop" };
+        var review = JsonNode.Parse(Reviews.Update(old.ToJsonString(), replacement.ToJsonString(), "KafkaCluster"))!;
+        review["request"]!["userInfo"]!["groups"] = new JsonArray(group);
+        var reviewer = new AdmissionReviewer(
+            () => NoRelatedResources.Instance,
+            UpdatePreview.None,
+            new FakeTimeProvider()
+        );
+
+        var response = reviewer.ReviewForMutation(new(Encoding.UTF8.GetBytes(review.ToJsonString()))).ResponseJson();
+
+        var edits = response.TryGetProperty("patch", out var patch)
+            ? JsonNode.Parse(patch.GetBytesFromBase64())!.AsArray()
+            : new JsonArray();
+        var restored = edits.SingleOrDefault(edit =>
+            $"{edit!["path"]}".StartsWith("/metadata", StringComparison.Ordinal)
+        );
+        var value = hasMap ? restored?["value"] : restored?["value"]?[MetadataKeys.AppliedSpec];
+        Assert.Equal((path, guards ? spec : null), ((string?)restored?["path"], (string?)value));
+        // The validation denies a user's request that was not mutated.
+        Assert.Equal(!guards || group == "system:masters", Reviews.Submit(review.ToJsonString()).IsAllowed());
+    }
+
+    [Theory]
     [InlineData("shop", false)]
     [InlineData("system:masters", true)]
     public void Only_an_administrator_can_remove_the_source_label(string group, bool isAllowed)
