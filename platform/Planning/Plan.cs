@@ -15,5 +15,8 @@ public sealed record Plan(string Id, ImmutableArray<Change> Changes)
     /// <summary>Earlier changes that are not complete. Only <see cref="Planner.Preview"/> sets it.</summary>
     public ImmutableArray<OutstandingWork> Outstanding { get; init; } = [];
 
+    /// <summary>The defaults of the system resources that the source has applied and no longer contains.</summary>
+    internal ImmutableArray<DesiredResource> Defaults { get; init; } = [];
+
     public bool IsEmpty => Changes.IsEmpty;
 }

@@ -68,11 +68,12 @@ public static class Planner
         var handovers = new Handovers(revision, observed);
 
         var deletions = Pruning.Plan(inventory, revision, observed, policy, handovers);
+        var defaults = SystemDefaults.FindDesired(inventory, revision, observed, policy).ToImmutableArray();
         var risks = new RiskContext(observed, revision);
         var rated = desiredChanges
             .Concat(ownedElsewhere)
             .Concat(UnmanagedPlanning.Plan(inventory, revision.Commit, observed, policy, planResource))
-            .Concat(SystemDefaults.Plan(inventory, revision, observed, policy, planResource))
+            .Concat(defaults.Select(planResource.Invoke).OfType<Change>())
             .Concat(PropagatedDeletions.Plan(inventory, revision, observed, policy))
             .Concat(deletions)
             .Select(change => TenantPlanning.BlockEarlyRevocation(change, deletions, inventory, observed))
@@ -93,6 +94,7 @@ public static class Planner
         return new Plan(Hash(changes.Select(change => change.Id)), changes)
         {
             ResolvedBlocks = ResolvedBlocks.Of(inventory, revision, observed, policy, changes),
+            Defaults = defaults,
         };
     }
 

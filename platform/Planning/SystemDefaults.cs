@@ -11,12 +11,12 @@ namespace GitOpsKafka.Platform.Planning;
 /// </summary>
 internal static class SystemDefaults
 {
-    public static IEnumerable<Change> Plan(
+    /// <summary>Returns the defaults that are the desired state of the source.</summary>
+    public static IEnumerable<DesiredResource> FindDesired(
         LiveInventory inventory,
         Revision revision,
         ObservedState observed,
-        PlanPolicy policy,
-        ResourcePlanner planResource
+        PlanPolicy policy
     )
     {
         if (policy.SystemResources is not { } system)
@@ -37,8 +37,7 @@ internal static class SystemDefaults
         return removed
             .Where(key => !ignored.ContainsKey(key))
             .Where(key => !observed.Others.Contain(key) && observed.Others.FindUnreadSourceFor(key) is null)
-            .Select(key => planResource(DesiredOf(system.FindDefault(key)!)))
-            .OfType<Change>();
+            .Select(key => DesiredOf(system.FindDefault(key)!));
 
         bool IsOwned(KubeObject live) => live.Label(MetadataKeys.Source) == sourceLabel;
 

@@ -39,7 +39,7 @@ public static class UpdateConfirmation
     public static string? TokenOf(KubeObject live, Revision revision, Plan plan) =>
         ReconcileProgress.CurrentStep(live) is { } step
         && step.StartsWith(StepPrefix, StringComparison.Ordinal)
-        && revision.Resources.GetValueOrDefault(ResourceKinds.ResourceOf(live.Key)) is { } desired
+        && FindDesired(ResourceKinds.ResourceOf(live.Key), revision, plan) is { } desired
         && !plan.Changes.Any(other => other.Key == desired.Key && other is { Blocked: not null, IsInProgress: false })
             ? TokenOf(desired, step)
             : null;
@@ -66,6 +66,9 @@ public static class UpdateConfirmation
     public static string TokenOf(DesiredResource desired, string step) => TokenOf(desired.Key, desired.Hash, step);
 
     public static string TokenOfDeletion(ResourceKey key, string step) => TokenOf(key, ConfirmedDeletions.Mark, step);
+
+    private static DesiredResource? FindDesired(ResourceKey key, Revision revision, Plan plan) =>
+        revision.Resources.GetValueOrDefault(key) ?? plan.Defaults.FirstOrDefault(defaults => defaults.Key == key);
 
     private static string TokenOf(ResourceKey key, string hash, string step) =>
         (step.EndsWith(EventSuffix, StringComparison.Ordinal) ? EventPrefix : "")

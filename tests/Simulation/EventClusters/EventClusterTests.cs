@@ -184,6 +184,31 @@ public sealed class EventClusterTests
             || _installation.Find(_installation.Cluster.TopicKey)!.At("status", "partitions")?.GetInt32() == 48;
     }
 
+    [Fact]
+    public void Return_to_the_default_retention_is_confirmed()
+    {
+        const string Year = "31536000000";
+        var edited = _installation.Cluster.Defaults[0].Manifest.ToNode();
+        (edited["spec"]!["config"] ??= new JsonObject())["log.retention.ms"] = Year;
+        _installation.Push("orders.yaml", Orders);
+
+        _installation.Run(async () =>
+        {
+            await _installation.WaitUntilReadyAsync(OrdersKey);
+            _installation.Push("events.yaml", edited.ToJsonString());
+            await _installation.WaitUntilAsync(IsApplied, "the longer retention");
+            await _installation.SettleAsync();
+
+            _installation.Push("events.yaml", null);
+            await _installation.WaitUntilAsync(() => !IsApplied(), "the default retention");
+            await _installation.SettleAsync();
+            await _installation.WaitUntilReadyAsync(_installation.ClusterKey);
+            Assert.Empty(_installation.EventsAbout<PlatformEvent.ChangeFailed>(_installation.ClusterKey));
+        });
+
+        bool IsApplied() => _installation.IsConfigured($"log.retention.ms={Year}");
+    }
+
     private KubeObject LiveCluster() => _installation.Find(_installation.ClusterKey)!;
 
     private List<PlatformEvent.ChangeStarted> StartedChanges() =>
