@@ -84,7 +84,8 @@ public sealed class PumpOptions
 
     /// <summary>
     /// The total size in bytes of the unfinished events at which fetching pauses for all clusters. Each event counts as
-    /// its size plus 512 bytes. For larger commits, raise this limit together with the worker's memory limit.
+    /// its size plus 512 bytes. The limit is four times as high while a change waits for the event
+    /// <c>change.confirmed</c>. For larger commits, raise this limit together with the worker's memory limit.
     /// </summary>
     /// <value>Default 32 MiB.</value>
     [Range(1024, int.MaxValue)]

@@ -13,6 +13,9 @@ internal sealed class PumpThread
     /// <summary>The number of records after which offsets are stored, even if more records are available.</summary>
     private const int MaxRecordsPerPoll = 256;
 
+    /// <summary>Multiplies the memory limit while a change waits for an event that is behind the backlog.</summary>
+    private const int AwaitedEventFactor = 4;
+
     private static readonly TimeSpan PollTimeout = TimeSpan.FromMilliseconds(50);
 
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -53,6 +56,8 @@ internal sealed class PumpThread
                 .SetPartitionsLostHandler((_, partitions) => OnPartitionsLost(partitions))
         );
     }
+
+    private long PauseAt => (long)_options.MaxBufferedBytes * (_assignment.AwaitsEvent ? AwaitedEventFactor : 1);
 
     /// <summary>Runs until it is canceled, and then releases its partitions.</summary>
     /// <exception cref="KafkaException">The consumer failed with a fatal error.</exception>
@@ -128,7 +133,7 @@ internal sealed class PumpThread
             if (Consume(count == 0 ? PollTimeout : TimeSpan.Zero) is not { } consumed)
                 return;
             _dispatcher.Accept(AuditLogReadThread.ToRecord(consumed));
-            if (_hasAssignmentChanged || _dispatcher.BufferedBytes >= _options.MaxBufferedBytes)
+            if (_hasAssignmentChanged || _dispatcher.BufferedBytes >= PauseAt)
                 return;
         }
     }
@@ -185,8 +190,9 @@ internal sealed class PumpThread
     private void ApplyBackpressure()
     {
         var bufferedBytes = _dispatcher.BufferedBytes;
-        var resumeAt = _options.MaxBufferedBytes / 2;
-        if (bufferedBytes >= _options.MaxBufferedBytes)
+        var pauseAt = PauseAt;
+        var resumeAt = pauseAt - (_options.MaxBufferedBytes / 2);
+        if (bufferedBytes >= pauseAt)
         {
             var toPause = _consumer.Assignment.FindAll(partition => _paused.Add(partition.Partition.Value));
             if (toPause.Count > 0)

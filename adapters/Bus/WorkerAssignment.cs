@@ -19,6 +19,7 @@ public sealed class WorkerAssignment(EventCluster? eventCluster = null)
     private volatile Partitions? _partitions;
     private volatile bool _isBacklogged;
     private volatile bool _isInGroup;
+    private int _awaitedEvents;
     private volatile bool _hasFallback;
     private volatile bool _ownsAllOutsideGroup;
 
@@ -34,6 +35,13 @@ public sealed class WorkerAssignment(EventCluster? eventCluster = null)
 
     /// <summary>Whether the process is a member of the consumer group and has at least one partition.</summary>
     public bool IsInGroup => _isInGroup;
+
+    /// <summary>Whether a running change cannot finish until the process reads a later event.</summary>
+    public bool AwaitsEvent => Volatile.Read(ref _awaitedEvents) > 0;
+
+    public void BeginEventWait() => Interlocked.Increment(ref _awaitedEvents);
+
+    public void EndEventWait() => Interlocked.Decrement(ref _awaitedEvents);
 
     public bool Owns(ResourceKey resource)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 
@@ -55,6 +56,32 @@ public sealed class EventPumpIsolationTests(MockBusFixture bus) : IClassFixture<
         Assert.InRange(Volatile.Read(ref _startedCount), 0, 16);
         _recovered.SetResult();
         await Task.WhenAll(_allHandled.Task, _healthyHandled.Task).WaitAsync(WaitTimeout);
+        await pump.StopAsync(CancellationToken.None);
+        Assert.Equal(Count, _handled.Distinct().Count());
+    }
+
+    [Fact]
+    [Trait("Category", "Soak")]
+    public async Task Pump_reads_past_its_memory_limit_while_a_change_waits_for_a_confirmation()
+    {
+        const int Count = 100;
+        var options = bus.NewTopicOptions(_spool.Path);
+        using var publisher = await PublishAsync(options, Count, topics: Count);
+        using var pump = bus.CreatePump(options, Handler(Count), _assignment, maxBufferedBytes: 96 << 10);
+        var inbox = new ConfirmationInbox(_assignment);
+
+        await pump.StartAsync(CancellationToken.None);
+        Assert.True(SpinWait.SpinUntil(() => _assignment.IsBacklogged, WaitTimeout));
+        Assert.False(_healthyHandled.Task.IsCompleted);
+
+        // The last event stands for the confirmation.
+        inbox.Await("event-1");
+        await _healthyHandled.Task.WaitAsync(WaitTimeout);
+        inbox.Forget("event-1");
+        Assert.True(SpinWait.SpinUntil(() => _assignment.IsBacklogged, WaitTimeout));
+
+        _recovered.SetResult();
+        await _allHandled.Task.WaitAsync(WaitTimeout);
         await pump.StopAsync(CancellationToken.None);
         Assert.Equal(Count, _handled.Distinct().Count());
     }
