@@ -222,7 +222,7 @@ public abstract record PlatformEvent
     /// A fetch has found that the newest commit still has a change that cannot be undone. The event replaces
     /// <c>status.confirmedUpdates</c> for a source that has no status.
     /// </summary>
-    /// <param name="Token">Identifies the manifest and the time at which its worker asked.</param>
+    /// <param name="Token">Identifies the manifest and the time of the request for confirmation.</param>
     public sealed record ChangeConfirmed(ResourceKey Resource, string Token) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.confirmed.v1";
