@@ -41,18 +41,18 @@ internal static class OperationRecords
 
     private static IEnumerable<FieldPath> FindPaths(ReviewRequest request)
     {
-        foreach (var name in WorkerFields.Where(part => Changes(request, part)))
+        foreach (var name in WorkerFields.Where(part => request.Changes(part)))
             yield return FieldPath.Root.Field(name);
 
         // The API server does not call the mutating webhook for an object with this label.
-        if (Changes(request, "metadata", "labels", MetadataKeys.Source))
+        if (request.Changes("metadata", "labels", MetadataKeys.Source))
             yield return FieldPath.Metadata.Field("labels").Key(MetadataKeys.Source);
 
         foreach (var decision in Decisions)
         {
             var name = KafkaOperation.UserAnnotationOf(decision);
             var isOwn = UserOf(request, decision) is { } user && user == AnnotationOf(request.Object, name);
-            if (!isOwn && Changes(request, "metadata", "annotations", name))
+            if (!isOwn && request.Changes("metadata", "annotations", name))
                 yield return FieldPath.Metadata.Field("annotations").Key(name);
         }
     }
@@ -65,14 +65,6 @@ internal static class OperationRecords
 
     private static string? AnnotationOf(JsonElement json, string name) =>
         json.At("metadata", "annotations")?.Text(name);
-
-    private static bool Changes(ReviewRequest request, params ReadOnlySpan<string> path) =>
-        (request.OldObject.At(path), request.Object.At(path)) switch
-        {
-            ({ } before, { } after) => !JsonElement.DeepEquals(before, after),
-            (null, null) => false,
-            _ => true,
-        };
 
     private static Violation Deny(FieldPath path) =>
         new(

@@ -76,6 +76,15 @@ internal sealed record ReviewRequest
     /// not a GitOpsKafka kind.
     /// </summary>
     public ResourceKind? ScaledKind => ResourceKinds.All.FirstOrDefault(kind => kind.Type.Plural == Resource);
+
+    /// <summary>Returns whether the request adds, changes or removes a field.</summary>
+    public bool Changes(params ReadOnlySpan<string> path) =>
+        (OldObject.At(path), Object.At(path)) switch
+        {
+            ({ } before, { } after) => !JsonElement.DeepEquals(before, after),
+            (null, null) => false,
+            _ => true,
+        };
 }
 
 /// <summary>The operation of an admission request.</summary>

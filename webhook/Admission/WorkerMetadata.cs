@@ -22,6 +22,8 @@ internal static class WorkerMetadata
 
     private const int MaxPathLength = 100;
 
+    private static readonly string[] GuardFields = ["policies", "tenants"];
+
     /// <summary>Returns a violation for each part of that metadata which the request adds or changes.</summary>
     public static ImmutableArray<Violation> FindWrites(ReviewRequest request, ResourceKind kind) =>
         request.Operation == Operation.Delete
@@ -31,6 +33,7 @@ internal static class WorkerMetadata
                 .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
                 .. FindRemovedSource(request),
                 .. FindRemovedGuard(request),
+                .. FindEditedGuard(request),
                 .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
                 .. FindManagers(request).Select(detail => Deny(FieldPath.Metadata.Field("managedFields"), detail)),
             ];
@@ -89,6 +92,23 @@ internal static class WorkerMetadata
                 FieldPath.Metadata.Field("annotations").Key(MetadataKeys.AppliedSpec),
                 "it records a guard against data loss; keep the annotation"
             );
+    }
+
+    /// <summary>
+    /// The worker reads the guard from the live resource, so drift in the fields that determine it would allow a loss
+    /// until that drift is reverted.
+    /// </summary>
+    private static IEnumerable<Violation> FindEditedGuard(ReviewRequest request)
+    {
+        var hasGuard = request
+            .OldObject.At("spec", "policies")
+            .Items()
+            .Any(policy => policy.At("acknowledgeDataLoss") is { ValueKind: JsonValueKind.True });
+        if (!hasGuard || TextAt(request.OldObject, "metadata", "labels", MetadataKeys.Source) is null)
+            return [];
+        return from field in GuardFields
+            where request.Changes("spec", field)
+            select Deny(FieldPath.Spec.Field(field), "it determines a guard against data loss; change it in Git");
     }
 
     /// <summary>Returns the applied spec that an update outside Git removes, if it has a guard.</summary>

@@ -72,6 +72,24 @@ public sealed class WorkerMetadataTests
     }
 
     [Theory]
+    [InlineData("shop", true, false)]
+    [InlineData("shop", false, true)]
+    [InlineData("system:masters", true, true)]
+    public void User_cannot_remove_a_guard_that_Git_declares(string group, bool guards, bool isAllowed)
+    {
+        var edited = JsonNode.Parse(Reviews.Prod)!;
+        edited["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = "platform" };
+        var old = edited.DeepClone();
+        old["spec"]!["policies"] = new JsonArray(
+            new JsonObject { ["name"] = "guard", ["acknowledgeDataLoss"] = guards }
+        );
+        var review = JsonNode.Parse(Reviews.Update(old.ToJsonString(), edited.ToJsonString(), "KafkaCluster"))!;
+        review["request"]!["userInfo"]!["groups"] = new JsonArray(group);
+
+        Assert.Equal(isAllowed, Reviews.Submit(review.ToJsonString()).IsAllowed());
+    }
+
+    [Theory]
     [InlineData("shop", false)]
     [InlineData("system:masters", true)]
     public void Only_an_administrator_can_remove_the_source_label(string group, bool isAllowed)
