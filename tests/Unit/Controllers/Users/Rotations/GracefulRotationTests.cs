@@ -158,21 +158,24 @@ public sealed class GracefulRotationTests
             Assert.Null(await _fixture.PlanAsync());
         });
 
-    [Fact]
-    public void Disabling_graceful_rotation_returns_a_password_to_the_own_name_without_a_gap() =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Disabling_graceful_rotation_returns_a_password_to_the_own_name_without_a_grace_period(bool rotates) =>
         _fixture.Run(User(Scram), async () =>
         {
             await _fixture.RotateAsync("2027-01");
             await _fixture.EndGracePeriodAsync();
             var rotated = await _fixture.ReadLoginAsync();
+            if (rotates)
+                await _fixture.Users.RotateAsync("2027-02");
 
             await _fixture.ApplyAsync(User(Scram, gracePeriod: null));
             var own = await _fixture.ReadLoginAsync();
-            Assert.Equal([rotated, own], await WorkingAsync([rotated, own]));
-            Assert.Null(await _fixture.PlanAsync());
+            Assert.NotNull(await _fixture.PlanAsync());
+            await _fixture.ApplyAsync();
 
-            await _fixture.Users.WaitAsync(3600);
-            await _fixture.EndGracePeriodAsync();
+            Assert.False(_fixture.Users.Accepts(rotated.Name, rotated.Password!));
             Assert.Equal(["checkout"], await _fixture.NamesInKafkaAsync());
             Assert.True(await _fixture.WorksAsync(own));
             Assert.Null((await _fixture.StatusAsync()).Credentials);
