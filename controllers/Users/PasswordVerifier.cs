@@ -53,6 +53,12 @@ internal sealed class PasswordVerifier(
         && entry.Result is null or LoginResult.Rejected
         && MayLoopLogIn(entry.Cluster);
 
+    /// <summary>Returns whether a Secret has another password than the one that this worker has last set or checked.</summary>
+    public bool KnowsOtherPassword(ObjectKey user, KubeObject secret) =>
+        _entries.TryGetValue(user, out var entry)
+        && UserCredential.Read(secret, ListenerAuthenticationType.ScramSha512) is UserCredential.WithPassword stored
+        && entry.Hash != HashOf(stored.Password);
+
     /// <summary>Starts a pass, and forgets all other users, whose passwords another worker may replace.</summary>
     public void Retain(ResourceKey cluster, HashSet<ObjectKey> users)
     {

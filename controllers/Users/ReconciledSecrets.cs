@@ -8,8 +8,8 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>
-/// Records the inputs from which this worker last wrote or checked each user's Secret, so that the Secret is not read
-/// again until they change. It is held only in memory. Thread-safe.
+/// Records the inputs from which this worker last wrote or checked each user's Secret, so that the Secret is not
+/// reconciled again until they change. It is held only in memory. Thread-safe.
 /// </summary>
 internal sealed class ReconciledSecrets(TimeProvider time)
 {
@@ -22,7 +22,8 @@ internal sealed class ReconciledSecrets(TimeProvider time)
             user.Generation,
             HashOf(access),
             credential.Names?.ActiveUserName,
-            credential.RenewAt
+            credential.RenewAt,
+            time.GetUtcNow()
         );
 
     /// <summary>Returns whether the Secret was generated from the same inputs and needs no renewal.</summary>
@@ -33,6 +34,19 @@ internal sealed class ReconciledSecrets(TimeProvider time)
         // A restore of etcd can revert a rotation without changing the generation.
         && entry.ActiveUserName == CredentialsStatus.Read(user)?.ActiveUserName
         && time.GetUtcNow() < entry.RenewAt;
+
+    /// <summary>Returns the users whose Secrets were checked least recently, and counts them as checked.</summary>
+    public List<KubeObject> TakeOldest(IEnumerable<KubeObject> users, int count)
+    {
+        var oldest = users.OrderBy(user => _entries.GetValueOrDefault(user.Key)?.CheckedAt).Take(count).ToList();
+        foreach (var user in oldest)
+        {
+            if (_entries.TryGetValue(user.Key, out var entry))
+                _entries.TryUpdate(user.Key, entry with { CheckedAt = time.GetUtcNow() }, entry);
+        }
+
+        return oldest;
+    }
 
     /// <summary>Removes the entries of all other users of the cluster.</summary>
     public void Retain(ResourceKey cluster, HashSet<ObjectKey> users)
@@ -54,6 +68,7 @@ internal sealed class ReconciledSecrets(TimeProvider time)
         long Generation,
         string AccessHash,
         string? ActiveUserName,
-        DateTimeOffset RenewAt
+        DateTimeOffset RenewAt,
+        DateTimeOffset CheckedAt
     );
 }

@@ -21,10 +21,11 @@ namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>
 /// Keeps user Secrets up to date with the addresses and CAs of their clusters, and renews expiring certificates. Each
-/// worker checks a Secret once, and again only when one of its inputs has changed. Users with a change in progress are
-/// left to that change.
+/// worker reconciles a Secret once, and again when one of its inputs has changed, or when it is gone or has another
+/// password. Users with a change in progress are left to that change.
 /// </summary>
 internal sealed class UserSecretLoop(
+    IKubernetesApi kubernetes,
     DependentIndex dependents,
     WorkerAssignment assignment,
     UncachedObserver observer,
@@ -41,6 +42,9 @@ internal sealed class UserSecretLoop(
     ILogger<UserSecretLoop> logger
 ) : ControlLoop
 {
+    /// <summary>The worker may not list or watch Secrets, so each pass gets this many of a cluster by name.</summary>
+    private const int ChecksPerPass = 100;
+
     private readonly MessageDeduplicator _failures = new(time);
 
     private readonly MessageDeduplicator _missingInputs = new(time);
@@ -91,19 +95,30 @@ internal sealed class UserSecretLoop(
         var accessHash = ReconciledSecrets.HashOf(access);
         var clusters = users.Exists(user => user.Status.HasCertificate) ? names.ListCachedClusters() : [];
         var unknown = new UnknownCertificates();
+        var byDue = users.ToLookup(user =>
+            !reconciled.IsCurrent(user, accessHash)
+            || HasGracePeriodEnded(user)
+            || verifier.IsDue(user.Key)
+            || PrivilegedNameGuard.NeedsCheck(user, clusters)
+        );
+        var checks = reconciled.TakeOldest(byDue[false], ChecksPerPass).ToHashSet();
         await Loops.ForEachAsync(
-            users.Where(user =>
-                !reconciled.IsCurrent(user, accessHash)
-                || HasGracePeriodEnded(user)
-                || verifier.IsDue(user.Key)
-                || PrivilegedNameGuard.NeedsCheck(user, clusters)
-            ),
-            user =>
-                TryReconcileAsync(ResourceKinds.ResourceOf(user.Key), () =>
-                    ReconcileAsync(user, access, unknown, cancellationToken)
-                ),
+            byDue[true].Concat(byDue[false].Where(checks.Contains)),
+            user => TryReconcileAsync(ResourceKinds.ResourceOf(user.Key), async () =>
+                {
+                    if (!checks.Contains(user) || await HasLostCredentialAsync(user, cancellationToken))
+                        await ReconcileAsync(user, access, unknown, cancellationToken);
+                }),
             cancellationToken
         );
+    }
+
+    /// <summary>Returns whether the Secret is gone, or has another password than this worker has last seen.</summary>
+    private async Task<bool> HasLostCredentialAsync(KubeObject user, CancellationToken cancellationToken)
+    {
+        var key = new ObjectKey(ResourceType.Secrets, user.Key.Namespace, user.Status.Secret!);
+        return await kubernetes.GetAsync(key, cancellationToken) is not { } secret
+            || verifier.KnowsOtherPassword(user.Key, secret);
     }
 
     private async Task ReconcileAsync(

@@ -214,6 +214,33 @@ public sealed class UserLoopTests
             Assert.True(await _fixture.CanAuthenticateAsync());
         });
 
+    [Theory]
+    [InlineData(0, 70)]
+    [InlineData(110, 130)]
+    public void Running_worker_notices_a_deleted_Secret(int otherUsers, int seconds) =>
+        _fixture.Run(async () =>
+        {
+            await _fixture.ApplyAsync(World.User());
+            var password = await _fixture.GetPasswordAsync();
+            for (var number = 0; number < otherUsers; number++)
+            {
+                var json = Billing.Manifest.ToNode();
+                json["metadata"] = new JsonObject { ["name"] = $"billing-{number}", ["namespace"] = "streaming" };
+                await _fixture.ApplyAsync(World.Desired(json.ToJsonString()));
+            }
+
+            await _fixture.RunWithLoopsAsync(async _ =>
+            {
+                await _fixture.WaitAsync(30);
+                await _fixture.DeleteAsync(UserFixture.Secret);
+                await _fixture.WaitAsync(seconds);
+            });
+
+            Assert.Null((await _fixture.FindAsync(UserFixture.User))!.At("status", "secret"));
+            await _fixture.ApplyAsync(World.User(), operation: ChangeOperation.Restore);
+            Assert.False(_fixture.Accepts(password));
+        });
+
     /// <summary>
     /// A tool that copies Secrets may have created one with the same name. The worker must not set its content as the
     /// user's password in Kafka.
