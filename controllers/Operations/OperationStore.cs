@@ -44,13 +44,15 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
         {
             // A cancellation that came too late must not make the worker lose a result that it knows.
             var live = await kubernetes.GetAsync(record.Key, cancellationToken);
-            if (
-                live?.At("status") is not { } status
-                || !JsonElement.DeepEquals(status, record.Live.At("status")!.Value)
-            )
+            if (live is null || !IsUnchanged(live, "spec") || !IsUnchanged(live, "status"))
                 throw;
             return await ApplyAsync(live);
         }
+
+        bool IsUnchanged(KubeObject current, string part) =>
+            current.At(part) is { } after
+            && record.Live!.At(part) is { } before
+            && JsonElement.DeepEquals(before, after);
 
         async Task<KafkaOperation> ApplyAsync(KubeObject? expected)
         {

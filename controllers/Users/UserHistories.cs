@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Credentials;
@@ -99,10 +100,11 @@ internal sealed class UserHistories(
         var after = update(before);
         if (after == before)
             return;
-        var status = record.Status.WithState(after) with { UpdatedAt = store.Now };
+        var spec = record.Spec with { History = JsonSerializer.Serialize(after, ResourceJson.Options) };
+        var status = record.Status with { State = null, Since = store.Now, UpdatedAt = store.Now };
         try
         {
-            await store.WriteAsync(record with { Status = status }, cancellationToken);
+            await store.WriteAsync(record with { Spec = spec, Status = status }, cancellationToken);
         }
         catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
         {
@@ -110,8 +112,12 @@ internal sealed class UserHistories(
         }
     }
 
+    /// <summary>An earlier release kept the history in the status.</summary>
     private static UserHistory HistoryOf(KafkaOperation record) =>
-        record.Status.ReadState<UserHistory>() ?? new UserHistory();
+        JsonSerializer.Deserialize<UserHistory>(
+            record.Spec.History ?? record.Status.State ?? "{}",
+            ResourceJson.Options
+        )!;
 
     /// <returns>The stored record, or a new one.</returns>
     private async Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken)

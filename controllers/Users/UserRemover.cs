@@ -43,8 +43,12 @@ internal sealed class UserRemover(
         var user = ResourceJson.TryRead<KafkaUser>(live.Json);
         if (ServerPolicy.ForKindOf(cluster).KeepsUndeclared)
         {
-            await RecordRevocationAsync(live, user!, cancellationToken);
-            await rejections.RunAsync(live, () => users.RemoveDeclaredAsync(user!, cancellationToken));
+            await RevokeAsync(
+                live,
+                user,
+                () => rejections.RunAsync(live, () => users.RemoveDeclaredAsync(user!, cancellationToken)),
+                cancellationToken
+            );
             return;
         }
 
@@ -53,20 +57,19 @@ internal sealed class UserRemover(
             .Recorded(userName, CredentialsStatus.Read(live))
             .Where(name => name != userName)
             .ToList();
-        if (user is null || await ownership.OwnsAsync(live, user, cancellationToken))
-        {
+        var isOwned = user is null || await ownership.OwnsAsync(live, user, cancellationToken);
+        if (isOwned)
             names.Add(userName);
-            if (user is not null)
-                await RecordRevocationAsync(live, user, cancellationToken);
-        }
         else
-        {
-            logger.UserLeftInKafka(user.Key, "the resource has neither created nor adopted the user");
-        }
+            logger.UserLeftInKafka(user!.Key, "the resource has neither created nor adopted the user");
+        await RevokeAsync(live, isOwned ? user : null, RemoveNamesAsync, cancellationToken);
 
-        var keepsPassword = PrincipalOf(live) is not null;
-        foreach (var name in names)
-            await users.RemoveAsync(cluster, name, user, keepsPassword, cancellationToken);
+        async Task RemoveNamesAsync()
+        {
+            var keepsPassword = PrincipalOf(live) is not null;
+            foreach (var name in names)
+                await users.RemoveAsync(cluster, name, user, keepsPassword, cancellationToken);
+        }
     }
 
     protected override async Task<bool> MustRemoveAsync(
@@ -86,6 +89,36 @@ internal sealed class UserRemover(
 
     protected override Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken) =>
         status.WriteAsync(live, UserStatus.Of(live, health, status.Now), cancellationToken);
+
+    /// <summary>
+    /// Removes the access even if the history cannot be written. The resource and its Secret then stay, so that a later
+    /// attempt can record the revocation.
+    /// </summary>
+    /// <param name="user">Null if there is nothing to record.</param>
+    private async Task RevokeAsync(
+        KubeObject live,
+        KafkaUser? user,
+        Func<Task> remove,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            if (user is not null)
+                await RecordRevocationAsync(live, user, cancellationToken);
+        }
+        catch (KubernetesApiException failure)
+        {
+            await remove();
+            throw new ServerApiException(
+                isRejection: false,
+                $"the user has lost its access, but its credentials are not recorded as revoked yet: {failure.Message}",
+                failure
+            );
+        }
+
+        await remove();
+    }
 
     /// <summary>
     /// Lists the credentials that the deletion revokes. A provided password is omitted, because a recreated resource

@@ -80,7 +80,7 @@ public sealed record KafkaOperation
         {
             if (
                 live.At("spec")?.Deserialize<KafkaOperationSpec>(ResourceJson.Options) is not { } spec
-                || live.At("status")?.Deserialize<KafkaOperationStatus>(ResourceJson.Options) is not { } status
+                || ReadStatus(spec) is not { } status
                 || !IsResource(spec.Resource)
                 || !IsResource(spec.Parent)
             )
@@ -99,6 +99,11 @@ public sealed record KafkaOperation
             // The change that needs this record reports it, and starts nothing.
             return null;
         }
+
+        // A history is complete without its status.
+        KafkaOperationStatus? ReadStatus(KafkaOperationSpec spec) =>
+            live.At("status")?.Deserialize<KafkaOperationStatus>(ResourceJson.Options)
+            ?? (spec.History is null ? null : new KafkaOperationStatus { Phase = OperationPhase.Succeeded });
 
         static bool IsResource(string text) =>
             ResourceKey.TryParse(text, out var key) && ResourceKinds.Find(key.Kind) is not null;

@@ -41,4 +41,8 @@ public sealed record KafkaOperationSpec
     /// <summary>Whether the same request can return, as an ID in Git can, and must then not run again.</summary>
     [Description("Whether the record is never deleted, because its request could return.")]
     public bool Remembered { get; init; }
+
+    /// <summary>It is not in the status, because backup tools such as Velero restore a record without that.</summary>
+    [Description("The revoked credentials of a user, as JSON. Only a record of the type user-history has it.")]
+    public string? History { get; init; }
 }

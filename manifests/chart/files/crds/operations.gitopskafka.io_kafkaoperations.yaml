@@ -62,6 +62,9 @@ spec:
               hash:
                 description: A hash of the parameters of the request.
                 type: string
+              history:
+                description: The revoked credentials of a user, as JSON. Only a record of the type user-history has it.
+                type: string
               parent:
                 description: The resource of the server, as Kind/namespace/name.
                 type: string

@@ -268,6 +268,55 @@ public sealed class RevokedCredentialTests
             }
         });
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void History_survives_a_restore_without_the_status_and_an_upgrade(bool isUpgrade) =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            var (leaked, saved) = (await Users.GetPasswordAsync(), await SaveSecretAsync());
+            await _fixture.RotateAsync("leak");
+            await RestoreRecordAsync(json =>
+            {
+                if (!isUpgrade)
+                    json.Remove("status");
+                else if (json["spec"]!.AsObject().Remove("history", out var history))
+                    json["status"]!["state"] = history!.GetValue<string>();
+            });
+
+            await _fixture.RotateAsync("restored");
+            await Users.Kafka.RemovePasswordAsync("checkout", default);
+            await RestoreSecretAsync(saved);
+            await _fixture.ApplyAsync(User(Scram, gracePeriod: null, extra: ""","iterations":8192"""));
+            await ProvideAsync(leaked);
+            var outcome = await Users.ApplyAsync(User(Scram, gracePeriod: null, extra: Provided));
+
+            OutcomeAssert.Rejected("CredentialRevoked", outcome);
+            Assert.False(Accepts(leaked));
+        });
+
+    [Fact]
+    public void Invalid_record_does_not_keep_a_deleted_user_in_Kafka() =>
+        _fixture.Run(User(Scram, gracePeriod: null), async () =>
+        {
+            await _fixture.RotateAsync("leak");
+            await RestoreRecordAsync(json => json["spec"]!["resource"] = "invalid");
+
+            await Users.RunWithLoopsAsync(async _ =>
+            {
+                await Users.DeleteAsync(UserFixture.User);
+                await Users.WaitAsync(5);
+                Assert.Empty(await _fixture.NamesInKafkaAsync());
+                Assert.NotNull(await Users.FindAsync(UserFixture.Secret));
+
+                await DeleteRecordsAsync();
+                await Users.WaitAsync(120);
+            });
+
+            Assert.Null(await Users.FindAsync(UserFixture.User));
+            Assert.Single(await ListRecordsAsync());
+        });
+
     private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);
 
     private Task ProvideAsync(string password) => _fixture.WriteSecretAsync("provided", ("password", password));
@@ -309,6 +358,17 @@ public sealed class RevokedCredentialTests
 
     private async Task<List<KubeObject>> ListRecordsAsync() =>
         [.. (await Users.Api.ListAsync(ResourceType.KafkaOperations, null, null, default)).Items];
+
+    /// <summary>Replaces the only record with an edited copy, as a backup tool would.</summary>
+    private async Task RestoreRecordAsync(Action<JsonObject> edit)
+    {
+        var record = Assert.Single(await ListRecordsAsync());
+        var json = record.ToNode();
+        json["metadata"] = new JsonObject { ["name"] = record.Key.Name, ["namespace"] = record.Key.Namespace };
+        edit(json);
+        await Users.DeleteAsync(record.Key);
+        await Users.Api.ApplyAsync(KubeObject.Of(ResourceType.KafkaOperations, json), new("velero"), default);
+    }
 
     private async Task DeleteRecordsAsync()
     {
