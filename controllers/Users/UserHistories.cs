@@ -135,7 +135,7 @@ internal sealed class UserHistories(
                 Server = cluster.ClusterId,
                 Target = user.UserName,
                 Request = "credentials",
-                Description = $"remember the earlier credentials of user {user.UserName}",
+                Description = $"list the revoked credentials of user {user.UserName}",
                 Resource = $"{user.Key}",
                 Parent = $"{user.ClusterKey}",
                 Cause = "automatic",

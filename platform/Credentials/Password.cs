@@ -22,12 +22,5 @@ public sealed class Password(string text)
     /// </summary>
     public string Reveal() => text;
 
-    /// <summary>Returns whether the password has the form of a generated one, which is too long to guess.</summary>
-    internal bool LooksGenerated() =>
-        text.Length == Length
-        && text.All(char.IsAsciiLetterOrDigit)
-        && text.Count(char.IsAsciiLetterUpper) >= Length / 8
-        && text.Distinct().Count() > Length / 2;
-
     public override string ToString() => "<password>";
 }

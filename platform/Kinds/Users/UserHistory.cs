@@ -10,8 +10,12 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 /// </summary>
 public sealed record UserHistory
 {
-    /// <summary>Makes guessing a password that a person has chosen slow.</summary>
+    /// <summary>
+    /// Makes guessing slow. A person may have chosen any password in a Secret, because the manifest can stop providing it.
+    /// </summary>
     private const int SlowIterations = 210_000;
+
+    private const int FastIterations = 1;
 
     private const int FingerprintBytes = 16;
 
@@ -29,15 +33,20 @@ public sealed record UserHistory
     /// <summary>The UID of the last KafkaUser that found the principal in Kafka before its first write.</summary>
     public string? AdoptedBy { get; init; }
 
+    /// <summary>An earlier release listed a password that looked generated with the fast fingerprint.</summary>
     public bool HasPassword(Password password) =>
-        Passwords.Count > 0 && Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal);
+        Passwords.Count > 0
+        && (
+            Passwords.Contains(FingerprintOf(password, Salt, FastIterations), StringComparer.Ordinal)
+            || Passwords.Contains(FingerprintOf(password, Salt, SlowIterations), StringComparer.Ordinal)
+        );
 
     public bool HasCertificate(string name) => Certificates.Contains(name, StringComparer.Ordinal);
 
     public UserHistory WithPassword(Password password)
     {
         var salt = Salt.Length > 0 ? Salt : RandomNumberGenerator.GetHexString(2 * FingerprintBytes);
-        var fingerprint = FingerprintOf(password, salt);
+        var fingerprint = FingerprintOf(password, salt, SlowIterations);
         return Passwords.Contains(fingerprint, StringComparer.Ordinal)
             ? this
             : this with
@@ -59,12 +68,12 @@ public sealed record UserHistory
             NextRevision = PasswordRevisions.Newest(PasswordRevisions.Next(revision), NextRevision),
         };
 
-    private static string FingerprintOf(Password password, string salt) =>
+    private static string FingerprintOf(Password password, string salt, int iterations) =>
         Convert.ToHexStringLower(
             Rfc2898DeriveBytes.Pbkdf2(
                 password.Reveal(),
                 Encoding.UTF8.GetBytes(salt),
-                password.LooksGenerated() ? 1 : SlowIterations,
+                iterations,
                 HashAlgorithmName.SHA512,
                 FingerprintBytes
             )

@@ -1,7 +1,10 @@
 using System.Net;
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -316,6 +319,29 @@ public sealed class RevokedCredentialTests
             Assert.Null(await Users.FindAsync(UserFixture.User));
             Assert.Single(await ListRecordsAsync());
         });
+
+    [Fact]
+    public void Chosen_password_that_looks_generated_has_a_slow_fingerprint()
+    {
+        var chosen = new Password("TheQuickBrownFoxJumpsOverADog123");
+
+        var history = new UserHistory().WithPassword(chosen);
+
+        Assert.Equal([Fingerprint(210_000)], history.Passwords);
+        Assert.True(history.HasPassword(chosen));
+        Assert.True((history with { Passwords = [Fingerprint(1)] }).HasPassword(chosen));
+
+        string Fingerprint(int iterations) =>
+            Convert.ToHexStringLower(
+                Rfc2898DeriveBytes.Pbkdf2(
+                    chosen.Reveal(),
+                    Encoding.UTF8.GetBytes(history.Salt),
+                    iterations,
+                    HashAlgorithmName.SHA512,
+                    16
+                )
+            );
+    }
 
     private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);
 
