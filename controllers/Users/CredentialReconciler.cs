@@ -123,6 +123,7 @@ internal sealed class CredentialReconciler(
         {
             // The revision stays, so that a write that keeps failing does not use up the revisions.
             run.NewPassword = Password.Create();
+            await histories.AdmitAsync(user, run.NewPassword, replacesUnknown: false, cancellationToken);
             return new((UserCredential.WithPassword)stored! with { Password = run.NewPassword });
         }
 
@@ -164,6 +165,9 @@ internal sealed class CredentialReconciler(
         if (wait is not null)
             return wait;
         var assigned = (UserCredential.WithPassword)inKafka.AssignRevision(user, stored, desired, isOutdated);
+        var replacesUnknown =
+            (previous is null || isOutdated) && inKafka.Iterations.Count > 0 && user.Status?.UserName is not null;
+        await histories.AdmitAsync(user, password.Password, replacesUnknown, cancellationToken);
         run.NewPassword = password.Password;
         return new(assigned with { Revision = PasswordRevisions.Newest(lowest, assigned.Revision) });
     }

@@ -135,9 +135,16 @@ internal sealed class PasswordVerifier(
         if (count == desired && !inKafka.IsLost && !isRequested && !wasRejected)
             return new PasswordCheck(MaySet: false);
 
+        var isPending = inKafka.AwaitGenerated(user, stored);
+        var history = await histories.ReadAsync(user, cancellationToken);
+        // A login decides about an unlisted password that Kafka may still have.
+        var isRevoked =
+            count == 0 || isPending
+                ? IsRevoked(user, history, credential.Password)
+                : history.HasPassword(credential.Password);
+        var check = await CheckRewriteAsync(user, stored, isRevoked, inKafka, access, cancellationToken);
         // An interrupted rotation starts again, because its password may have been set and revoked since.
-        var check = await CheckRewriteAsync(user, stored, inKafka, access, cancellationToken);
-        return !check.MaySet && inKafka.AwaitGenerated(user, stored) ? PasswordCheck.Replaceable : check;
+        return !check.MaySet && isPending ? PasswordCheck.Replaceable : check;
     }
 
     /// <summary>Decides whether a provided password may replace what the user's Secret and Kafka have.</summary>
@@ -201,13 +208,13 @@ internal sealed class PasswordVerifier(
     private async Task<PasswordCheck> CheckRewriteAsync(
         KafkaUser user,
         RotationState stored,
+        bool isRevoked,
         KafkaPasswords inKafka,
         ClientAccess access,
         CancellationToken cancellationToken
     )
     {
         var password = ((UserCredential.WithPassword)stored.Credential).Password;
-        var isRevoked = (await histories.ReadAsync(user, cancellationToken)).HasPassword(password);
         var isMissing = !inKafka.Iterations.ContainsKey(stored.UserName);
         var isOnlyOtherNameSet = isMissing && inKafka.Iterations.Count > 0;
         // The rotation is about to replace this password, or has done so since the Secret was saved.
@@ -243,6 +250,9 @@ internal sealed class PasswordVerifier(
         var views = await kafka.For(user.ClusterKey).DescribeUserPerBrokerAsync(name, cancellationToken);
         return views.IsEmpty || views.Values.Any(view => view.HasPassword) ? login : (LoginResult.NoPassword, "");
     }
+
+    private static bool IsRevoked(KafkaUser user, UserHistory history, Password password) =>
+        (user.Spec.Authentication!.Password is null && history.MayOmit(password)) || history.HasPassword(password);
 
     private static PasswordCheck Unverified(KafkaUser user, string failure)
     {

@@ -82,6 +82,26 @@ internal sealed class UserHistories(
             ? UpdateAsync(user, history => history.WithPassword(password).AfterRevision(revision), cancellationToken)
             : Task.CompletedTask;
 
+    /// <summary>Records a new password. Call it before the Secret or Kafka gets that password.</summary>
+    /// <param name="replacesUnknown">Whether it replaces a password that the Secret no longer has.</param>
+    public Task AdmitAsync(
+        KafkaUser user,
+        Password password,
+        bool replacesUnknown,
+        CancellationToken cancellationToken
+    ) =>
+        UpdateAsync(
+            user,
+            history =>
+            {
+                var next = replacesUnknown ? history.WithoutGenerated() : history;
+                return user.Spec.Authentication?.Password is null
+                    ? next.WithGenerated(password)
+                    : next.WithProvided(password);
+            },
+            cancellationToken
+        );
+
     /// <summary>Lists the names of certificates. Call it before they lose their ACLs.</summary>
     public Task RevokeNamesAsync(KafkaUser user, IEnumerable<string> names, CancellationToken cancellationToken) =>
         names.Where(name => name != RotationNames.AlternateOf(user.UserName)).ToList() is { Count: > 0 } revoked

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -121,8 +122,9 @@ internal sealed class UserRemover(
     }
 
     /// <summary>
-    /// Lists the credentials that the deletion revokes. A provided password is omitted, because a recreated resource
-    /// refers to the same one. The deletion of the cluster revokes nothing, so that it can be rebuilt.
+    /// Lists the credentials that the deletion revokes. A provided password is listed only once another one is provided,
+    /// because a recreated resource refers to the same one. The deletion of the cluster revokes nothing, so that it can be
+    /// rebuilt.
     /// </summary>
     private async Task RecordRevocationAsync(KubeObject live, KafkaUser user, CancellationToken cancellationToken)
     {
@@ -139,15 +141,33 @@ internal sealed class UserRemover(
             );
 
         var stored = UserCredential.Read(secret, ListenerAuthenticationType.ScramSha512) as UserCredential.WithPassword;
-        if ((stored?.Revision ?? live.Status.PasswordRevision) is not { } revision)
+        var authentication = user.Spec.Authentication;
+        if (
+            stored is null
+            && live.Status.PasswordRevision is null
+            && authentication?.Type != ListenerAuthenticationType.ScramSha512
+        )
             return;
-        var last = PasswordRevisions.Newest(revision, live.Status.PasswordRevision ?? 0);
-        var generated = user.Spec.Authentication?.Password is null ? stored?.Password : null;
-        await histories.UpdateAsync(
-            user,
-            history => (generated is null ? history : history.WithPassword(generated)).AfterRevision(last),
-            cancellationToken
-        );
+        var last = PasswordRevisions.Newest(stored?.Revision ?? 0, live.Status.PasswordRevision ?? 0);
+        var password = stored?.Password ?? await FindProvidedAsync(user, cancellationToken);
+        await histories.UpdateAsync(user, Revoke, cancellationToken);
+
+        // A foreground deletion removes the Secret first, and a Secret that exists may be an old one.
+        UserHistory Revoke(UserHistory history)
+        {
+            var next = history.WithoutGenerated().AfterRevision(last);
+            if (password is null)
+                return next;
+            return authentication?.Password is null ? next.WithPassword(password) : next.WithLastProvided(password);
+        }
+    }
+
+    private async Task<Password?> FindProvidedAsync(KafkaUser user, CancellationToken cancellationToken)
+    {
+        if (user.Spec.Authentication?.Password is not { SecretKeyRef: var reference })
+            return null;
+        var secret = await _kubernetes.GetAsync(UserSecrets.KeyOf(user, reference.Name), cancellationToken);
+        return SecretText.Read(secret, reference.Key) is { Length: > 0 } text ? new Password(text) : null;
     }
 
     /// <summary>

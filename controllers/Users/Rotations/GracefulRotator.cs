@@ -296,6 +296,8 @@ internal sealed class GracefulRotator(
             if (password is null && await propagation.WaitUntilNoPasswordAsync(next, cancellationToken) is { } wait)
                 return wait;
             run.NewPassword = password = step.Provided ?? Password.Create();
+            if (step.Provided is null)
+                await histories.AdmitAsync(user, password, replacesUnknown: false, cancellationToken);
             // The Secret gets the revision first, so that the staged password does not make it look outdated.
             var revision = PasswordRevisions.OrDeclared(current.Revision, next.Spec.Authentication);
             current = current with { Revision = PasswordRevisions.Next(revision) };

@@ -30,6 +30,18 @@ public sealed record UserHistory
     /// <summary>The revision that follows the last one, or 0 if no password has been replaced or removed.</summary>
     public int NextRevision { get; init; }
 
+    /// <summary>
+    /// Whether a password was revoked that the worker could not list, or may have been. <see cref="Generated"/> then has
+    /// all generated passwords that may still be valid.
+    /// </summary>
+    public bool IsIncomplete { get; init; }
+
+    /// <summary>The fingerprints of the passwords that were generated since the history last became incomplete.</summary>
+    public IReadOnlyList<string> Generated { get; init; } = [];
+
+    /// <summary>The fingerprint of the provided password of a deleted user, until another one is provided.</summary>
+    public string? LastProvided { get; init; }
+
     /// <summary>The UID of the last KafkaUser that found the principal in Kafka before its first write.</summary>
     public string? AdoptedBy { get; init; }
 
@@ -41,11 +53,15 @@ public sealed record UserHistory
             || Passwords.Contains(FingerprintOf(password, Salt, SlowIterations), StringComparer.Ordinal)
         );
 
+    /// <summary>Returns whether a password that is not provided may be revoked although it is not listed.</summary>
+    public bool MayOmit(Password password) =>
+        IsIncomplete && !Generated.Contains(FingerprintOf(password, Salt, FastIterations), StringComparer.Ordinal);
+
     public bool HasCertificate(string name) => Certificates.Contains(name, StringComparer.Ordinal);
 
     public UserHistory WithPassword(Password password)
     {
-        var salt = Salt.Length > 0 ? Salt : RandomNumberGenerator.GetHexString(2 * FingerprintBytes);
+        var salt = GetOrCreateSalt();
         var fingerprint = FingerprintOf(password, salt, SlowIterations);
         return Passwords.Contains(fingerprint, StringComparer.Ordinal)
             ? this
@@ -55,6 +71,46 @@ public sealed record UserHistory
                 Passwords = [.. Passwords, fingerprint],
             };
     }
+
+    /// <summary>Revokes all passwords that have been generated so far, whether or not they are known.</summary>
+    public UserHistory WithoutGenerated() =>
+        IsIncomplete && Generated.Count == 0
+            ? this
+            : this with
+            {
+                Salt = GetOrCreateSalt(),
+                IsIncomplete = true,
+                Generated = [],
+            };
+
+    /// <param name="password">A password that the caller has just generated, which is too long to guess.</param>
+    public UserHistory WithGenerated(Password password) =>
+        MayOmit(password)
+            ? this with
+            {
+                Generated = [.. Generated, FingerprintOf(password, Salt, FastIterations)],
+            }
+            : this;
+
+    public UserHistory WithLastProvided(Password password)
+    {
+        var salt = GetOrCreateSalt();
+        return WithProvided(password) with
+        {
+            Salt = salt,
+            LastProvided = FingerprintOf(password, salt, SlowIterations),
+        };
+    }
+
+    /// <summary>Lists the last provided password if it is another one.</summary>
+    public UserHistory WithProvided(Password password) =>
+        LastProvided is { } last && last != FingerprintOf(password, Salt, SlowIterations)
+            ? this with
+            {
+                Passwords = [.. Passwords.Union([last], StringComparer.Ordinal)],
+                LastProvided = null,
+            }
+            : this;
 
     public UserHistory WithCertificates(IEnumerable<string> names)
     {
@@ -67,6 +123,9 @@ public sealed record UserHistory
         {
             NextRevision = PasswordRevisions.Newest(PasswordRevisions.Next(revision), NextRevision),
         };
+
+    private string GetOrCreateSalt() =>
+        Salt.Length > 0 ? Salt : RandomNumberGenerator.GetHexString(2 * FingerprintBytes);
 
     private static string FingerprintOf(Password password, string salt, int iterations) =>
         Convert.ToHexStringLower(

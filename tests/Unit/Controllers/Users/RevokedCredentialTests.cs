@@ -343,6 +343,77 @@ public sealed class RevokedCredentialTests
             );
     }
 
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("5m", false)]
+    [InlineData("5m", true)]
+    public void Password_whose_Secret_was_deleted_first_is_not_set_again(string? gracePeriod, bool wasReplaced) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            var (leaked, saved) = (await Users.GetPasswordAsync(), await SaveSecretAsync());
+            await Users.DeleteAsync(UserFixture.Secret);
+            if (wasReplaced)
+            {
+                await _fixture.RunLoopsAsync(seconds: 5);
+                await _fixture.ApplyAsync();
+            }
+
+            await DeleteUserAsync();
+
+            await RecreateAsync(saved);
+
+            Assert.False(Accepts(leaked));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("5m", false)]
+    [InlineData("5m", true)]
+    public void Recreated_user_gets_back_a_password_that_Kafka_has_lost(string? gracePeriod, bool rotates) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            await DeleteUserAsync();
+            await _fixture.ApplyAsync();
+            if (rotates)
+            {
+                await _fixture.RotateAsync("2027-01");
+                await _fixture.EndGracePeriodAsync();
+            }
+
+            var login = await _fixture.ReadLoginAsync();
+            await Users.Kafka.RemovePasswordAsync(login.Name, default);
+
+            await _fixture.ApplyAsync();
+
+            Assert.True(await _fixture.WorksAsync(login));
+        });
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("5m", false)]
+    public void Provided_password_of_a_deleted_user_is_revoked_by_the_next_one(
+        string? gracePeriod,
+        bool isSecretLost
+    ) => _fixture.Run(User(Scram, gracePeriod, extra: Provided), async () =>
+        {
+            if (isSecretLost)
+                await Users.DeleteAsync(UserFixture.Secret);
+            await DeleteUserAsync();
+            await ProvideAsync("second");
+            await _fixture.ApplyAsync();
+
+            await ProvideAsync("first");
+            var outcome = await Users.ApplyAsync(User(Scram, gracePeriod, "payments", Provided));
+
+            Assert.False(Accepts("first"));
+            Assert.True(Accepts("second"));
+            OutcomeAssert.Rejected("CredentialRevoked", outcome);
+        });
+
     private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);
 
     private Task ProvideAsync(string password) => _fixture.WriteSecretAsync("provided", ("password", password));
