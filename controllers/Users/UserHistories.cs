@@ -56,6 +56,19 @@ internal sealed class UserHistories(
         throw await RejectAsync(user, problem, cancellationToken);
     }
 
+    /// <exception cref="KubernetesApiException">A revoked certificate has the user's own name.</exception>
+    public async Task RequireUnlistedNameAsync(KafkaUser user, CancellationToken cancellationToken)
+    {
+        var record = await ReadRecordAsync(user, cancellationToken);
+        if (HistoryOf(record).HasCertificate(user.UserName))
+            throw new KubernetesApiException(
+                HttpStatusCode.Forbidden,
+                CredentialRevoked,
+                $"a revoked certificate has the name {user.UserName} and would get its ACLs; create the user with another "
+                    + $"spec.userName, or rotate the clients CA and then delete {record.Key}"
+            );
+    }
+
     /// <summary>Returns the exception for a credential that the history lists.</summary>
     /// <param name="problem">What is revoked, and the remedy.</param>
     public async Task<KubernetesApiException> RejectAsync(

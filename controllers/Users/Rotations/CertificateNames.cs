@@ -52,6 +52,25 @@ internal sealed class CertificateNames(
         return later is not null && !await identities.HasOtherOwnerAsync(live, later, cancellationToken);
     }
 
+    /// <summary>
+    /// Checks the own name of a user that has no certificate, and therefore gets no suffix. A user that already has its
+    /// access under that name keeps it.
+    /// </summary>
+    /// <exception cref="KubernetesApiException">A revoked certificate would get the user's ACLs.</exception>
+    public async Task RequireUnrevokedAsync(KubeObject live, ClientAccess access, CancellationToken cancellationToken)
+    {
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        var active = RotationNames.Active(user, user.Status?.Credentials);
+        var hasOwnName = active == user.UserName || active == RotationNames.AlternateOf(user.UserName);
+        if (
+            access.AcceptsCertificates
+            && user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls
+            && !access.SuperUsers.Contains(user.UserName, StringComparer.Ordinal)
+            && (live.Status.UserName is null || !hasOwnName)
+        )
+            await histories.RequireUnlistedNameAsync(user, cancellationToken);
+    }
+
     /// <summary>Replaces a revoked name in the state, and ends the grace period of a revoked certificate.</summary>
     /// <param name="stored">The state with the name that Kafka suggests; null if the Secret has no certificate.</param>
     /// <param name="inSecret">The name that the Secret has, or null.</param>

@@ -31,6 +31,9 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
 
     public IReadOnlyList<string> SuperUsers { get; init; } = [];
 
+    /// <summary>Whether the cluster has an mTLS listener, even one without an address.</summary>
+    public bool AcceptsCertificates { get; init; }
+
     /// <param name="trustSecret">The Secret that publishes the cluster CAs, or null if it does not exist.</param>
     /// <param name="clientsCaSecret">The Secret with the clients CA, or null if it does not exist.</param>
     /// <param name="listenerSecrets">
@@ -78,6 +81,9 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
         {
             PasswordListeners = [.. logins],
             SuperUsers = cluster.Spec.Authorization?.SuperUsers ?? [],
+            AcceptsCertificates = listeners.Exists(listener =>
+                listener.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
+            ),
         };
     }
 

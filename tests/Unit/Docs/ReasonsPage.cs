@@ -60,7 +60,7 @@ internal static class ReasonsPage
         [
             "CredentialRevoked",
             "A KafkaUser would get a password or a certificate name that was revoked, as after a restore of its Secret.",
-            "Provide the current password or a new one. See [Revoked credentials](../guides/users.md#revoked-credentials).",
+            "Provide a valid password, or use another user name. See [Revoked credentials](../guides/users.md#revoked-credentials).",
         ],
         [
             "PasswordOutdated",

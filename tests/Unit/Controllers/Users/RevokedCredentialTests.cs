@@ -414,6 +414,43 @@ public sealed class RevokedCredentialTests
             OutcomeAssert.Rejected("CredentialRevoked", outcome);
         });
 
+    [Theory]
+    [InlineData(Scram, true)]
+    [InlineData(Scram, false)]
+    [InlineData(null, true)]
+    [InlineData(null, false)]
+    public void User_of_another_type_does_not_get_the_name_of_a_revoked_certificate(string? type, bool isRecreated) =>
+        _fixture.Run(User(Mtls), async () =>
+        {
+            await _fixture.RotateAsync("leak");
+            await _fixture.EndGracePeriodAsync();
+            if (isRecreated)
+                await DeleteUserAsync();
+
+            var user = User(type, gracePeriod: null);
+            OutcomeAssert.Rejected("CredentialRevoked", await Users.ApplyAsync(user));
+            OutcomeAssert.Rejected("CredentialRevoked", await Users.ApplyAsync(user));
+
+            Assert.DoesNotContain("checkout", await _fixture.NamesInKafkaAsync());
+            await DeleteRecordsAsync();
+            await _fixture.ApplyAsync(user);
+        });
+
+    [Fact]
+    public void Ready_user_keeps_the_name_of_a_revoked_certificate() => _fixture.Run(User(Mtls), async () =>
+        {
+            await DeleteUserAsync();
+            var cluster = ResourceKinds.ObjectOf(((KafkaUser)_fixture.Desired.Value).ClusterKey);
+            var listeners = (await Users.FindAsync(cluster))!.At("spec", "listeners")!.Value;
+            await Users.PatchAsync(cluster, $$"""{"spec": {"listeners": [{{listeners[0].GetRawText()}}]} }""");
+            await _fixture.ApplyAsync(User(Scram, gracePeriod: null));
+            await Users.PatchAsync(cluster, $$"""{"spec": {"listeners": {{listeners.GetRawText()}} } }""");
+
+            await _fixture.ApplyAsync(User(Scram, gracePeriod: null, "payments"));
+
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync(), "payments"));
+        });
+
     private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);
 
     private Task ProvideAsync(string password) => _fixture.WriteSecretAsync("provided", ("password", password));
