@@ -128,7 +128,7 @@ internal sealed class UserHistories(
         CancellationToken cancellationToken
     )
     {
-        var record = await ReadRecordAsync(user, cancellationToken);
+        var (record, isReadable) = await FindRecordAsync(user, cancellationToken);
         var before = HistoryOf(record);
         var after = update(before);
         if (after == before)
@@ -139,11 +139,17 @@ internal sealed class UserHistories(
         {
             await store.WriteAsync(record with { Spec = spec, Status = status }, cancellationToken);
         }
-        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
+        catch (KubernetesApiException failure) when (IsUnavailable(failure) && (!isReadable || LacksCrd(failure)))
         {
             logger.UserHistoryUnavailable(user.Key, failure.Message);
         }
+
+        // A read cannot distinguish a missing CRD from a missing record.
+        bool LacksCrd(KubernetesApiException denial) => record.Live is null && denial.Status == HttpStatusCode.NotFound;
     }
+
+    private static bool IsUnavailable(KubernetesApiException failure) =>
+        failure.IsTypeUnavailable && failure.IsRejection;
 
     /// <summary>An earlier release kept the history in the status.</summary>
     private static UserHistory HistoryOf(KafkaOperation record) =>
@@ -152,8 +158,14 @@ internal sealed class UserHistories(
             ResourceJson.Options
         )!;
 
-    /// <returns>The stored record, or a new one.</returns>
-    private async Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken)
+    private async Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken) =>
+        (await FindRecordAsync(user, cancellationToken)).Record;
+
+    /// <returns>The stored record or a new one, and whether the worker may read it.</returns>
+    private async Task<(KafkaOperation Record, bool IsReadable)> FindRecordAsync(
+        KafkaUser user,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = await _clusters.ReadAsync(
             user.ClusterKey,
@@ -181,16 +193,17 @@ internal sealed class UserHistories(
         {
             live = await kubernetes.GetAsync(empty.Key, cancellationToken);
         }
-        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
+        catch (KubernetesApiException failure) when (IsUnavailable(failure))
         {
-            return empty;
+            return (empty, false);
         }
 
-        return (live is null ? empty : KafkaOperation.Read(live))
+        var record = (live is null ? empty : KafkaOperation.Read(live))
             ?? throw new KubernetesApiException(
                 HttpStatusCode.Forbidden,
                 "RecordUnavailable",
                 $"{empty.Key} is not a valid record; restore or delete it"
             );
+        return (record, true);
     }
 }

@@ -65,7 +65,28 @@ internal sealed class RotationAccessWriter(
             );
         }
 
-        await histories.RevokeNamesAsync(user, names.Except(access.Granted), cancellationToken);
+        try
+        {
+            await histories.RevokeNamesAsync(user, names.Except(access.Granted), cancellationToken);
+        }
+        catch (KubernetesApiException denial) when (denial.IsRejection)
+        {
+            // The access ends on time. The status keeps the names, so the next attempt lists them.
+            await WriteNamesAsync(run, access, names.Except(access.Granted), cancellationToken);
+            throw;
+        }
+
+        await WriteNamesAsync(run, access, names, cancellationToken);
+    }
+
+    private async Task WriteNamesAsync(
+        ChangeRun run,
+        RotationAccess access,
+        IEnumerable<string> names,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = access.User;
         foreach (var name in names)
         {
             var views = await kafka.For(user.ClusterKey).DescribeUsersAsync(name, cancellationToken);

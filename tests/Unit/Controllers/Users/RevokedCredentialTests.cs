@@ -257,6 +257,8 @@ public sealed class RevokedCredentialTests
         _fixture.Run(User(Scram, gracePeriod: null), async () =>
         {
             var before = await Users.GetPasswordAsync();
+            if (status == HttpStatusCode.Forbidden)
+                Users.WorkerApi = new UnreadableRecords(Users.Api);
             await Users.RotateAsync("2027-01");
 
             Assert.IsType<Outcome.Applied>(await Users.ApplyAsync(_fixture.Desired, Deny));
@@ -449,6 +451,36 @@ public sealed class RevokedCredentialTests
             await _fixture.ApplyAsync(User(Scram, gracePeriod: null, "payments"));
 
             Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync(), "payments"));
+        });
+
+    [Theory]
+    [InlineData(Scram, null)]
+    [InlineData(Mtls, "5m")]
+    public void Denied_write_of_the_history_fails_the_change(string type, string? gracePeriod) =>
+        _fixture.Run(User(type, gracePeriod), async () =>
+        {
+            var before = await _fixture.ReadLoginAsync();
+            await Users.RotateAsync("leak");
+            if (gracePeriod is not null)
+            {
+                await _fixture.ApplyAsync();
+                await _fixture.RunLoopsAsync();
+            }
+
+            await Users.ApplyAsync(_fixture.Desired, ExceedQuota);
+
+            Assert.False((await Users.FindAsync(UserFixture.User))!.IsConditionTrue("Ready"));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+            Assert.Equal(gracePeriod is null, await _fixture.WorksAsync(before));
+            await _fixture.ApplyAsync();
+            Assert.False(await _fixture.WorksAsync(before));
+            Assert.Single(await ListRecordsAsync());
+
+            static void ExceedQuota(string write)
+            {
+                if (write.Contains("KafkaOperation", StringComparison.Ordinal))
+                    throw new KubernetesApiException(HttpStatusCode.Forbidden, "Forbidden", "exceeded quota");
+            }
         });
 
     private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);

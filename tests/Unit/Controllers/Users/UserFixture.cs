@@ -39,6 +39,9 @@ internal sealed class UserFixture
     /// <summary>Replaces the clusters that <see cref="ApplyAsync"/> uses.</summary>
     public IKafkaAdminProvider? WorkerKafka { get; set; }
 
+    /// <summary>Replaces the API server that <see cref="ApplyAsync"/> uses.</summary>
+    public IKubernetesApi? WorkerApi { get; set; }
+
     /// <summary>Whether the loops' writes to Kafka fail as if no broker responded.</summary>
     public bool IsKafkaUnavailable { get; set; }
 
@@ -131,7 +134,11 @@ internal sealed class UserFixture
         var (before, after) = (callAfterWrite ? null : onWrite, callAfterWrite ? onWrite : null);
         await using var services = TestWorkerServices
             .Create(
-                new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(_platform.Api, before, after),
+                new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(
+                    WorkerApi ?? _platform.Api,
+                    before,
+                    after
+                ),
                 new InterceptingKafka(WorkerKafka ?? _platform.Kafka, before, after),
                 _platform.Clock
             )
