@@ -86,9 +86,21 @@ internal sealed class PasswordVerifier(
         if (
             stored.Credential is not UserCredential.WithPassword credential
             || ExternalReasons.IsOnlyObserved(live)
-            || AwaitsChange(user, stored, credential)
-            || access.PasswordListeners.IsEmpty
+            || (stored.Previous is null && IsRotationRequested(user))
         )
+        {
+            _entries.TryRemove(live.Key, out _);
+            return;
+        }
+
+        // Either a change has yet to update Kafka, or the Secret is from an earlier resource with more revisions.
+        var isAhead = PasswordRevisions.IsNewer(
+            credential.Revision,
+            user.Status?.PasswordRevision ?? credential.Revision
+        );
+        if (isAhead && IsRevoked(user, await histories.ReadAsync(user, cancellationToken), credential.Password))
+            throw KafkaPasswords.Outdated(user);
+        if (isAhead || access.PasswordListeners.IsEmpty)
         {
             _entries.TryRemove(live.Key, out _);
             return;
@@ -144,7 +156,7 @@ internal sealed class PasswordVerifier(
                 : history.HasPassword(credential.Password);
         var check = await CheckRewriteAsync(user, stored, isRevoked, inKafka, access, cancellationToken);
         // An interrupted rotation starts again, because its password may have been set and revoked since.
-        return !check.MaySet && isPending ? PasswordCheck.Replaceable : check;
+        return !check.MaySet && isPending && !isRevoked ? PasswordCheck.Replaceable : check;
     }
 
     /// <summary>Decides whether a provided password may replace what the user's Secret and Kafka have.</summary>
@@ -262,14 +274,6 @@ internal sealed class PasswordVerifier(
                 + $"the worker reach a SCRAM listener, or rotate to a new password with the annotation {MetadataKeys.Rotate}"
         );
         return new PasswordCheck(MaySet: false, Wait: wait);
-    }
-
-    /// <summary>Returns whether Kafka may differ from the Secret only because a change has yet to update it.</summary>
-    private static bool AwaitsChange(KafkaUser user, RotationState stored, UserCredential.WithPassword credential)
-    {
-        var confirmed = user.Status?.PasswordRevision ?? credential.Revision;
-        return (stored.Previous is null && IsRotationRequested(user))
-            || PasswordRevisions.IsNewer(credential.Revision, confirmed);
     }
 
     private static bool IsRotationRequested(KafkaUser user) =>

@@ -483,6 +483,36 @@ public sealed class RevokedCredentialTests
             }
         });
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData("5m")]
+    public void Revoked_password_with_a_later_revision_stalls_a_recreated_user(string? gracePeriod) =>
+        _fixture.Run(User(Scram, gracePeriod), async () =>
+        {
+            await _fixture.RotateAsync("2027-01");
+            var (leaked, saved) = (await Users.GetPasswordAsync(), await SaveSecretAsync());
+            await DeleteUserAsync();
+            await _fixture.ApplyAsync();
+            var login = await _fixture.ReadLoginAsync();
+
+            await Users.RunWithLoopsAsync(async _ =>
+            {
+                await Users.WaitAsync(5);
+                await RestoreSecretAsync(saved);
+                await Users.WaitAsync(70);
+            });
+
+            Assert.Equal(
+                "PasswordOutdated",
+                (await Users.FindAsync(UserFixture.User))!.FindTrueCondition("Stalled")?.Reason
+            );
+            OutcomeAssert.Rejected("PasswordOutdated", await Users.ApplyAsync(User(Scram, gracePeriod, "payments")));
+            Assert.True(Users.Accepts(login.Name, login.Password!));
+            Assert.False(Accepts(leaked));
+            await _fixture.RotateAsync("2027-02");
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
     private bool Accepts(string password) => Users.Accepts(password) || Users.Accepts("checkout_alt", password);
 
     private Task ProvideAsync(string password) => _fixture.WriteSecretAsync("provided", ("password", password));
