@@ -39,7 +39,7 @@ public sealed class RequestBudgetTests
         );
 
     [Fact]
-    public void New_user_costs_three_writes_and_shares_the_reads_of_its_cluster() =>
+    public void New_user_costs_three_writes_and_one_read_and_shares_the_reads_of_its_cluster() =>
         _fixture.Run(
             async (_, _) =>
             {
@@ -51,6 +51,7 @@ public sealed class RequestBudgetTests
                 [
                     $"apply KafkaUser: {Count}",
                     $"apply Secret: {Count}",
+                    $"get KafkaOperation: {Count}",
                     $"status KafkaUser: {Count}",
                 ];
                 Assert.Equal(expected, TakeRequests());
