@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Simulation.Faults;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
@@ -77,17 +78,22 @@ public sealed class RotationCrashTests
     {
         var afterCrash = await fixture.ReadLoginAsync();
         await fixture.ApplyAsync();
+        // Without a grace period, the revocation follows immediately.
+        var hasGracePeriod = ((KafkaUser)fixture.Desired.Value).Spec.Authentication!.Rotation is not null;
+        if (!hasGracePeriod)
+            await fixture.ApplyAsync();
 
         var after = await fixture.ReadLoginAsync();
         Assert.Equal(rotates, before != after);
         Assert.True(afterCrash == before || afterCrash == after);
-        Assert.True(await fixture.WorksAsync(before));
+        Assert.Equal(hasGracePeriod, await fixture.WorksAsync(before));
         Assert.True(await fixture.WorksAsync(after));
         Assert.Null((await fixture.Users.FindAsync(UserFixture.Secret))!.At("data", "next-password"));
         Assert.Null(await fixture.PlanAsync());
         var users = await fixture.Users.Kafka.DescribeUsersAsync(null, default);
+        string[] valid = hasGracePeriod ? [before.Name, after.Name] : [after.Name];
         Assert.Equal(
-            new[] { before.Name, after.Name }.Distinct().Order(StringComparer.Ordinal),
+            valid.Distinct().Order(StringComparer.Ordinal),
             users.Where(user => before.Password is null || user.Value.Iterations is not null).Select(user => user.Key)
         );
     }
