@@ -388,7 +388,7 @@ public sealed class RevokedCredentialTests
             var login = await _fixture.ReadLoginAsync();
             await Users.Kafka.RemovePasswordAsync(login.Name, default);
 
-            await _fixture.ApplyAsync();
+            await Users.ApplyAsync(_fixture.Desired, operation: ChangeOperation.Restore);
 
             Assert.True(await _fixture.WorksAsync(login));
         });
