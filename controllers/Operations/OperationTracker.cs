@@ -262,6 +262,9 @@ internal sealed class OperationTracker(
     private static KafkaOperationSpec SpecOf(ChangeRun run, OperationRequest request)
     {
         var cause = run.Request.Cause;
+        var requester = cause.IsCausedByCommit
+            ? cause.Commit.Author
+            : cause.Reason ?? string.Join(", ", cause.Managers);
         return new KafkaOperationSpec
         {
             Type = request.Key.Type,
@@ -274,9 +277,8 @@ internal sealed class OperationTracker(
             Parent = $"{request.Parent}",
             Cause = cause.Kind,
             Commit = cause.IsCausedByCommit ? cause.Commit.Sha : null,
-            RequestedBy = cause.IsCausedByCommit
-                ? cause.Commit.Author
-                : cause.Reason ?? string.Join(", ", cause.Managers),
+            // Kubernetes 1.20 can reject an empty string in an apply as null.
+            RequestedBy = requester.Length > 0 ? requester : null,
             Remembered = request.IsRemembered,
         };
     }
