@@ -16,6 +16,9 @@ public sealed class Password(string text)
     /// <summary>Generates a password with the system's random number generator.</summary>
     public static Password Create() => new(RandomNumberGenerator.GetString(Characters, Length));
 
+    /// <summary>Returns whether the password has the length and the characters of a generated one.</summary>
+    public bool LooksGenerated() => text.Length == Length && text.All(char.IsAsciiLetterOrDigit);
+
     /// <summary>
     /// Returns the password, for Kafka or for writing its Secret. Never put the result in a log, an event or an
     /// exception.

@@ -10,10 +10,14 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 /// </summary>
 public sealed record UserHistory
 {
-    /// <summary>
-    /// Makes guessing slow. A person may have chosen any password in a Secret, because the manifest can stop providing it.
-    /// </summary>
+    /// <summary>Makes guessing a password that a person has chosen slow.</summary>
     private const int SlowIterations = 210_000;
+
+    /// <summary>
+    /// The count for a password that looks generated, which is Kafka's default for SCRAM. A worker checks every user at
+    /// its start, so the slow count would cost minutes for a thousand users.
+    /// </summary>
+    private const int ScramIterations = 4096;
 
     private const int FastIterations = 1;
 
@@ -45,12 +49,12 @@ public sealed record UserHistory
     /// <summary>The UID of the last KafkaUser that found the principal in Kafka before its first write.</summary>
     public string? AdoptedBy { get; init; }
 
-    /// <summary>An earlier release listed a password that looked generated with the fast fingerprint.</summary>
+    /// <summary>An earlier release listed a generated password with the fast fingerprint.</summary>
     public bool HasPassword(Password password) =>
         Passwords.Count > 0
         && (
             Passwords.Contains(FingerprintOf(password, Salt, FastIterations), StringComparer.Ordinal)
-            || Passwords.Contains(FingerprintOf(password, Salt, SlowIterations), StringComparer.Ordinal)
+            || Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal)
         );
 
     /// <summary>Returns whether a password that is not provided may be revoked although it is not listed.</summary>
@@ -62,7 +66,7 @@ public sealed record UserHistory
     public UserHistory WithPassword(Password password)
     {
         var salt = GetOrCreateSalt();
-        var fingerprint = FingerprintOf(password, salt, SlowIterations);
+        var fingerprint = FingerprintOf(password, salt);
         return Passwords.Contains(fingerprint, StringComparer.Ordinal)
             ? this
             : this with
@@ -95,16 +99,12 @@ public sealed record UserHistory
     public UserHistory WithLastProvided(Password password)
     {
         var salt = GetOrCreateSalt();
-        return WithProvided(password) with
-        {
-            Salt = salt,
-            LastProvided = FingerprintOf(password, salt, SlowIterations),
-        };
+        return WithProvided(password) with { Salt = salt, LastProvided = FingerprintOf(password, salt) };
     }
 
     /// <summary>Lists the last provided password if it is another one.</summary>
     public UserHistory WithProvided(Password password) =>
-        LastProvided is { } last && last != FingerprintOf(password, Salt, SlowIterations)
+        LastProvided is { } last && last != FingerprintOf(password, Salt)
             ? this with
             {
                 Passwords = [.. Passwords.Union([last], StringComparer.Ordinal)],
@@ -126,6 +126,9 @@ public sealed record UserHistory
 
     private string GetOrCreateSalt() =>
         Salt.Length > 0 ? Salt : RandomNumberGenerator.GetHexString(2 * FingerprintBytes);
+
+    private static string FingerprintOf(Password password, string salt) =>
+        FingerprintOf(password, salt, password.LooksGenerated() ? ScramIterations : SlowIterations);
 
     private static string FingerprintOf(Password password, string salt, int iterations) =>
         Convert.ToHexStringLower(

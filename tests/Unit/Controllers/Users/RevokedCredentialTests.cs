@@ -322,14 +322,16 @@ public sealed class RevokedCredentialTests
             Assert.Single(await ListRecordsAsync());
         });
 
-    [Fact]
-    public void Chosen_password_that_looks_generated_has_a_slow_fingerprint()
+    [Theory]
+    [InlineData("TheQuickBrownFoxJumpsOverADog123", 4096)]
+    [InlineData("summer-2027", 210_000)]
+    public void Fingerprint_is_at_least_as_slow_as_that_of_SCRAM(string password, int expectedIterations)
     {
-        var chosen = new Password("TheQuickBrownFoxJumpsOverADog123");
+        var chosen = new Password(password);
 
         var history = new UserHistory().WithPassword(chosen);
 
-        Assert.Equal([Fingerprint(210_000)], history.Passwords);
+        Assert.Equal([Fingerprint(expectedIterations)], history.Passwords);
         Assert.True(history.HasPassword(chosen));
         Assert.True((history with { Passwords = [Fingerprint(1)] }).HasPassword(chosen));
 
