@@ -96,15 +96,15 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
         {
             var live = await CreateAsync(plane, api, kind, "writers");
 
-            await ExpectAsync(writer.WriteBlockAsync(live, block, default), "Blocked");
-            await ExpectAsync(writer.WriteBlockAsync(live, block: null, default), "");
+            await ExpectAsync(writer.WriteBlockAsync(live, block, removal: null, default), "Blocked");
+            await ExpectAsync(writer.WriteBlockAsync(live, block: null, removal: null, default), "");
             Assert.Equal(-1, live.At("status", "observedGeneration")?.GetInt64());
             await ExpectAsync(writer.WriteAsync(live, StatusWith("Ready", "Stalled"), default), "Ready Stalled");
             await ExpectAsync(writer.WriteAsync(live, StatusWith(), default), "");
             await ExpectAsync(writer.WriteAsync(live, StatusWith("Stalled"), default), "Stalled");
-            await ExpectAsync(writer.WriteBlockAsync(live, block, default), "Blocked Stalled");
+            await ExpectAsync(writer.WriteBlockAsync(live, block, removal: null, default), "Blocked Stalled");
             await ExpectAsync(writer.WriteAsync(live, StatusWith("Ready"), default), "Blocked Ready");
-            await ExpectAsync(writer.WriteBlockAsync(live, block: null, default), "Ready");
+            await ExpectAsync(writer.WriteBlockAsync(live, block: null, removal: null, default), "Ready");
 
             async Task ExpectAsync(Task write, string types)
             {

@@ -34,7 +34,7 @@ public sealed class FailedAdoptionTests
 
             var view = Assert.Single(await _fixture.Kafka.DescribeUsersAsync(null, default)).Value;
             Assert.True(_fixture.Accepts("legacy"));
-            Assert.Equal(acls, view.Acls);
+            Assert.True(view.Acls.SetEquals(acls));
             Assert.Equal(quotas, view.Quotas);
         });
 
