@@ -385,7 +385,7 @@ spec:
     expression: "!(request.operation == 'UPDATE' && has(request.options.fieldManager) && request.options.fieldManager == 'gitopskafka' && object.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('') == oldObject.metadata.?annotations[?'gitopskafka.io/desired-hash'].orValue('none') && authorizer.group('gitopskafka.io').resource('kafkausers').subresource('status').namespace(request.userInfo.username.endsWith(':gitopskafka-worker') ? object.metadata.namespace : '').check('patch').allowed())"
   validations:
   - expression: "!has(oldObject.spec.authentication) || (has(oldObject.spec.authentication) ? oldObject.spec.authentication.type : 'none') == (has(object.spec.authentication) ? object.spec.authentication.type : 'none') || has(object.metadata.annotations) && 'gitopskafka.io/allow-credential-change' in object.metadata.annotations && object.metadata.annotations['gitopskafka.io/allow-credential-change'] == (has(object.spec.authentication) ? object.spec.authentication.type : 'none')"
-    messageExpression: "'spec.authentication.type: Forbidden: changing the type revokes the credential that clients use; to confirm, set annotation gitopskafka.io/allow-credential-change: %s [KU-16]'.format([(has(object.spec.authentication) ? object.spec.authentication.type : 'none')])"
+    messageExpression: "'spec.authentication.type: Forbidden: changing the type revokes a password, but a certificate with the name of the user keeps its ACLs; to confirm, set annotation gitopskafka.io/allow-credential-change: %s [KU-16]'.format([(has(object.spec.authentication) ? object.spec.authentication.type : 'none')])"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -19,7 +19,7 @@ internal static class CredentialRules
     private const int MaxIterations = 16_384;
 
     private const string ConfirmationRequired =
-        "changing the type revokes the credential that clients use; "
+        "changing the type revokes a password, but a certificate with the name of the user keeps its ACLs; "
         + $"to confirm, set annotation {AllowChangeAnnotation}: ";
 
     private const string MustBeSetTogether = "validityDays and renewalDays must be set together";
@@ -99,7 +99,8 @@ internal static class CredentialRules
                 "KU-16",
                 Severity.Deny,
                 "A change of authentication type is confirmed with an annotation",
-                "The old credential is revoked immediately, so clients that still use it can no longer connect.",
+                "Clients that still use the old password can no longer connect. Kafka cannot revoke a certificate, so "
+                    + "one with the name of the user keeps its ACLs until it expires; to end its access, use another userName.",
                 CheckTypeChangeIsConfirmed
             )
             .InPolicy(

@@ -384,21 +384,24 @@ internal static class UserCases
         Denies(
             "KU-16",
             Update(Checkout, With(Scram)),
-            "spec.authentication.type: Forbidden: changing the type revokes the credential that clients use; "
+            "spec.authentication.type: Forbidden: changing the type revokes a password, but a "
+                + "certificate with the name of the user keeps its ACLs; "
                 + "to confirm, set annotation gitopskafka.io/allow-credential-change: scram-sha-512",
             Update(Checkout, AllowCredentialChange(With(Scram), "scram-sha-512"))
         ),
         Denies(
             "KU-16",
             Update(With(Scram), AllowCredentialChange(Checkout, "scram-sha-512")),
-            "spec.authentication.type: Forbidden: changing the type revokes the credential that clients use; "
+            "spec.authentication.type: Forbidden: changing the type revokes a password, but a "
+                + "certificate with the name of the user keeps its ACLs; "
                 + "to confirm, set annotation gitopskafka.io/allow-credential-change: mtls",
             Update(With(), Checkout)
         ),
         Denies(
             "KU-16",
             Update(Checkout, With()),
-            "spec.authentication.type: Forbidden: changing the type revokes the credential that clients use; "
+            "spec.authentication.type: Forbidden: changing the type revokes a password, but a "
+                + "certificate with the name of the user keeps its ACLs; "
                 + "to confirm, set annotation gitopskafka.io/allow-credential-change: none",
             Update(Checkout, AllowCredentialChange(With(), "none"))
         ),
