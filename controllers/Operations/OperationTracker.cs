@@ -262,9 +262,6 @@ internal sealed class OperationTracker(
     private static KafkaOperationSpec SpecOf(ChangeRun run, OperationRequest request)
     {
         var cause = run.Request.Cause;
-        var requester = cause.IsCausedByCommit
-            ? cause.Commit.Author
-            : cause.Reason ?? string.Join(", ", cause.Managers);
         return new KafkaOperationSpec
         {
             Type = request.Key.Type,
@@ -277,8 +274,9 @@ internal sealed class OperationTracker(
             Parent = $"{request.Parent}",
             Cause = cause.Kind,
             Commit = cause.IsCausedByCommit ? cause.Commit.Sha : null,
-            // Kubernetes 1.20 can reject an empty string in an apply as null.
-            RequestedBy = requester.Length > 0 ? requester : null,
+            RequestedBy = cause.IsCausedByCommit
+                ? cause.Commit.Author
+                : cause.Reason ?? string.Join(", ", cause.Managers),
             Remembered = request.IsRemembered,
         };
     }

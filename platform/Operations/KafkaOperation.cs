@@ -118,10 +118,20 @@ public sealed record KafkaOperation
                 ["apiVersion"] = Key.Type.ApiVersion,
                 ["kind"] = Key.Type.Kind,
                 ["metadata"] = new JsonObject { ["name"] = Key.Name, ["namespace"] = Key.Namespace },
-                ["spec"] = JsonSerializer.SerializeToNode(Spec, ResourceJson.Options),
-                ["status"] = JsonSerializer.SerializeToNode(Status, ResourceJson.Options),
+                ["spec"] = WithoutEmptyStrings(Spec),
+                ["status"] = WithoutEmptyStrings(Status),
             }
         );
+
+    /// <summary>Kubernetes 1.20 reads an empty string in an apply as null, which the schema rejects.</summary>
+    private static JsonObject WithoutEmptyStrings<T>(T part)
+    {
+        var json = JsonSerializer.SerializeToNode(part, ResourceJson.Options)!.AsObject();
+        var empty = json.Where(field => field.Value is JsonValue value && value.ToString().Length == 0).ToList();
+        foreach (var field in empty)
+            json.Remove(field.Key);
+        return json;
+    }
 
     /// <summary>Returns the event of the result or, before that, of the approval.</summary>
     public PlatformEvent ToEvent() =>
