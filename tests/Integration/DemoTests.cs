@@ -42,7 +42,7 @@ public sealed class DemoTests(ITestOutputHelper output)
         [
             $"{Push} requested( (?!observed)[a-z]+)+ ✔",
             $"{Push} {Change} ✔",
-            $"{Push} {Change} {Change} ✔ ✔ ✔",
+            $"{Push} {Change} requested started( confirmed)+ applied ✔ ✔ ✔",
             "✔",
             $"push rejected ✔ {Push} {Change} ✔",
             $"edit detected {Change} ✔ ✔",
