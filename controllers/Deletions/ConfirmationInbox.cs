@@ -7,7 +7,7 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// <summary>
 /// Passes the confirmations that arrive as events to the runs that wait for them, and drops all others. Thread-safe.
 /// </summary>
-/// <param name="assignment">Tells the pump to keep reading while a run waits.</param>
+/// <param name="assignment">Makes the pump keep reading while a run waits.</param>
 internal sealed class ConfirmationInbox(WorkerAssignment assignment)
 {
     private readonly ConcurrentDictionary<string, bool> _awaited = new(StringComparer.Ordinal);
