@@ -56,10 +56,11 @@ internal sealed class UserHistories(
         throw await RejectAsync(user, problem, cancellationToken);
     }
 
+    /// <param name="owner">The principal whose history may list the user's own name.</param>
     /// <exception cref="KubernetesApiException">A revoked certificate has the user's own name.</exception>
-    public async Task RequireUnlistedNameAsync(KafkaUser user, CancellationToken cancellationToken)
+    public async Task RequireUnlistedNameAsync(KafkaUser user, string owner, CancellationToken cancellationToken)
     {
-        var record = await ReadRecordAsync(user, cancellationToken);
+        var (record, _) = await FindRecordAsync(user, owner, cancellationToken);
         if (HistoryOf(record).HasCertificate(user.UserName))
             throw new KubernetesApiException(
                 HttpStatusCode.Forbidden,
@@ -128,7 +129,7 @@ internal sealed class UserHistories(
         CancellationToken cancellationToken
     )
     {
-        var (record, isReadable) = await FindRecordAsync(user, cancellationToken);
+        var (record, isReadable) = await FindRecordAsync(user, user.UserName, cancellationToken);
         var before = HistoryOf(record);
         var after = update(before);
         if (after == before)
@@ -159,11 +160,12 @@ internal sealed class UserHistories(
         )!;
 
     private async Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken) =>
-        (await FindRecordAsync(user, cancellationToken)).Record;
+        (await FindRecordAsync(user, user.UserName, cancellationToken)).Record;
 
     /// <returns>The stored record or a new one, and whether the worker may read it.</returns>
     private async Task<(KafkaOperation Record, bool IsReadable)> FindRecordAsync(
         KafkaUser user,
+        string principal,
         CancellationToken cancellationToken
     )
     {
@@ -178,9 +180,9 @@ internal sealed class UserHistories(
             {
                 Type = Type,
                 Server = cluster.ClusterId,
-                Target = user.UserName,
+                Target = principal,
                 Request = "credentials",
-                Description = $"list the revoked credentials of user {user.UserName}",
+                Description = $"list the revoked credentials of user {principal}",
                 Resource = $"{user.Key}",
                 Parent = $"{user.ClusterKey}",
                 Cause = "automatic",

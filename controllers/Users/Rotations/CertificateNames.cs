@@ -53,8 +53,8 @@ internal sealed class CertificateNames(
     }
 
     /// <summary>
-    /// Checks the own name of a user that has no certificate, and therefore gets no suffix. A user that already has its
-    /// access under that name keeps it.
+    /// Checks the own name of a user. One without a certificate gets no suffix, and any user can be named like a rotated
+    /// certificate of another one. A user that already has its access under that name keeps it.
     /// </summary>
     /// <exception cref="KubernetesApiException">A revoked certificate would get the user's ACLs.</exception>
     public async Task RequireUnrevokedAsync(KubeObject live, ClientAccess access, CancellationToken cancellationToken)
@@ -63,12 +63,15 @@ internal sealed class CertificateNames(
         var active = RotationNames.Active(user, user.Status?.Credentials);
         var hasOwnName = active == user.UserName || active == RotationNames.AlternateOf(user.UserName);
         if (
-            access.AcceptsCertificates
-            && user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls
-            && !access.SuperUsers.Contains(user.UserName, StringComparer.Ordinal)
-            && (live.Status.UserName is null || !hasOwnName)
+            !access.AcceptsCertificates
+            || access.SuperUsers.Contains(user.UserName, StringComparer.Ordinal)
+            || (live.Status.UserName is not null && hasOwnName)
         )
-            await histories.RequireUnlistedNameAsync(user, cancellationToken);
+            return;
+        if (user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls)
+            await histories.RequireUnlistedNameAsync(user, user.UserName, cancellationToken);
+        if (live.Status.UserName is null && RotationNames.FindCertificateOwner(user.UserName) is { } owner)
+            await histories.RequireUnlistedNameAsync(user, owner, cancellationToken);
     }
 
     /// <summary>Replaces a revoked name in the state, and ends the grace period of a revoked certificate.</summary>

@@ -34,6 +34,10 @@ public static partial class RotationNames
     public static bool IsNameOf(string userName, string? name) =>
         name == userName || (name is not null && WithoutSuffix(name) == userName);
 
+    /// <summary>Returns the user whose rotated certificate can have a name, or null if the name has no such suffix.</summary>
+    public static string? FindCertificateOwner(string name) =>
+        WithoutSuffix(name) is var owner && name.Length - owner.Length == CertificateSuffixLength ? owner : null;
+
     /// <summary>Returns whether a name is reserved for the rotation of a user and differs from its own name.</summary>
     public static bool IsClaimedBy(KafkaUser user, string name) =>
         name != user.UserName && AreUsedBy(user, user.Status?.Credentials) && IsNameOf(user.UserName, name);

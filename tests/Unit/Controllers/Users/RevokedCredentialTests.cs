@@ -11,6 +11,7 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
+using GitOpsKafka.Tests.Unit.Platform.Planning;
 using Microsoft.Extensions.DependencyInjection;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 
@@ -438,6 +439,27 @@ public sealed class RevokedCredentialTests
             Assert.DoesNotContain("checkout", await _fixture.NamesInKafkaAsync());
             await DeleteRecordsAsync();
             await _fixture.ApplyAsync(user);
+        });
+
+    [Theory]
+    [InlineData(Scram)]
+    [InlineData(Mtls)]
+    public void User_cannot_be_named_like_a_revoked_certificate_of_another_user(string type) =>
+        _fixture.Run(User(Mtls), async () =>
+        {
+            await _fixture.RotateAsync("leak");
+            var revoked = (await _fixture.ReadLoginAsync()).Name;
+            await DeleteUserAsync();
+
+            var namesake = World.User(
+                $$"""
+                "userName": "{{revoked}}", "authentication": {"type": "{{type}}"},
+                "acls": [{"resource": {"type": "topic", "name": "payments"}, "operations": ["Read"]}]
+                """
+            );
+
+            OutcomeAssert.Rejected("CredentialRevoked", await Users.ApplyAsync(namesake));
+            Assert.Empty(await _fixture.NamesInKafkaAsync());
         });
 
     [Fact]
