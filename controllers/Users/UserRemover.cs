@@ -134,7 +134,7 @@ internal sealed class UserRemover(
         var key = live.Status.Secret is { } name ? UserSecrets.KeyOf(user, name) : UserSecrets.KeyOf(user);
         var secret = await _kubernetes.GetAsync(key, cancellationToken);
         secret = secret is not null && UserSecrets.IsOwnedBy(user, secret) ? secret : null;
-        if (live.Status.HasCertificate || UserCredential.Read(secret, ListenerAuthenticationType.Mtls) is not null)
+        if (await HasHadCertificateAsync(live, user, secret, cancellationToken))
             await histories.RevokeNamesAsync(
                 user,
                 RotationNames.Managed(user, user.Status?.Credentials),
@@ -162,6 +162,19 @@ internal sealed class UserRemover(
             return authentication?.Password is null ? next.WithPassword(password) : next.WithLastProvided(password);
         }
     }
+
+    private async Task<bool> HasHadCertificateAsync(
+        KubeObject live,
+        KafkaUser user,
+        KubeObject? secret,
+        CancellationToken cancellationToken
+    ) =>
+        live.Status.HasCertificate
+        || UserCredential.Read(secret, ListenerAuthenticationType.Mtls) is not null
+        || (
+            !ServerPolicy.IsExternal(user.ClusterKey)
+            && (await histories.ReadAsync(user, cancellationToken)).HasFormerCertificate
+        );
 
     private async Task<Password?> FindProvidedAsync(KafkaUser user, CancellationToken cancellationToken)
     {

@@ -74,6 +74,14 @@ internal sealed class CertificateNames(
             await histories.RequireUnlistedNameAsync(user, owner, cancellationToken);
     }
 
+    /// <summary>Records a certificate that the status is about to lose, so that the user's deletion still revokes it.</summary>
+    public Task RecordFormerAsync(KubeObject live, CancellationToken cancellationToken) =>
+        live.Status.HasCertificate
+        && ResourceJson.Read<KafkaUser>(live.Json) is var user
+        && user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls
+            ? histories.UpdateAsync(user, history => history with { HasFormerCertificate = true }, cancellationToken)
+            : Task.CompletedTask;
+
     /// <summary>Replaces a revoked name in the state, and ends the grace period of a revoked certificate.</summary>
     /// <param name="stored">The state with the name that Kafka suggests; null if the Secret has no certificate.</param>
     /// <param name="inSecret">The name that the Secret has, or null.</param>

@@ -31,6 +31,9 @@ public sealed record UserHistory
     /// <summary>The names of the revoked certificates.</summary>
     public IReadOnlyList<string> Certificates { get; init; } = [];
 
+    /// <summary>Whether a user has changed from mTLS to another type, which leaves its certificate valid.</summary>
+    public bool HasFormerCertificate { get; init; }
+
     /// <summary>The revision that follows the last one, or 0 if no password has been replaced or removed.</summary>
     public int NextRevision { get; init; }
 

@@ -462,6 +462,21 @@ public sealed class RevokedCredentialTests
             Assert.Empty(await _fixture.NamesInKafkaAsync());
         });
 
+    [Theory]
+    [InlineData(Scram)]
+    [InlineData(null)]
+    public void Deletion_revokes_the_certificate_from_before_a_change_of_type(string? type) =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            await _fixture.ApplyAsync(User(type, gracePeriod: null));
+            await DeleteUserAsync();
+
+            await _fixture.ApplyAsync(User(Mtls, gracePeriod: null));
+
+            Assert.DoesNotContain("checkout", await _fixture.NamesInKafkaAsync());
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
+        });
+
     [Fact]
     public void Ready_user_keeps_the_name_of_a_revoked_certificate() => _fixture.Run(User(Mtls), async () =>
         {
