@@ -172,6 +172,9 @@ public static class MetadataKeys
     /// </summary>
     public const string Acknowledged = Prefix + "acknowledged";
 
+    /// <summary>The annotation with the guards against data loss that Git declares for a resource, as JSON.</summary>
+    public const string AppliedGuards = Prefix + "applied-guards";
+
     /// <summary>The annotation on a cluster whose last change of the spec removes parts of a pod template.</summary>
     public const string RemovalsDue = Prefix + "removals-due";
 
@@ -219,6 +222,7 @@ public static class MetadataKeys
         Sequence,
         Change,
         AppliedSpec,
+        AppliedGuards,
         DeleteAt,
         RemovalsDue,
         Acknowledged,

@@ -15,6 +15,7 @@ internal static class RedactedManifest
     private static readonly string[] OmittedAnnotations =
     [
         MetadataKeys.Acknowledged,
+        MetadataKeys.AppliedGuards,
         MetadataKeys.AppliedSpec,
         MetadataKeys.Change,
         MetadataKeys.ChangedIn,

@@ -396,6 +396,50 @@ public sealed class GuardedTopicTests
         });
 
     [Fact]
+    public void Drift_of_the_guard_releases_no_loss_that_only_the_worker_finds() =>
+        Run(async platform =>
+        {
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null);
+            SetRetention(platform, Week);
+            await platform.CommitAsync(null, Manifest(Week));
+            platform.Platform.Environment.LateKind = Orders.Kind;
+            await platform.PushAsync(null, Manifest(Month));
+            await platform.Platform.WaitAsync(TimeSpan.FromSeconds(5));
+            SetRetention(platform, Forever);
+
+            // The worker gets the request of the topic before the one that reverts the drift.
+            var spec = JsonNode.Parse("""{"policies": [{"name": "guard", "acknowledgeDataLoss": false}]}""")!;
+            var edit = Find(platform, Cluster)!.ToApplyPatch("spec", spec.AsObject());
+            platform.Platform.Environment.LateKind = Cluster.Kind;
+            await platform.Platform.Environment.Kubernetes.ApplyAsync(edit, new ApplyOptions("kubectl"), default);
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(1));
+            platform.Platform.Environment.LateKind = null;
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(12));
+
+            Assert.Equal((Forever, DataLossGuard.DataLossNotAcknowledged), (RetentionOf(platform), BlockOf(platform)));
+        });
+
+    [Fact]
+    public void Guard_ends_with_its_commit_although_kubectl_has_applied_its_record() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(null, Manifest(Week));
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Week));
+            var live = Find(platform, Cluster)!;
+            var record = new JsonObject { [MetadataKeys.AppliedGuards] = live.Annotation(MetadataKeys.AppliedGuards) };
+            var restored = live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = record });
+            await platform.Platform.Environment.Kubernetes.ApplyAsync(restored, new ApplyOptions("kubectl"), default);
+
+            platform.ClusterSpec = "";
+            await platform.CommitAsync(null, Manifest(Week));
+            await platform.CommitAsync(null, Manifest(Hour));
+
+            Assert.Equal(Hour, RetentionOf(platform));
+        });
+
+    [Fact]
     public void Drift_is_reverted_without_an_acknowledgement() =>
         Run(async platform =>
         {
