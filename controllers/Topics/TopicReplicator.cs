@@ -173,7 +173,7 @@ internal sealed class TopicReplicator(
             if (errors.Length == begin.Batch.Moves.Length)
                 return new StepResult.Requeue(
                     "PartitionsNotMoved",
-                    $"Kafka rejected the reassignment of {errors[0].Partition}: {errors[0].Message}"
+                    $"{errors[0].Partition} cannot be reassigned: {errors[0].Message}"
                 );
             // The batch has started, so report it even if the process is stopping. Otherwise the audit log would lack
             // it.

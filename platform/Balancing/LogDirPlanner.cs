@@ -74,6 +74,41 @@ public static class LogDirPlanner
         return new LogDirPlan(moves.ToImmutable(), []);
     }
 
+    /// <summary>
+    /// Chooses the directories of replicas that arrive from other brokers. Large replicas go first, each to the directory
+    /// that has the most room. Nothing is chosen if any choice of Kafka fits, or if a size is unknown.
+    /// </summary>
+    public static (Dictionary<PartitionId, string> Paths, List<PartitionId> WithoutRoom) Place(
+        IReadOnlyList<(PartitionId Partition, long Bytes)> replicas,
+        IReadOnlyList<LogDirContents> directories
+    )
+    {
+        var (paths, withoutRoom) = (new Dictionary<PartitionId, string>(), new List<PartitionId>());
+        var online = directories.Where(directory => !directory.LogDir.IsOffline).ToList();
+        if (online.Count < 2 || online.Exists(directory => directory.LogDir.UsedRatio is null))
+            return (paths, withoutRoom);
+        var room = online.ToDictionary(directory => directory.LogDir.Path, directory => Math.Max(0, RoomIn(directory)));
+        if (replicas.Sum(replica => replica.Bytes) <= room.Values.Min())
+            return (paths, withoutRoom);
+
+        foreach (var (partition, bytes) in replicas.OrderByDescending(replica => replica.Bytes))
+        {
+            // Kafka accepts no directory for a long name, so such a replica needs room in each one.
+            List<string> targets = CanMove(partition) ? [room.MaxBy(entry => entry.Value).Key] : [.. room.Keys];
+            if (targets.Exists(path => bytes > room[path]))
+            {
+                withoutRoom.Add(partition);
+                continue;
+            }
+
+            if (targets is [var chosen])
+                paths[partition] = chosen;
+            foreach (var path in targets)
+                room[path] -= bytes;
+        }
+        return (paths, withoutRoom);
+    }
+
     /// <summary>A move must bring both volumes clearly closer to their shares, so that it is never reversed.</summary>
     private static bool IsWorthMoving(long bytes, VolumeLoad from, VolumeLoad to, BalanceTolerance tolerance) =>
         from.Surplus > 0

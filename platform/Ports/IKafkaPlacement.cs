@@ -57,6 +57,7 @@ public interface IKafkaPlacement
 
     /// <summary>
     /// Starts to move replicas to other log directories of their broker. The current directory cancels a move.
+    /// For a replica that the broker does not have, it returns an error and uses the directory once it gets the replica.
     /// </summary>
     /// <returns>The replicas that the broker does not move.</returns>
     Task<ImmutableArray<PartitionError>> MoveToLogDirsAsync(

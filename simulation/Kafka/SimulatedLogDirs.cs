@@ -12,6 +12,9 @@ internal sealed class SimulatedLogDirs
     private readonly Dictionary<PartitionId, (string Path, long Bytes)> _replicas = [];
     private readonly Dictionary<PartitionId, (string Path, DateTimeOffset Start, DateTimeOffset End)> _copies = [];
 
+    /// <summary>The directories that were requested for replicas which the broker does not have yet.</summary>
+    private readonly Dictionary<PartitionId, string> _preferred = [];
+
     /// <summary>The replicas that were created after the broker had started.</summary>
     private readonly HashSet<PartitionId> _new = [];
 
@@ -37,9 +40,10 @@ internal sealed class SimulatedLogDirs
         foreach (var (partition, _) in _replicas.Where(replica => !Has(replica.Value.Path)).ToList())
             Remove(partition);
         _new.Clear();
+        _preferred.Clear();
     }
 
-    /// <summary>Completes the due copies, and puts each new replica in the directory that has the fewest.</summary>
+    /// <summary>Completes the due copies, and puts each new replica in the requested or emptiest directory.</summary>
     public void Update(Dictionary<PartitionId, long> sizes, DateTimeOffset now)
     {
         foreach (var partition in _replicas.Keys.Except(sizes.Keys).ToList())
@@ -50,7 +54,11 @@ internal sealed class SimulatedLogDirs
             if (_copies.TryGetValue(partition, out var copy) && copy.End <= now && _copies.Remove(partition))
                 path = copy.Path;
             if (path is null)
+            {
                 _new.Add(partition);
+                _preferred.Remove(partition, out path);
+            }
+
             _replicas[partition] = (path ?? FindEmptiest(), bytes);
         }
     }
@@ -61,7 +69,11 @@ internal sealed class SimulatedLogDirs
         if (!Has(path))
             return new PartitionError(partition, LogDirNotFound, $"{partition}: {path} is not a log directory");
         if (!_replicas.TryGetValue(partition, out var replica))
+        {
+            _preferred[partition] = path;
             return new PartitionError(partition, ReplicaNotAvailable, $"{partition}: the replica is not available");
+        }
+
         if (_copies.GetValueOrDefault(partition).Path == path)
             return null;
         _copies.Remove(partition);

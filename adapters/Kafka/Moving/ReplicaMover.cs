@@ -79,7 +79,10 @@ public sealed class ReplicaMover(IKafkaAdmin kafka, long? bytesPerSecond)
                 await ThrottleAsync(view, wait.Moving, cancellationToken);
                 return (step, []);
             case MoveStep.Begin begin:
-                return (step, await BeginAsync(view, begin.Batch, cancellationToken));
+                var unplaced = await LogDirReservations.ReserveAsync(kafka, view, begin.Batch, cancellationToken);
+                return begin.Batch.ExceptFailed(unplaced) is { IsEmpty: false } moves
+                    ? (step, unplaced.AddRange(await BeginAsync(view, new MoveBatch(moves), cancellationToken)))
+                    : (step, unplaced);
             default:
                 await FinishAsync(view, cancellationToken);
                 return (step, []);

@@ -19,7 +19,7 @@ internal static class WriteMatching
         ["delete-topic"] = "delete topic NAME",
         ["reassign"] = Moves,
         ["cancel-reassignments"] = Moves,
-        ["move-to-log-dirs"] = "retire volume|empty volume|balance the volumes",
+        ["move-to-log-dirs"] = $"{Moves}|retire volume|empty volume|balance the volumes",
         ["elect-leaders"] = $"{Moves}|restart ",
         ["alter-settings"] = "reconfigure ",
         ["add-voter"] = "add to the quorum",

@@ -46,6 +46,30 @@ public sealed class ReplicaMoverTests
         await Assert.ThrowsAsync<ServerApiException>(() => MoveAsync(new ControllerFake(unreachableAfter: 0)));
     }
 
+    [Fact]
+    public async Task Replica_that_fits_on_no_single_volume_does_not_move()
+    {
+        var kafka = new ControllerFake(unreachableAfter: int.MaxValue);
+        var volumes = new Observed<ImmutableArray<LogDirContents>>.Known([
+            new(new LogDirView("/first", 1000, 500, IsOffline: false), []),
+            new(new LogDirView("/second", 1000, 500, IsOffline: false), []),
+        ]);
+
+        var (_, errors) = await new ReplicaMover(kafka, bytesPerSecond: null).TakeStepAsync(
+            View with
+            {
+                LogDirs = View.LogDirs.Add(1, volumes),
+            },
+            new MovePlan([new PartitionMove("orders.v1", 0, [0], [1], 600, "broker 0 is drained")], []),
+            BalanceRequest.Rebalance,
+            mayCancel: false,
+            default
+        );
+
+        Assert.StartsWith("broker 1 has no room", Assert.Single(errors).Message, StringComparison.Ordinal);
+        Assert.Empty(kafka.RequestSizes);
+    }
+
     /// <summary>Otherwise a replica that was offline would catch up no faster than the throttle allows.</summary>
     [Fact]
     public async Task Throttle_is_removed_from_finished_topics_while_other_topics_still_move()

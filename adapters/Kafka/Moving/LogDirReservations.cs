@@ -1,0 +1,54 @@
+using System.Collections.Immutable;
+using Confluent.Kafka;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Kafka.Moving;
+
+/// <summary>
+/// Tells brokers in which log directories to create new replicas. Kafka otherwise takes the directory with the fewest
+/// replicas, however full it is. Source: <c>LogManager.getOrCreateLog</c>.
+/// </summary>
+internal static class LogDirReservations
+{
+    /// <returns>The partitions that must not move, because a broker has no room or has rejected the directory.</returns>
+    /// <exception cref="ServerApiException">A request to Kafka failed.</exception>
+    public static async Task<ImmutableArray<PartitionError>> ReserveAsync(
+        IKafkaAdmin kafka,
+        KafkaPlacementView view,
+        MoveBatch batch,
+        CancellationToken cancellationToken
+    )
+    {
+        var incoming =
+            from move in batch.Moves
+            from broker in move.Added
+            group (new PartitionId(move.Topic, move.Partition), move.Bytes / move.Added.Length) by broker;
+        var errors = new List<PartitionError>();
+        foreach (var replicas in incoming)
+        {
+            if (
+                view.LogDirs.GetValueOrDefault(replicas.Key) is not Observed<ImmutableArray<LogDirContents>>.Known known
+            )
+                continue;
+            var (paths, withoutRoom) = LogDirPlanner.Place([.. replicas], known.Value);
+            errors.AddRange(withoutRoom.Select(partition => DescribeShortage(partition, replicas.Key)));
+            if (paths.Count == 0)
+                continue;
+
+            // The broker remembers the directory of a replica that it does not have yet, and responds with this error.
+            var responses = await kafka.MoveToLogDirsAsync(replicas.Key, paths, cancellationToken);
+            errors.AddRange(responses.Where(error => error.Code != (int)ErrorCode.ReplicaNotAvailable));
+        }
+
+        return [.. errors.DistinctBy(error => error.Partition)];
+    }
+
+    private static PartitionError DescribeShortage(PartitionId partition, int broker) =>
+        new(
+            partition,
+            (int)ErrorCode.KafkaStorageError,
+            $"broker {broker} has no room for the replica in a volume that it may use; expand its volumes"
+        );
+}
