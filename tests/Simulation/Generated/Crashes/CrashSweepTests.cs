@@ -18,10 +18,6 @@ public sealed class CrashSweepTests(ITestOutputHelper output)
     private const int SampleStride = 3;
     private const int MaxFileNameLength = 200;
 
-    private static readonly Regex? WorkloadNames = CampaignSettings.Names is { } names
-        ? new Regex(names.ToString().Split(' ')[0].TrimEnd('\\'))
-        : null;
-
     private static readonly Lazy<List<Workload>> Workloads = new(FindWorkloads);
 
     public static TheoryData<string> Parts => CampaignRunner.Parts(8);
@@ -80,20 +76,18 @@ public sealed class CrashSweepTests(ITestOutputHelper output)
         var histories = RecreationHistories.All().Concat(ChainGenerator.ForEachMove()).Concat(FieldHistoriesToSweep());
         return
         [
-            .. WrittenWorkloads.All().Where(workload => IsSelected(workload.Name)),
-            .. WorkloadSelection.From(histories, IsSelected),
+            .. WrittenWorkloads.All().Where(workload => WorkloadSelection.IsRequested(workload.Name)),
+            .. WorkloadSelection.From(histories, WorkloadSelection.IsRequested),
         ];
     }
 
     /// <summary>Generating the histories of all fields takes seconds, so a selection must name their kinds.</summary>
     private static IReadOnlyList<GeneratedHistory> FieldHistoriesToSweep() =>
-        WorkloadNames is null
+        WorkloadSelection.Names is null
             ? FieldHistories.All()
             : FieldHistories.Of(
                 ResourceKinds
                     .All.Select(kind => kind.Name)
-                    .Where(kind => WorkloadNames.ToString().Contains($"{kind}/", StringComparison.Ordinal))
+                    .Where(kind => WorkloadSelection.Names.ToString().Contains($"{kind}/", StringComparison.Ordinal))
             );
-
-    private static bool IsSelected(string workload) => WorkloadNames?.IsMatch(workload) != false;
 }

@@ -32,6 +32,15 @@ internal static class FaultPoints
         ];
     }
 
+    /// <summary>Plans the loss of all conditions after each write of a status, with and without a restart.</summary>
+    public static List<Fault> PlanErasures(IReadOnlyList<RecordedWrite> writes) =>
+        [
+            .. from recorded in writes
+            where recorded is { HadEffect: true, Write.Operation: "status" }
+            from restarts in (bool[])[false, true]
+            select new Fault.ConditionsErased(recorded.Write, restarts),
+        ];
+
     /// <summary>
     /// Plans a crash before and after each write. A crash discards everything in a process, so its result depends only
     /// on what the process has written and on the time. Two points that agree in both are therefore the same point.

@@ -40,7 +40,15 @@ internal sealed class LifecycleCounter
             if (!write.HadEffect || ObjectName.Parse(write.Target).IsKubernetes)
                 continue;
             var operation = write.Detail.Split(' ')[0];
-            if (operation is "add-acls" or "remove-acls" or "remove-password" or "add-voter" or "remove-voter")
+            if (
+                operation
+                is "add-acls"
+                    or "remove-acls"
+                    or "remove-password"
+                    or "add-voter"
+                    or "remove-voter"
+                    or "set-group-offsets"
+            )
                 yield return new Lifecycle(write.Target, operation);
             else if (write.Verb is "create" or "delete" && ObjectName.Parse(write.Target).Sort != "principal")
                 yield return new Lifecycle(write.Target, write.Verb);

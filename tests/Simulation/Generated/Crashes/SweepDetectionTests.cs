@@ -76,6 +76,24 @@ public sealed class SweepDetectionTests
         Assert.Equal("the write of the fault did not occur", failure.Cause);
     }
 
+    [Fact]
+    public void Erased_conditions_reveal_a_deletion_that_only_a_condition_prevents()
+    {
+        var sweep = new WorkloadSweep(BlockedWorkloads.GuardedRemoval with { Bug = DeleteUnblockedTopics });
+
+        var failures = FaultPoints.PlanErasures(sweep.Writes).SelectMany(fault => sweep.Run(fault).Failures);
+
+        Assert.Contains("more of delete topic", failures.Select(failure => failure.Cause));
+
+        static ProcessPorts DeleteUnblockedTopics(string process, ProcessPorts ports) =>
+            process == ControlledProcess.Worker
+                ? ports with
+                {
+                    Kubernetes = new ConditionTrustingKubernetes(ports.Kubernetes, ports.Kafka.For(Cluster)),
+                }
+                : ports;
+    }
+
     /// <summary>Returns the causes of the failures lazily, so that the sweep ends at the first match.</summary>
     private static IEnumerable<string> Sweep<TFault>(Func<ProcessPorts, ProcessPorts> bug, Workload? workload = null)
         where TFault : Fault
@@ -165,5 +183,31 @@ public sealed class SweepDetectionTests
     {
         protected override Task<T> ReplaceAsync<T>(IKafkaAdmin admin, Func<Task<T>> send) =>
             Task.FromResult(default(T)!);
+    }
+
+    /// <summary>Deletes a removed topic as soon as no condition reports its block.</summary>
+    private sealed class ConditionTrustingKubernetes(IKubernetesApi inner, IKafkaAdmin kafka)
+        : DelegatingKubernetesApi(inner)
+    {
+        public override async IAsyncEnumerable<WatchEvent> WatchAsync(
+            ResourceType type,
+            string? @namespace,
+            string? labelSelector,
+            string resourceVersion,
+            [EnumeratorCancellation] CancellationToken cancellationToken
+        )
+        {
+            var changes = base.WatchAsync(type, @namespace, labelSelector, resourceVersion, cancellationToken);
+            await foreach (var change in changes)
+            {
+                if (
+                    change.Object is { } live
+                    && live.At("status", "removal") is not null
+                    && !live.IsConditionTrue("Blocked")
+                )
+                    await kafka.DeleteTopicAsync(Topic, cancellationToken);
+                yield return change;
+            }
+        }
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 
@@ -10,6 +11,12 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 /// </summary>
 internal static class WorkloadSelection
 {
+    /// <summary>The part of <c>GITOPSKAFKA_CASE</c> that selects workloads; null for all.</summary>
+    public static Regex? Names { get; } =
+        CampaignSettings.Names is { } names ? new Regex(names.ToString().Split(' ')[0].TrimEnd('\\')) : null;
+
+    public static bool IsRequested(string workload) => Names?.IsMatch(workload) != false;
+
     /// <param name="isCandidate">Selects the steps by the names of their workloads.</param>
     public static List<Workload> From(IEnumerable<GeneratedHistory> histories, Func<string, bool> isCandidate)
     {

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
@@ -28,6 +30,7 @@ internal static class WrittenWorkloads
     public static IEnumerable<Workload> All()
     {
         yield return TopicRecreation;
+        yield return OffsetReset();
 
         var delayed = Patch(SingleNode, Cluster, """{"spec": {"deletionDelay": "5m"}}""");
         yield return Create("delayed-deletion", minutes: 5, delayed, delayed.Without(Topic), delayed);
@@ -38,6 +41,13 @@ internal static class WrittenWorkloads
         yield return drain with
         {
             Step = drain.Step with { Incidents = [request] },
+        };
+
+        var replacement = new Incident.ResourceAnnotated(Cluster, ClusterRequest.Replace.Annotation, "2");
+        yield return drain with
+        {
+            Name = "replacement",
+            Step = drain.Step with { Incidents = [replacement] },
         };
 
         foreach (var ca in new[] { "cluster", "clients" })
@@ -55,7 +65,18 @@ internal static class WrittenWorkloads
         }
     }
 
-    private static Workload Create(string name, int minutes, params ManifestSet[] commits)
+    private static Workload OffsetReset()
+    {
+        const string Reset = """
+            {"spec": {"offsetReset": {"id": "replay", "until": "2026-01-31", "topics": [{"name": "legacy.orders", "to": "earliest"}]}}}
+            """;
+        var group = ResourceKey.Of(KafkaGroup.KindName, "streaming", "reader.legacy.orders");
+        var before = Baselines.Get("external-group").Manifests;
+        var reset = Patch(before, group, Reset);
+        return Create("offset-reset", minutes: 0, before, reset, Touch(reset, group));
+    }
+
+    public static Workload Create(string name, int minutes, params ManifestSet[] commits)
     {
         var history = new GeneratedHistory(name, "", [.. commits.Select(set => new HistoryStep(name, set.ToFiles()))]);
         return Workload.Of(history, step: 1) with
@@ -66,12 +87,16 @@ internal static class WrittenWorkloads
         };
     }
 
+    /// <summary>Edits a manifest without changing what it declares.</summary>
+    public static ManifestSet Touch(ManifestSet set, ResourceKey key) =>
+        Annotate(set, key, "example.com/reviewed", "yes");
+
     private static ManifestSet Rotate(ManifestSet set) => Annotate(set, User, MetadataKeys.Rotate, "first");
 
     private static ManifestSet Annotate(ManifestSet set, ResourceKey key, string name, string value) =>
         Patch(set, key, $$"""{"metadata": {"annotations": {"{{name}}": "{{value}}"} } }""");
 
-    private static ManifestSet Patch(ManifestSet set, ResourceKey key, string mergePatch)
+    public static ManifestSet Patch(ManifestSet set, ResourceKey key, string mergePatch)
     {
         var manifest = set.Get(key);
         JsonMergePatch.Apply(manifest, JsonNode.Parse(mergePatch)!.AsObject());

@@ -142,6 +142,24 @@ internal abstract record Fault(ProcessWrite Write)
             faults.ProcessNamed(Process).Pause is { HasHiddenEvents: true };
     }
 
+    /// <summary>All resources lose their conditions after a write.</summary>
+    /// <param name="Restarts">Whether both processes lose their memory too.</param>
+    public sealed record ConditionsErased(ProcessWrite Write, bool Restarts) : Fault(Write)
+    {
+        public override NextCommit NextCommit => NextCommit.AtRest;
+
+        protected override string Name => Restarts ? "erase-and-restart" : "erase";
+
+        public override void AfterWrite(TargetedFaults faults)
+        {
+            faults.EraseConditions();
+            if (!Restarts)
+                return;
+            faults.Worker.Crash();
+            faults.Reconciler.Crash();
+        }
+    }
+
     /// <summary>The process freezes just before a write, and sends it after the next commit was pushed.</summary>
     public sealed record Freeze(ProcessWrite Write) : Fault(Write)
     {

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Tests.Simulation.Histories;
 
@@ -74,6 +75,17 @@ internal sealed class TargetedFaults
     {
         process.Replay = new CacheReplay(_environment.Kubernetes.Store, VersionAtTrigger!.Value, StoreVersion, Now);
         process.Crash();
+    }
+
+    public void EraseConditions()
+    {
+        var api = _environment.Kubernetes;
+        foreach (var live in ResourceKinds.All.SelectMany(kind => api.Store.List(kind.Type, null).Items))
+        {
+            // A simulated request is complete when it returns.
+            if (live.At("status", "conditions") is not null)
+                Assert.True(api.ClearConditionsAsync(live.Key, default).IsCompletedSuccessfully);
+        }
     }
 
     public ProcessWrite Identify(string process, WriteChannel channel, string operation, string target)
