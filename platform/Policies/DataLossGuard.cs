@@ -268,7 +268,7 @@ public static class DataLossGuard
     }
 
     /// <summary>Returns whether the status reports a change that the guard has blocked.</summary>
-    internal static bool IsBlocked(KubeObject live) => ReportedBlock.Of(live)?.Reason.Code == DataLossNotAcknowledged;
+    internal static bool IsBlocked(KubeObject live) => Removals.BlockOf(live)?.Reason.Code == DataLossNotAcknowledged;
 
     private static BlockReason Block(AppliedPolicy policy, string explanation) =>
         new(DataLossNotAcknowledged, policy.Explain(explanation));
