@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -95,6 +96,8 @@ internal static class UserRisks
             return null;
         if (user.Spec.Authentication is not { } authentication || authentication.Type != old.Type)
             return "the removal of the current credential";
+        if (old.Rotation is not null && authentication.Rotation is null && MayUseOtherName(previous))
+            return "the end of graceful rotation, which revokes a credential with another name immediately";
         // A graceful rotation has an effect of its own for the revocation, and Kafka cannot revoke a certificate.
         if (authentication.Rotation is not null || authentication.Type != ListenerAuthenticationType.ScramSha512)
             return null;
@@ -105,4 +108,13 @@ internal static class UserRisks
             ? "another source of the password"
             : null;
     }
+
+    /// <summary>A plan without a cluster knows only that a password was rotated, and not which name it has now.</summary>
+    private static bool MayUseOtherName(KafkaUser user) =>
+        user.Status?.Credentials?.Previous is not null
+        || RotationNames.Active(user, user.Status?.Credentials) == RotationNames.AlternateOf(user.UserName)
+        || (
+            user.Spec.Authentication?.Type == ListenerAuthenticationType.ScramSha512
+            && user.Metadata.Annotations.ContainsKey(MetadataKeys.Rotate)
+        );
 }

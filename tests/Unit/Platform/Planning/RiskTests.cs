@@ -11,6 +11,7 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 /// <summary>Tests the risks that a plan and the webhook report without querying a server.</summary>
 public sealed class RiskTests
 {
+    private const string Graceful = """ "authentication":{"type":"scram-sha-512","rotation":{"gracePeriod":"1h"}} """;
     private const string Scram = """ "authentication":{"type":"scram-sha-512"} """;
     private const string Read = """{"resource":{"type":"topic","name":"orders"},"operations":["Read"]}""";
     private const string Deny =
@@ -33,6 +34,12 @@ public sealed class RiskTests
                 World.User(Scram, """{"gitopskafka.io/rotate":"2027"}"""),
                 "access loss from a rotation of the password without a grace period"
             ),
+            ["end graceful rotation after a rotation"] = (
+                World.User(Graceful, """{"gitopskafka.io/rotate":"2027"}"""),
+                World.User(Scram, """{"gitopskafka.io/rotate":"2027"}"""),
+                "access loss from the end of graceful rotation, which revokes a credential with another name immediately"
+            ),
+            ["end graceful rotation that was never used"] = (World.User(Graceful), World.User(Scram), null),
             ["pause a connector"] = (
                 World.Connector(),
                 World.Connector(spec: """ "state":"paused" """),
