@@ -48,7 +48,7 @@ internal sealed class UserHistories(
     )
     {
         var history = await ReadAsync(user, cancellationToken);
-        if (!history.HasPassword(provided))
+        if (!history.HasProvided(provided))
             return history;
         var secret = user.Spec.Authentication?.Password?.SecretKeyRef.Name;
         var problem =

@@ -60,6 +60,9 @@ public sealed record UserHistory
             || Passwords.Contains(FingerprintOf(password, Salt), StringComparer.Ordinal)
         );
 
+    public bool HasProvided(Password password) =>
+        Passwords.Count > 0 && FingerprintsOfProvided(password).Any(Passwords.Contains);
+
     /// <summary>Returns whether a password that is not provided may be revoked although it is not listed.</summary>
     public bool MayOmit(Password password) =>
         IsIncomplete && !Generated.Contains(FingerprintOf(password, Salt, FastIterations), StringComparer.Ordinal);
@@ -107,7 +110,7 @@ public sealed record UserHistory
 
     /// <summary>Lists the last provided password if it is another one.</summary>
     public UserHistory WithProvided(Password password) =>
-        LastProvided is { } last && last != FingerprintOf(password, Salt)
+        LastProvided is { } last && !FingerprintsOfProvided(password).Contains(last, StringComparer.Ordinal)
             ? this with
             {
                 Passwords = [.. Passwords.Union([last], StringComparer.Ordinal)],
@@ -126,6 +129,10 @@ public sealed record UserHistory
         {
             NextRevision = PasswordRevisions.Newest(PasswordRevisions.Next(revision), NextRevision),
         };
+
+    /// <summary>Earlier releases chose the count differently. The slow ones are computed only if they are needed.</summary>
+    private IEnumerable<string> FingerprintsOfProvided(Password password) =>
+        new[] { FastIterations, ScramIterations, SlowIterations }.Select(count => FingerprintOf(password, Salt, count));
 
     private string GetOrCreateSalt() =>
         Salt.Length > 0 ? Salt : RandomNumberGenerator.GetHexString(2 * FingerprintBytes);
