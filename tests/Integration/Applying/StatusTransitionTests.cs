@@ -202,6 +202,9 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
             // Every real status replaces the default generation, which starts the fault of Kubernetes 1.20.
             if (transition.Path is not ["observedGeneration"])
                 status["observedGeneration"] = 1;
+            // Every real record of a removal has a reason.
+            if (status[RemovalStatus.Field] is JsonObject { Count: > 0 } removal)
+                removal["reason"] ??= "Tested";
             states.Add((status, await PredictAsync(plane, live, status)));
         }
 
@@ -209,8 +212,18 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
         foreach (var (step, (status, expected)) in states.Concat(states).Index())
         {
             await writer.WriteOrConflictAsync(live, status, default);
-
             live = (await api.GetAsync(live.Key, default))!;
+
+            // The record of a removal is written together with its block.
+            var removal = status[RemovalStatus.Field] is JsonObject { Count: > 0 } record
+                ? record.Deserialize<RemovalStatus>(ResourceJson.Options)
+                : null;
+            if (removal != Removals.Of(live))
+            {
+                await writer.WriteBlockAsync(live, block: null, removal, default);
+                live = (await api.GetAsync(live.Key, default))!;
+            }
+
             var actual = Describe(live.ToNode()["status"]);
             Assert.True(actual == expected, $"write {step} stored {actual} instead of {expected}");
         }
