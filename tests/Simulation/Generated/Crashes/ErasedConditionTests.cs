@@ -4,8 +4,8 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
 /// <summary>
-/// Erases the conditions of all resources after each write of a status, and compares the result with a run in which
-/// they stay. Conditions are output, so no deletion, reset or approval may depend on them.
+/// Erases the conditions of all resources after each status write and deletion, and compares the result with a run in
+/// which they stay. Conditions are output, so no deletion, reset or approval may depend on them.
 /// </summary>
 public sealed class ErasedConditionTests(ITestOutputHelper output)
 {
@@ -32,7 +32,7 @@ public sealed class ErasedConditionTests(ITestOutputHelper output)
     private static List<CampaignCase> CasesOf(WorkloadSweep sweep)
     {
         var faults = FaultPoints.PlanErasures(sweep.Writes);
-        Assert.True(faults.Count > 0, $"{sweep.Name} writes no status.");
+        Assert.True(faults.Count > 0, $"{sweep.Name} writes no status and deletes nothing.");
         return faults.ConvertAll(fault => new CampaignCase($"{sweep.Name} {fault}", () => sweep.Run(fault).Failures)
         {
             IsSample = fault == faults[^1],

@@ -32,11 +32,11 @@ internal static class FaultPoints
         ];
     }
 
-    /// <summary>Plans the loss of all conditions after each write of a status, with and without a restart.</summary>
+    /// <summary>Plans the loss of all conditions after each status write and deletion, with and without a restart.</summary>
     public static List<Fault> PlanErasures(IReadOnlyList<RecordedWrite> writes) =>
         [
             .. from recorded in writes
-            where recorded is { HadEffect: true, Write.Operation: "status" }
+            where recorded is { HadEffect: true, Write: { Operation: "status" } or { IsDeletion: true } }
             from restarts in (bool[])[false, true]
             select new Fault.ConditionsErased(recorded.Write, restarts),
         ];
