@@ -79,8 +79,12 @@ internal sealed record ResourceDifference(
     /// <summary>Whether the status is behind the live resource or reports that a worker is reconciling it.</summary>
     public bool IsUnsettled => Live is not null && ReconcileProgress.IsReconciling(Live);
 
-    /// <summary>Whether the status is unsettled, or reports a rejection or a missing parent.</summary>
-    public bool HasOutdatedStatus => IsUnsettled || WasRejected || ClusterMissingSince is not null;
+    /// <summary>Whether the status is unsettled, has lost its conditions, or reports a rejection or a missing parent.</summary>
+    public bool HasOutdatedStatus =>
+        IsUnsettled
+        || WasRejected
+        || ClusterMissingSince is not null
+        || (Live is not null && Live.FindCondition("Ready") is null);
 
     /// <summary>Whether a worker has begun a change and not completed it, so that a difference is not drift.</summary>
     public bool HasUnfinishedWork => IsUnsettled && !IsOnlyEditedByOthers(Live!);

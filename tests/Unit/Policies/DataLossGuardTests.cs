@@ -122,6 +122,7 @@ public sealed class DataLossGuardTests
         Assert.Equal(Blocked, platform.ChangeOf(cluster, warning + Carts(days: 1)).Blocked?.Code);
 
         // The topic is not adopted yet, so only Kafka can show that its manifest loses nothing.
+        platform.World.Edit(key => key.Name == "shop.carts", json => json["status"]!.AsObject().Remove("conditions"));
         Assert.Equal(Blocked, platform.ChangeOf(cluster, Cluster(null) + Carts(days: 7)).Blocked?.Code);
         platform.World.HasTopic("shop.carts", 1, ("retention.ms", "604800000"));
         Assert.Null(platform.ChangeOf(cluster, Cluster(null) + Carts(days: 7)).Blocked);

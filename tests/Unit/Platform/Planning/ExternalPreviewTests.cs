@@ -29,7 +29,11 @@ public sealed class ExternalPreviewTests
     {
         _world
             .HasInGit(Cluster(""))
-            .World.Has(User(""" "acls":[] """), json => json["metadata"]!["labels"]!["gitopskafka.io/source"] = "b");
+            .World.Has(User(""" "acls":[] """), json =>
+            {
+                json["metadata"]!["labels"]!["gitopskafka.io/source"] = "b";
+                json["status"]!.AsObject().Remove("conditions");
+            });
 
         var hazard = Assert.Single(Assert.Single(Preview().Changes).Hazards);
 

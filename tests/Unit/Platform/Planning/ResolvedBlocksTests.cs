@@ -60,6 +60,17 @@ public sealed class ResolvedBlocksTests
     }
 
     [Fact]
+    public void Status_that_has_lost_its_conditions_is_written_again() =>
+        Assert.Single(
+            new World()
+                .HasInGit(World.Topic())
+                .Has(World.Topic(), json => json["status"]!.AsObject().Remove("conditions"))
+                .HasTopic("orders.v1", 6)
+                .Plan()
+                .Changes
+        );
+
+    [Fact]
     public void Block_is_resolved_once_the_change_is_allowed() =>
         Assert.Single(
             new World()
@@ -145,9 +156,11 @@ public sealed class ResolvedBlocksTests
 
     private static void ReportBlock(JsonObject json, string? reason, string message = "undo it")
     {
-        if (reason is not null)
-            json["status"]!["conditions"] = JsonNode.Parse(
-                $$"""[{"type":"Blocked","status":"True","reason":"{{reason}}","message":"{{message}}","lastTransitionTime":"1970-01-01T00:00:00Z"}]"""
-            );
+        if (reason is null)
+            return;
+        var block = JsonNode.Parse(
+            $$"""{"type":"Blocked","status":"True","reason":"{{reason}}","message":"{{message}}","lastTransitionTime":"1970-01-01T00:00:00Z"}"""
+        );
+        (json["status"]!["conditions"] ??= new JsonArray()).AsArray().Add(block);
     }
 }

@@ -74,6 +74,10 @@ internal sealed partial class World
         json["status"] = new JsonObject { ["observedGeneration"] = 1 };
         if (desired.Key.Type == ResourceType.StatefulSets)
             json["status"]!["updateRevision"] = "one";
+        if (desired.Key.Type.Kind is "KafkaTopic" or "KafkaUser" or "KafkaGroup")
+            json["status"]!["conditions"] = JsonNode.Parse(
+                """[{"type": "Ready", "status": "True", "reason": "Ready", "message": "ready"}]"""
+            );
         edit?.Invoke(json);
         _objects[desired.Key] = KubeObject.Of(desired.Key.Type, json);
     }
