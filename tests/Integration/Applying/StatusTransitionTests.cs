@@ -202,9 +202,14 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
             // Every real status replaces the default generation, which starts the fault of Kubernetes 1.20.
             if (transition.Path is not ["observedGeneration"])
                 status["observedGeneration"] = 1;
-            // Every real record of a removal has a reason.
+            // Every real record of a removal has a reason, and its writer's format of a time.
             if (status[RemovalStatus.Field] is JsonObject { Count: > 0 } removal)
+            {
                 removal["reason"] ??= "Tested";
+                var typed = removal.Deserialize<RemovalStatus>(ResourceJson.Options);
+                status[RemovalStatus.Field] = JsonSerializer.SerializeToNode(typed, ResourceJson.Options);
+            }
+
             states.Add((status, await PredictAsync(plane, live, status)));
         }
 
