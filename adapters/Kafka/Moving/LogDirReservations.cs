@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Adapters.Kafka.Moving;
 
 /// <summary>
-/// Tells brokers in which log directories to create new replicas. Kafka otherwise takes the directory with the fewest
+/// Sets the log directories in which brokers create new replicas. Kafka otherwise takes the directory with the fewest
 /// replicas, however full it is. Source: <c>LogManager.getOrCreateLog</c>.
 /// </summary>
 internal static class LogDirReservations
