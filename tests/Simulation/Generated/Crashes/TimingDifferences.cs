@@ -28,6 +28,10 @@ internal static partial class TimingDifferences
         if (difference is { Category: "topic isr[][]", Left: not null, Right: not null })
             return true;
 
+        // An interrupted rotation starts again with a fresh password, which has the next revision.
+        if (PasswordRevision().IsMatch(difference.Path) && int.TryParse(difference.Left, out var revision))
+            return difference.Right == $"{revision + 1}";
+
         // A process that is down measures nothing.
         if (
             RoutineWrites.IsMeasurementStore(difference.Name)
@@ -106,6 +110,9 @@ internal static partial class TimingDifferences
 
     [GeneratedRegex(@"^(status\.conditions\[Blocked\]\.(status|reason)|metadata\.(finalizers|deletionTimestamp))")]
     private static partial Regex BlockOrLifecycle();
+
+    [GeneratedRegex(@"^(status\.passwordRevision|metadata\.annotations\.gitopskafka\.io/password-revision)$")]
+    private static partial Regex PasswordRevision();
 
     [GeneratedRegex(@"^status\.(gap|conditions\[CaughtUp\])")]
     private static partial Regex GapReport();
