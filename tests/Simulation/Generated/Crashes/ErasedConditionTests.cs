@@ -46,6 +46,7 @@ public sealed class ErasedConditionTests(ITestOutputHelper output)
                 .. BlockedWorkloads
                     .All()
                     .Concat(WrittenWorkloads.All())
+                    .Concat([WrittenWorkloads.OffsetReset(), WrittenWorkloads.Replacement()])
                     .Where(workload => WorkloadSelection.IsRequested(workload.Name)),
             ]
             : [BlockedWorkloads.GuardedRemoval];

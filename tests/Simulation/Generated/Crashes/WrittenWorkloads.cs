@@ -30,7 +30,6 @@ internal static class WrittenWorkloads
     public static IEnumerable<Workload> All()
     {
         yield return TopicRecreation;
-        yield return OffsetReset();
 
         var delayed = Patch(SingleNode, Cluster, """{"spec": {"deletionDelay": "5m"}}""");
         yield return Create("delayed-deletion", minutes: 5, delayed, delayed.Without(Topic), delayed);
@@ -41,13 +40,6 @@ internal static class WrittenWorkloads
         yield return drain with
         {
             Step = drain.Step with { Incidents = [request] },
-        };
-
-        var replacement = new Incident.ResourceAnnotated(Cluster, ClusterRequest.Replace.Annotation, "2");
-        yield return drain with
-        {
-            Name = "replacement",
-            Step = drain.Step with { Incidents = [replacement] },
         };
 
         foreach (var ca in new[] { "cluster", "clients" })
@@ -65,7 +57,15 @@ internal static class WrittenWorkloads
         }
     }
 
-    private static Workload OffsetReset()
+    public static Workload Replacement()
+    {
+        var brokers = Baselines.Get("three-brokers").Manifests;
+        var workload = Create("replacement", minutes: 0, brokers, brokers);
+        var request = new Incident.ResourceAnnotated(Cluster, ClusterRequest.Replace.Annotation, "2");
+        return workload with { Step = workload.Step with { Incidents = [request] } };
+    }
+
+    public static Workload OffsetReset()
     {
         const string Reset = """
             {"spec": {"offsetReset": {"id": "replay", "until": "2026-01-31", "topics": [{"name": "legacy.orders", "to": "earliest"}]}}}
