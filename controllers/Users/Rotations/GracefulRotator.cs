@@ -136,7 +136,11 @@ internal sealed class GracefulRotator(
         var stored = await NewerCertificates.WithoutRevokedAsync(admin, inSecret, cancellationToken);
         var newer = await NewerCertificates.FindNameAsync(admin, user, stored, cancellationToken);
         // A broker that is behind still reports the ACLs of a revoked name instead of those of the current one.
-        if (newer is not null && (await histories.ReadAsync(user, cancellationToken)).HasCertificate(newer))
+        if (
+            newer is not null
+            && (await histories.ReadAsync(user, cancellationToken)).HasCertificate(newer)
+            && await NewerCertificates.HasAclsOnAnyBrokerAsync(admin, stored!.UserName, cancellationToken)
+        )
             newer = null;
         // The Secret gets a new certificate for that name, so the clients with the lost one keep working.
         if (newer is not null)

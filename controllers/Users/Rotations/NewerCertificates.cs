@@ -90,6 +90,12 @@ internal static class NewerCertificates
     public static bool AllowAccess(IEnumerable<AclBinding> acls) =>
         acls.Any(acl => acl.Permission == AclPermission.Allow);
 
+    public static async Task<bool> HasAclsOnAnyBrokerAsync(
+        IKafkaAdmin admin,
+        string name,
+        CancellationToken cancellationToken
+    ) => (await admin.DescribeUserPerBrokerAsync(name, cancellationToken)).Values.Any(view => AllowAccess(view.Acls));
+
     private static async Task<bool> HasAclsAsync(IKafkaAdmin admin, string name, CancellationToken cancellationToken) =>
         AllowAccess(
             (await admin.DescribeUsersAsync(name, cancellationToken)).GetValueOrDefault(name, UserView.None).Acls
