@@ -161,6 +161,8 @@ public sealed class ResolvedBlocksTests
         var block = JsonNode.Parse(
             $$"""{"type":"Blocked","status":"True","reason":"{{reason}}","message":"{{message}}","lastTransitionTime":"1970-01-01T00:00:00Z"}"""
         );
-        (json["status"]!["conditions"] ??= new JsonArray()).AsArray().Add(block);
+        var conditions = (json["status"]!["conditions"] ??= new JsonArray()).AsArray();
+        conditions.RemoveAll(condition => (string?)condition!["type"] == "Blocked");
+        conditions.Add(block);
     }
 }

@@ -15,7 +15,7 @@ public sealed class ReadyCountTests
             .HasUnmanaged(World.Topic("orders.v1"), Ready("True"))
             .HasUnmanaged(World.Topic("returns.v1"), Ready("False"))
             .HasUnmanaged(World.Topic("sales.v1"), Ready("Unknown"))
-            .HasUnmanaged(World.Topic("stock.v1"));
+            .HasUnmanaged(World.Topic("stock.v1"), json => json["status"]!.AsObject().Remove("conditions"));
 
         var counts = ReadyCount.Of(world.Observed);
 
