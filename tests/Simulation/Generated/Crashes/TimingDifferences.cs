@@ -28,8 +28,13 @@ internal static partial class TimingDifferences
         if (difference is { Category: "topic isr[][]", Left: not null, Right: not null })
             return true;
 
-        // An interrupted rotation starts again with a fresh password, which has the next revision.
-        if (PasswordRevision().IsMatch(difference.Path) && int.TryParse(difference.Left, out var revision))
+        // An interrupted graceful rotation discards its staged password, which no client has seen. In any other
+        // rotation, a further revision would be a second rotation.
+        if (
+            PasswordRevision().IsMatch(difference.Path)
+            && reference.Objects.Values.Any(live => live.Text("status", "credentials", "activeUserName") is not null)
+            && int.TryParse(difference.Left, out var revision)
+        )
             return difference.Right == $"{revision + 1}";
 
         // A process that is down measures nothing.
