@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
@@ -40,6 +41,12 @@ public static class UserHandover
             return "a credential with graceful rotation cannot be inherited; restore this resource, or move its "
                 + "clients to a new user first";
         }
+
+        if (
+            old.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
+            && CredentialRules.FindMissingConfirmation(old, successor) is { } unconfirmed
+        )
+            return unconfirmed;
 
         var needsPassword =
             ServerPolicy.ForKindOf(successor.ClusterKey).HasOtherOwners

@@ -95,7 +95,9 @@ internal static class UserRisks
         if (previous.Spec.Authentication is not { } old)
             return null;
         if (user.Spec.Authentication is not { } authentication || authentication.Type != old.Type)
-            return "the removal of the current credential";
+            return old.Type == ListenerAuthenticationType.Mtls
+                ? "the removal of the certificate from its Secret, while copies with the user's name keep their access"
+                : "the removal of the current credential";
         if (old.Rotation is not null && authentication.Rotation is null && MayUseOtherName(previous))
             return "the end of graceful rotation, which revokes a credential with another name immediately";
         // A graceful rotation has an effect of its own for the revocation, and Kafka cannot revoke a certificate.

@@ -23,7 +23,8 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/allow-credential-change",
             "KafkaUser",
-            "Confirms a change of `spec.authentication.type`. The value is the new type or `none`.",
+            "Confirms a change of `spec.authentication.type`. The value is the new type or `none`. After `mtls`, add "
+                + "`,keep-certificate`.",
         ],
         [
             "gitopskafka.io/approve",

@@ -10,16 +10,19 @@ internal static class CredentialRules
 {
     /// <summary>
     /// The annotation that confirms a change of <c>spec.authentication.type</c>. Its value is the new type or
-    /// <c>none</c>, so it does not also confirm a later change.
+    /// <c>none</c>, so it does not also confirm a later change. After mTLS, <see cref="KeepCertificate"/> follows.
     /// </summary>
     public const string AllowChangeAnnotation = MetadataKeys.Prefix + "allow-credential-change";
+
+    /// <summary>The consent to a certificate that keeps its access, which no other type needs.</summary>
+    private const string KeepCertificate = ",keep-certificate";
 
     private const int MinIterations = 4096;
 
     private const int MaxIterations = 16_384;
 
     private const string ConfirmationRequired =
-        "changing the type revokes a password, but a certificate with the name of the user keeps its ACLs; "
+        "changing the type revokes a password, but only another spec.userName ends the access of a certificate; "
         + $"to confirm, set annotation {AllowChangeAnnotation}: ";
 
     private const string MustBeSetTogether = "validityDays and renewalDays must be set together";
@@ -100,7 +103,7 @@ internal static class CredentialRules
                 Severity.Deny,
                 "A change of authentication type is confirmed with an annotation",
                 "Clients that still use the old password can no longer connect. Kafka cannot revoke a certificate, so "
-                    + "one with the name of the user keeps its ACLs until it expires; to end its access, use another userName.",
+                    + $"a change from mtls is denied unless the value ends with {KeepCertificate}.",
                 CheckTypeChangeIsConfirmed
             )
             .InPolicy(
@@ -109,12 +112,12 @@ internal static class CredentialRules
                     $"!has(oldSelf.spec.authentication) || {TypeExpression("oldSelf")} == {TypeExpression("self")}"
                         + $" || has(self.metadata.annotations) && '{AllowChangeAnnotation}' in "
                         + $"self.metadata.annotations && self.metadata.annotations['{AllowChangeAnnotation}'] == "
-                        + $"{TypeExpression("self")}",
+                        + ConfirmationExpression,
                     FieldErrorType.Forbidden,
                     $"{ConfirmationRequired}%s"
                 )
                 {
-                    Value = TypeExpression("self"),
+                    Value = ConfirmationExpression,
                 }
             ),
         Rule.State<KafkaUser>(
@@ -127,6 +130,20 @@ internal static class CredentialRules
     ];
 
     private static FieldPath AuthenticationPath => FieldPath.Spec.Field("authentication");
+
+    private static string ConfirmationExpression =>
+        $"({TypeExpression("self")} + ({TypeExpression("oldSelf")} == 'mtls' ? '{KeepCertificate}' : ''))";
+
+    /// <summary>Returns the message for a change of type that is not confirmed, or null.</summary>
+    public static string? FindMissingConfirmation(KafkaUser old, KafkaUser user)
+    {
+        if (old.Spec.Authentication is not { Type: var oldType } || TypeOf(old) == TypeOf(user))
+            return null;
+        var value = oldType == ListenerAuthenticationType.Mtls ? TypeOf(user) + KeepCertificate : TypeOf(user);
+        return user.Metadata.Annotations.GetValueOrDefault(AllowChangeAnnotation) == value
+            ? null
+            : ConfirmationRequired + value;
+    }
 
     private static IEnumerable<Finding> CheckAuthentication(
         KafkaUser user,
@@ -209,13 +226,8 @@ internal static class CredentialRules
 
     private static IEnumerable<Finding> CheckTypeChangeIsConfirmed(KafkaUser old, KafkaUser user, RuleInput input)
     {
-        var type = TypeOf(user);
-        if (
-            old.Spec.Authentication is not null
-            && TypeOf(old) != type
-            && user.Metadata.Annotations.GetValueOrDefault(AllowChangeAnnotation) != type
-        )
-            yield return Finding.Forbidden(AuthenticationPath.Field("type"), $"{ConfirmationRequired}{type}");
+        if (FindMissingConfirmation(old, user) is { } message)
+            yield return Finding.Forbidden(AuthenticationPath.Field("type"), message);
     }
 
     private static string TypeOf(KafkaUser user) =>

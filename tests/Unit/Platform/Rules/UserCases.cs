@@ -383,27 +383,27 @@ internal static class UserCases
         ),
         Denies(
             "KU-16",
-            Update(Checkout, With(Scram)),
-            "spec.authentication.type: Forbidden: changing the type revokes a password, but a "
-                + "certificate with the name of the user keeps its ACLs; "
-                + "to confirm, set annotation gitopskafka.io/allow-credential-change: scram-sha-512",
-            Update(Checkout, AllowCredentialChange(With(Scram), "scram-sha-512"))
+            Update(Checkout, AllowCredentialChange(With(Scram), "scram-sha-512")),
+            "spec.authentication.type: Forbidden: changing the type revokes a password, but only "
+                + "another spec.userName ends the access of a certificate; "
+                + "to confirm, set annotation gitopskafka.io/allow-credential-change: scram-sha-512,keep-certificate",
+            Update(Checkout, AllowCredentialChange(With(Scram), "scram-sha-512,keep-certificate"))
         ),
         Denies(
             "KU-16",
             Update(With(Scram), AllowCredentialChange(Checkout, "scram-sha-512")),
-            "spec.authentication.type: Forbidden: changing the type revokes a password, but a "
-                + "certificate with the name of the user keeps its ACLs; "
+            "spec.authentication.type: Forbidden: changing the type revokes a password, but only "
+                + "another spec.userName ends the access of a certificate; "
                 + "to confirm, set annotation gitopskafka.io/allow-credential-change: mtls",
             Update(With(), Checkout)
         ),
         Denies(
             "KU-16",
             Update(Checkout, With()),
-            "spec.authentication.type: Forbidden: changing the type revokes a password, but a "
-                + "certificate with the name of the user keeps its ACLs; "
-                + "to confirm, set annotation gitopskafka.io/allow-credential-change: none",
-            Update(Checkout, AllowCredentialChange(With(), "none"))
+            "spec.authentication.type: Forbidden: changing the type revokes a password, but only "
+                + "another spec.userName ends the access of a certificate; "
+                + "to confirm, set annotation gitopskafka.io/allow-credential-change: none,keep-certificate",
+            Update(Checkout, AllowCredentialChange(With(), "none,keep-certificate"))
         ),
         Warns(
             "KU-17",
