@@ -181,7 +181,7 @@ internal sealed class UserController(
         var (user, live) = ((KafkaUser)run.Desired.Value, run.Resource.Live!);
         var view = observed.Users[user.ClusterKey].GetValueOrDefault(user.UserName, UserView.None);
         await certificateNames.RequireUnrevokedAsync(live, access, cancellationToken);
-        await certificateNames.RecordFormerAsync(live, cancellationToken);
+        await certificateNames.RecordFormerAsync(live, access, cancellationToken);
         await ownership.BeginAsync(run, view, cancellationToken);
         return RotationNames.AreUsedBy(user, CredentialsStatus.Read(live))
             || await certificateNames.NeedsSuffixAsync(live, view, access, cancellationToken);

@@ -29,6 +29,7 @@ internal sealed class UserHistories(
     public const string CredentialRevoked = nameof(CredentialRevoked);
 
     private readonly CoalescedReads<ResourceKey, KafkaView> _clusters = new();
+    private readonly CoalescedReads<ResourceKey, List<KafkaOperation>> _lists = new();
 
     public override string Type => "user-history";
 
@@ -56,18 +57,23 @@ internal sealed class UserHistories(
         throw await RejectAsync(user, problem, cancellationToken);
     }
 
-    /// <param name="owner">The principal whose history may list the user's own name.</param>
-    /// <exception cref="KubernetesApiException">A revoked certificate has the user's own name.</exception>
-    public async Task RequireUnlistedNameAsync(KafkaUser user, string owner, CancellationToken cancellationToken)
+    /// <summary>
+    /// Returns each history that applies to the certificates of a principal, by the key of its record. A user-provided
+    /// CA outlives its cluster, so the histories from before a rebuild count too, although they have another cluster ID.
+    /// </summary>
+    public async Task<IReadOnlyDictionary<ObjectKey, UserHistory>> ReadForCertificatesAsync(
+        KafkaUser user,
+        string principal,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
     {
-        var (record, _) = await FindRecordAsync(user, owner, cancellationToken);
-        if (HistoryOf(record).HasCertificate(user.UserName))
-            throw new KubernetesApiException(
-                HttpStatusCode.Forbidden,
-                CredentialRevoked,
-                $"a revoked certificate has the name {user.UserName} and would get its ACLs; create the user with another "
-                    + $"spec.userName, or rotate the clients CA and then delete {record.Key}"
-            );
+        var (current, isReadable) = await FindRecordAsync(user, principal, cancellationToken);
+        var earlier = access.HasProvidedCa && isReadable ? await ListAsync(user.ClusterKey, cancellationToken) : [];
+        return earlier
+            .Where(record => record.Spec.Target == principal && record.Key != current.Key)
+            .Prepend(current)
+            .ToDictionary(record => record.Key, HistoryOf);
     }
 
     /// <summary>Returns the exception for a credential that the history lists.</summary>
@@ -77,12 +83,13 @@ internal sealed class UserHistories(
         string problem,
         CancellationToken cancellationToken
     ) =>
-        new(
-            HttpStatusCode.Forbidden,
-            CredentialRevoked,
+        Reject(
             $"{problem}, or delete {(await ReadRecordAsync(user, cancellationToken)).Key} to allow all earlier "
                 + "credentials of the user again"
         );
+
+    public static KubernetesApiException Reject(string message) =>
+        new(HttpStatusCode.Forbidden, CredentialRevoked, message);
 
     /// <summary>Lists a password that another credential replaces. Call it while the Secret still has the old one.</summary>
     public Task RevokeReplacedAsync(
@@ -158,6 +165,32 @@ internal sealed class UserHistories(
             record.Spec.History ?? record.Status.State ?? "{}",
             ResourceJson.Options
         )!;
+
+    private Task<List<KafkaOperation>> ListAsync(ResourceKey cluster, CancellationToken cancellationToken)
+    {
+        return _lists.ReadAsync(cluster, ReadAllAsync, cancellationToken);
+
+        async Task<List<KafkaOperation>> ReadAllAsync()
+        {
+            try
+            {
+                var list = await kubernetes.ListAsync(
+                    ResourceType.KafkaOperations,
+                    cluster.Namespace,
+                    null,
+                    cancellationToken
+                );
+                var records = list.Items.Select(KafkaOperation.Read).OfType<KafkaOperation>();
+                return [.. records.Where(record => record.Spec.Type == Type && record.Parent == cluster)];
+            }
+            catch (KubernetesApiException failure)
+                when (IsUnavailable(failure) && failure.Status == HttpStatusCode.NotFound)
+            {
+                // Without the CRD, there are no records.
+                return [];
+            }
+        }
+    }
 
     private async Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken) =>
         (await FindRecordAsync(user, user.UserName, cancellationToken)).Record;

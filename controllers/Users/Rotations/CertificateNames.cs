@@ -34,7 +34,7 @@ internal sealed class CertificateNames(
             return false;
         if (
             !live.Status.HasCertificate
-            && (await histories.ReadAsync(user, cancellationToken)).HasCertificate(user.UserName)
+            && (await ReadRevokedAsync(user, user.UserName, access, cancellationToken)).Contains(user.UserName)
         )
             return true;
 
@@ -69,18 +69,41 @@ internal sealed class CertificateNames(
         )
             return;
         if (user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls)
-            await histories.RequireUnlistedNameAsync(user, user.UserName, cancellationToken);
+            await RequireUnlistedAsync(user.UserName);
         if (live.Status.UserName is null && RotationNames.FindCertificateOwner(user.UserName) is { } owner)
-            await histories.RequireUnlistedNameAsync(user, owner, cancellationToken);
+            await RequireUnlistedAsync(owner);
+
+        async Task RequireUnlistedAsync(string principal)
+        {
+            var records = (await ReadRevokedAsync(user, principal, access, cancellationToken))[user.UserName];
+            if (records.Any())
+                throw UserHistories.Reject(
+                    $"a revoked certificate has the name {user.UserName} and would get its ACLs; create the user with another "
+                        + $"spec.userName, or rotate the clients CA and then delete {string.Join(" and ", records)}"
+                );
+        }
     }
 
     /// <summary>Records a certificate that the status is about to lose, so that the user's deletion still revokes it.</summary>
-    public Task RecordFormerAsync(KubeObject live, CancellationToken cancellationToken) =>
-        live.Status.HasCertificate
-        && ResourceJson.Read<KafkaUser>(live.Json) is var user
-        && user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls
-            ? histories.UpdateAsync(user, history => history with { HasFormerCertificate = true }, cancellationToken)
-            : Task.CompletedTask;
+    public async Task RecordFormerAsync(KubeObject live, ClientAccess access, CancellationToken cancellationToken)
+    {
+        var user = ResourceJson.Read<KafkaUser>(live.Json);
+        if (user.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls)
+            return;
+        if (live.Status.HasCertificate || await HadOneBeforeRebuildAsync())
+            await histories.UpdateAsync(
+                user,
+                history => history with { HasFormerCertificate = true },
+                cancellationToken
+            );
+
+        async Task<bool> HadOneBeforeRebuildAsync() =>
+            access.HasProvidedCa
+            && live.Status.UserName is null
+            && (await histories.ReadForCertificatesAsync(user, user.UserName, access, cancellationToken)).Values.Any(
+                history => history.HasFormerCertificate
+            );
+    }
 
     /// <summary>Replaces a revoked name in the state, and ends the grace period of a revoked certificate.</summary>
     /// <param name="stored">The state with the name that Kafka suggests; null if the Secret has no certificate.</param>
@@ -98,24 +121,35 @@ internal sealed class CertificateNames(
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         if (!MayBeRenamed(user, access))
             return (stored, null);
-        var history = await histories.ReadAsync(user, cancellationToken);
-        if (!history.HasCertificate(RotationStep.CurrentNameOf(user, stored)))
+        var revoked = await ReadRevokedAsync(user, user.UserName, access, cancellationToken);
+        var current = RotationStep.CurrentNameOf(user, stored);
+        if (!revoked.Contains(current))
         {
-            var isPreviousRevoked = stored?.Previous is { } previous && history.HasCertificate(previous.UserName);
+            var isPreviousRevoked = stored?.Previous is { } previous && revoked.Contains(previous.UserName);
             return (isPreviousRevoked ? stored! with { Previous = null } : stored, null);
         }
 
         if (!RotationNames.FitsCertificateSuffix(user))
-        {
-            var problem =
-                $"a revoked certificate has the name {user.UserName}, which is too long for a suffix; use another name";
-            throw await histories.RejectAsync(user, problem, cancellationToken);
-        }
+            throw UserHistories.Reject(
+                $"a revoked certificate has the name {user.UserName}, which is too long for a suffix; use another name, or "
+                    + $"delete {string.Join(" and ", revoked[current])} to allow all earlier credentials of the user again"
+            );
 
         // The last reported name comes first, so that the clients with its certificate keep working.
         var names = RotationNames.Unused(user, live.Uid).Prepend(RotationStep.CurrentNameOf(user, stored: null));
-        return (null, names.First(name => name != inSecret && !history.HasCertificate(name)));
+        return (null, names.First(name => name != inSecret && !revoked.Contains(name)));
     }
+
+    /// <summary>Returns the records that list each revoked name of a principal.</summary>
+    private async Task<ILookup<string, ObjectKey>> ReadRevokedAsync(
+        KafkaUser user,
+        string principal,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    ) =>
+        (await histories.ReadForCertificatesAsync(user, principal, access, cancellationToken))
+            .SelectMany(record => record.Value.Certificates, (record, name) => (Name: name, record.Key))
+            .ToLookup(entry => entry.Name, entry => entry.Key, StringComparer.Ordinal);
 
     private static bool MayBeRenamed(KafkaUser user, ClientAccess access) =>
         user.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls

@@ -34,6 +34,9 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
     /// <summary>Whether the cluster has an mTLS listener, even one without an address.</summary>
     public bool AcceptsCertificates { get; init; }
 
+    /// <summary>Whether the clients CA is user-provided, so that it may have issued certificates for an earlier cluster.</summary>
+    public bool HasProvidedCa { get; init; }
+
     /// <param name="trustSecret">The Secret that publishes the cluster CAs, or null if it does not exist.</param>
     /// <param name="clientsCaSecret">The Secret with the clients CA, or null if it does not exist.</param>
     /// <param name="listenerSecrets">
@@ -81,6 +84,7 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
         {
             PasswordListeners = [.. logins],
             SuperUsers = cluster.Spec.Authorization?.SuperUsers ?? [],
+            HasProvidedCa = cluster.Metadata.Annotations.ContainsKey(ClusterCertificates.ClientsSecretAnnotation),
             AcceptsCertificates = listeners.Exists(listener =>
                 listener.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
             ),

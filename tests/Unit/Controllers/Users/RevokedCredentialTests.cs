@@ -3,9 +3,11 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -51,6 +53,36 @@ public sealed class RevokedCredentialTests
                 Assert.True(await _fixture.WorksAsync(login));
                 Assert.Null(await _fixture.PlanAsync());
             }
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Certificate_stays_revoked_in_a_rebuilt_cluster_that_has_its_CA(bool hasProvidedCa) =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            await DeleteUserAsync();
+            await RebuildAsync(hasProvidedCa);
+
+            await _fixture.ApplyAsync();
+
+            var login = await _fixture.ReadLoginAsync();
+            Assert.Equal(hasProvidedCa, login.Name != "checkout");
+            Assert.Equal([login.Name], await _fixture.NamesInKafkaAsync());
+        });
+
+    [Fact]
+    public void Password_cannot_take_the_name_of_a_certificate_from_before_a_rebuild() =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            await DeleteUserAsync();
+            await RebuildAsync(hasProvidedCa: true);
+
+            OutcomeAssert.Rejected("CredentialRevoked", await Users.ApplyAsync(User(Scram, gracePeriod: null)));
+
+            var stalled = (await Users.FindAsync(UserFixture.User))!.FindTrueCondition("Stalled");
+            Assert.Contains($"{Assert.Single(await ListRecordsAsync()).Key}", stalled?.Message);
+            Assert.Empty(await _fixture.NamesInKafkaAsync());
         });
 
     [Fact]
@@ -606,6 +638,28 @@ public sealed class RevokedCredentialTests
         edit(json);
         await Users.DeleteAsync(record.Key);
         await Users.Api.ApplyAsync(KubeObject.Of(ResourceType.KafkaOperations, json), new("velero"), default);
+    }
+
+    /// <summary>Makes the only record one of an earlier cluster ID, restored without its status.</summary>
+    private async Task RebuildAsync(bool hasProvidedCa)
+    {
+        var cluster = ((KafkaUser)_fixture.Desired.Value).ClusterKey;
+        await RestoreRecordAsync(json =>
+        {
+            json["spec"]!["server"] = "earlier";
+            json["metadata"]!["name"] = new OperationKey("user-history", "earlier", "checkout", "credentials")
+                .Under(cluster)
+                .Name;
+            json.Remove("status");
+        });
+        if (!hasProvidedCa)
+            return;
+        var ca = CertificateAuthority.Create("saved clients CA", TimeSpan.FromDays(1000), Users.Now);
+        await _fixture.WriteSecretAsync("saved", ("ca.crt", ca.CertificatesPem), ("ca.key", ca.Key.Reveal()));
+        await Users.PatchAsync(
+            ResourceKinds.ObjectOf(cluster),
+            """{"metadata": {"annotations": {"gitopskafka.io/clients-ca-secret": "saved"} } }"""
+        );
     }
 
     private async Task DeleteRecordsAsync()

@@ -118,6 +118,22 @@ public sealed class HandoverPlanningTests
         Assert.Empty(UserHandover.FindPredecessors(live, _world.Observed));
     }
 
+    [Theory]
+    [InlineData("scram-sha-512", "StillWanted")]
+    [InlineData("scram-sha-512,keep-certificate", "HandoverPending")]
+    public void Renamed_user_with_a_password_needs_consent_to_keep_the_certificate(string consent, string reason)
+    {
+        var old = Dependent("KafkaUser", "old", "anna", """ "authentication":{"type":"mtls"} """);
+        var successor = Dependent("KafkaUser", "old", "renamed", $""" "userName":"anna",{Password} """)
+            .Manifest.ToNode();
+        successor["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/allow-credential-change"] = consent };
+
+        _world.Has(old, json => json["status"] = new JsonObject { ["userName"] = "anna" });
+        _world.HasInGit(OldCluster, OldTopic, World.Desired(successor.ToJsonString()));
+
+        Assert.Equal(reason, ChangeOf(old).Blocked?.Code);
+    }
+
     [Fact]
     public void Oldest_of_two_removed_resources_deletes_the_topic_after_the_other_is_gone()
     {
