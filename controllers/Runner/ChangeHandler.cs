@@ -151,6 +151,7 @@ internal sealed class ChangeHandler(
             IsReleased = request.Cause.IsLetGo,
             File = request.File,
             UsedAcknowledgements = request.UsedAcknowledgements,
+            Guard = request.Guard,
             ChangedIn = request.Cause.LastChangeSha ?? request.Cause.Commit.Sha,
         };
         return Autoscaling.AdoptLiveReplicas(desired, resource.Live);

@@ -119,6 +119,12 @@ public abstract record PlatformEvent
         public string? UsedAcknowledgements { get; init; }
 
         /// <summary>
+        /// The policy that requires an acknowledgment if the change loses data. Absent from the JSON when null.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Guard { get; init; }
+
+        /// <summary>
         /// For a deletion, whether its cluster was removed from Git too. Absent from the JSON when false.
         /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -44,6 +44,12 @@ public sealed record Change(
     /// <summary>Whether the change may take a guard against data loss from a resource of any source.</summary>
     public bool MayRemoveGuard { get; init; }
 
+    /// <summary>
+    /// Names the guard against data loss that covers the resource; null if none does. A worker reads only live policies,
+    /// which an edit with kubectl can remove.
+    /// </summary>
+    public string? Guard { get; init; }
+
     /// <summary>The step that the status reports for work in progress; null if there is none.</summary>
     public string? Step { get; init; }
 

@@ -39,6 +39,9 @@ public sealed record DesiredResource(Resource Value, KubeObject Manifest, string
     /// <summary>The hashes of the acknowledgements that a new resource inherits; null if there are none.</summary>
     public string? UsedAcknowledgements { get; init; }
 
+    /// <summary>The <see cref="Change.Guard"/> in the request for a worker; null if it has none.</summary>
+    public string? Guard { get; init; }
+
     /// <summary>
     /// The manifest with the fields that GitOpsKafka adds. The live resource is compared with this object.
     /// </summary>

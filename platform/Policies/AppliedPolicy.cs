@@ -14,17 +14,22 @@ public sealed record AppliedPolicy(Policy Policy, Resource Owner)
 
     public UserPolicy? Users => (Policy as ClusterPolicy)?.Users;
 
+    /// <summary>The name, the message and the link of the policy.</summary>
+    internal string Attribution
+    {
+        get
+        {
+            var message = Policy.Message is null
+                ? ""
+                : $": {(Policy.Link is null ? Policy.Message : Policy.Message.TrimEnd('.'))}";
+            var link = Policy.Link is null ? "" : $"; see {Policy.Link}";
+            return $"policy {Print.Value(Policy.Name ?? "")}{message}{link}";
+        }
+    }
+
     /// <summary>Returns the policies of a resource's parent and of that parent's own parents.</summary>
     /// <returns>Empty if the parent is unknown, or does not grant the namespace of the resource.</returns>
-    public static IEnumerable<AppliedPolicy> For(Resource resource, IRelatedResources related) =>
-        For(resource, related, PoliciesOf);
-
-    /// <inheritdoc cref="For(Resource, IRelatedResources)"/>
-    internal static IEnumerable<AppliedPolicy> For(
-        Resource resource,
-        IRelatedResources related,
-        Func<Resource, IReadOnlyList<Policy>> policiesOf
-    )
+    public static IEnumerable<AppliedPolicy> For(Resource resource, IRelatedResources related)
     {
         for (
             var owner = related.FindParent<Resource>(resource);
@@ -32,7 +37,7 @@ public sealed record AppliedPolicy(Policy Policy, Resource Owner)
             owner = related.FindParent<Resource>(owner)
         )
         {
-            var policies = policiesOf(owner);
+            var policies = PoliciesOf(owner);
             var tenant = policies.Count == 0 ? null : TenantGrant.Find(resource, owner)?.Tenant;
             foreach (var policy in policies)
             {
@@ -59,14 +64,7 @@ public sealed record AppliedPolicy(Policy Policy, Resource Owner)
     }
 
     /// <summary>Adds the name, the message and the link of the policy to a text.</summary>
-    internal string Explain(string detail)
-    {
-        var message = Policy.Message is null
-            ? ""
-            : $": {(Policy.Link is null ? Policy.Message : Policy.Message.TrimEnd('.'))}";
-        var link = Policy.Link is null ? "" : $"; see {Policy.Link}";
-        return $"{detail} (policy {Print.Value(Policy.Name ?? "")}{message}{link})";
-    }
+    internal string Explain(string detail) => $"{detail} ({Attribution})";
 
     /// <summary>Gives a finding the text and the severity of the policy.</summary>
     internal Finding Attribute(Finding finding, bool isWaived = false) =>

@@ -74,8 +74,8 @@ public static class DataLossGuard
         if ((revertsDrift && !IsAdoption(desired.Value, live)) || IsAcknowledged(desired, live))
             return null;
 
-        return FindEnforcing(desired.Value, related) is { } policy
-            ? Block(policy, ExplainPending(loss, desired, live))
+        return (FindEnforcing(desired.Value, related)?.Attribution ?? desired.Guard) is { } guard
+            ? Block(guard, ExplainPending(loss, desired, live))
             : null;
     }
 
@@ -94,14 +94,15 @@ public static class DataLossGuard
             || !PolicyChecks.IsNewManifest(desired, live)
             || IsUnused(Acknowledgements.Of(desired.Manifest))
             || LiveRelatedResources.Read(live) is not { } previous
-            || FindEnforcing(previous, new LiveRelatedResources(observed)) is not { } policy
+            || (FindEnforcing(previous, new LiveRelatedResources(observed))?.Attribution ?? desired.Guard)
+                is not { } guard
         )
             return null;
 
         return
             ManifestRisks.Between(previous, desired.Value, observed).LastOrDefault()
                 is { Risk: RiskClass.DataLoss } loss
-            ? Block(policy, ExplainUpdate(loss, adopted: null, IsUnused))
+            ? Block(guard, ExplainUpdate(loss, adopted: null, IsUnused))
             : null;
 
         bool IsUnused(string? value) => Acknowledgements.IsUnused(value, live);
@@ -115,7 +116,6 @@ public static class DataLossGuard
     internal static AppliedPolicy? FindEnforcing(Resource resource, IRelatedResources related) =>
         PoliciesFor(resource, related)
             .Concat(PoliciesFor(resource, new LastAppliedResources(related)))
-            .Concat(AppliedPolicy.For(resource, related, RecordedGuards.Read))
             .FirstOrDefault(found => found.Policy.Action == PolicyAction.Deny);
 
     /// <summary>Returns the policies that guard a resource, including those that it declares itself.</summary>
@@ -139,7 +139,7 @@ public static class DataLossGuard
         KubeObject? live,
         KubeObject? predecessor,
         bool isObserved,
-        Func<Change, AppliedPolicy?> findGuard
+        Func<Change, string?> findGuard
     )
     {
         var desired = change.Desired!;
@@ -158,11 +158,7 @@ public static class DataLossGuard
     /// Checks an applied manifest that has not reached its server yet, so that a plan shows what
     /// <see cref="CheckWrite"/> finds.
     /// </summary>
-    internal static BlockReason? CheckPendingWrite(
-        Change change,
-        KubeObject? live,
-        Func<Change, AppliedPolicy?> findGuard
-    )
+    internal static BlockReason? CheckPendingWrite(Change change, KubeObject? live, Func<Change, string?> findGuard)
     {
         if (
             live is null
@@ -183,7 +179,7 @@ public static class DataLossGuard
 
     /// <summary>Returns the block of an update that removes a guard too early.</summary>
     internal static BlockReason BlockRemoval(AppliedPolicy guard, string obstacle) =>
-        Block(guard, $"the change removes the guard against data loss, but {obstacle}");
+        Block(guard.Attribution, $"the change removes the guard against data loss, but {obstacle}");
 
     /// <summary>Returns whether a manifest, applied or not, acknowledges what it overwrites in its server.</summary>
     internal static bool HasAcknowledgement(DesiredResource desired, KubeObject? live)
@@ -202,7 +198,7 @@ public static class DataLossGuard
         Change deletion,
         KubeObject live,
         Revision revision,
-        Func<Change, AppliedPolicy?> findGuard
+        Func<Change, string?> findGuard
     )
     {
         if (
@@ -224,7 +220,7 @@ public static class DataLossGuard
     internal static BlockReason? CheckPropagatedDeletion(
         Change change,
         KubeObject? live,
-        Func<Change, AppliedPolicy?> findGuard
+        Func<Change, string?> findGuard
     ) =>
         change is { Operation: ChangeOperation.Delete, Risk: RiskClass.DataLoss }
         && live is not null
@@ -257,10 +253,10 @@ public static class DataLossGuard
     /// Returns the block of an unacknowledged loss, or null if nothing guards it. A block outlasts a policy whose
     /// removal <see cref="GuardRemovals"/> could not stop, such as one that had already been requested.
     /// </summary>
-    private static BlockReason? Guard(AppliedPolicy? policy, KubeObject? live, string explanation)
+    private static BlockReason? Guard(string? guard, KubeObject? live, string explanation)
     {
-        if (policy is not null)
-            return Block(policy, explanation);
+        if (guard is not null)
+            return Block(guard, explanation);
 
         return live is not null && IsBlocked(live)
             ? new BlockReason(DataLossNotAcknowledged, $"{explanation} (the block outlasts the policy that caused it)")
@@ -270,8 +266,8 @@ public static class DataLossGuard
     /// <summary>Returns whether the status reports a change that the guard has blocked.</summary>
     internal static bool IsBlocked(KubeObject live) => Removals.BlockOf(live)?.Reason.Code == DataLossNotAcknowledged;
 
-    private static BlockReason Block(AppliedPolicy policy, string explanation) =>
-        new(DataLossNotAcknowledged, policy.Explain(explanation));
+    private static BlockReason Block(string guard, string explanation) =>
+        new(DataLossNotAcknowledged, $"{explanation} ({guard})");
 
     private static string ExplainDeletion() =>
         "the deletion has the risk data loss; to acknowledge it, run kubectl annotate --overwrite with "

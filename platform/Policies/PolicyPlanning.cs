@@ -50,7 +50,9 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
         // The status is the only record of a block whose policy was removed without a plan, or by an earlier release.
         var kept = live is not null && DataLossGuard.IsBlocked(live) ? CheckLoss(change, live) : null;
         var block = kept ?? change.Blocked ?? CheckRules(change, live) ?? CheckLoss(change, live);
-        return block == change.Blocked ? change : change with { Blocked = block };
+        if (block is not null)
+            return block == change.Blocked ? change : change with { Blocked = block };
+        return change.Desired is not null && FindGuard(change) is { } guard ? change with { Guard = guard } : change;
     }
 
     private BlockReason? CheckRules(Change change, KubeObject? live) =>
@@ -116,7 +118,8 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     /// The live policies count too, so that one commit cannot both remove the guard and lose data. So do those of the
     /// other sources, because an edit with kubectl can remove the guard from their resource until it is reverted.
     /// </summary>
-    private AppliedPolicy? FindGuard(Change change)
+    /// <returns>The value of <see cref="Change.Guard"/>.</returns>
+    private string? FindGuard(Change change)
     {
         var live = new LiveRelatedResources(observed);
         return FindGuard(change, live)
@@ -125,13 +128,41 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
                 .Others.Revisions.Select(other =>
                     FindGuard(change, new OverlaidResources(live, new CommittedResources(other)))
                 )
-                .FirstOrDefault(guard => guard is not null);
+                .FirstOrDefault(guard => guard is not null)
+            ?? FindUnknownGuard(change, live);
     }
 
-    private static AppliedPolicy? FindGuard(Change change, IRelatedResources related) =>
+    private static string? FindGuard(Change change, IRelatedResources related) =>
         (related.Find(change.Key) ?? change.Desired?.Value) is { } resource
-            ? DataLossGuard.FindEnforcing(resource, related)
+            ? DataLossGuard.FindEnforcing(resource, related)?.Attribution
             : null;
+
+    /// <summary>If an ancestor has drifted and its source is unread, nothing shows whether Git declares a guard.</summary>
+    private string? FindUnknownGuard(Change change, LiveRelatedResources live)
+    {
+        if (
+            observed.Others.UnreadSources.IsEmpty
+            || (live.Find(change.Key) ?? change.Desired?.Value) is not { } resource
+        )
+            return null;
+
+        for (
+            var owner = live.FindParent<Resource>(resource);
+            owner is not null;
+            owner = live.FindParent<Resource>(owner)
+        )
+        {
+            var label = owner.Metadata.Labels.GetValueOrDefault(MetadataKeys.Source);
+            var stored = observed.Find(ResourceKinds.ObjectOf(owner.Key))!;
+            if (
+                observed.Others.UnreadSources.Any(source => MetadataKeys.SourceLabelOf(source) == label)
+                && Acceptance.Of(stored).FindVersion(stored) is null
+            )
+                return $"{owner.Key} may have a guard in Git, because it has drifted and its source is unread";
+        }
+
+        return null;
+    }
 
     private sealed class CommittedResources(Revision revision) : IRelatedResources
     {

@@ -76,6 +76,7 @@ internal static class ReconcilerEvents
                 IsHeadUnknown = attempt.IsHeadUnknown,
                 HasNewRequest = attempt.HasNewRequest,
                 UsedAcknowledgements = attempt.UsedAcknowledgements,
+                Guard = change.Guard,
                 IsParentRemoved = change.IsParentRemoved,
                 File = change.Desired is { } desired ? ManifestOrigin.FileOf(desired, cause.Commit) : null,
                 Warnings = MessagesOf(attempt, Severity.Warn),

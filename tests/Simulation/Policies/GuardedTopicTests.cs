@@ -410,33 +410,24 @@ public sealed class GuardedTopicTests
 
             // The worker gets the request of the topic before the one that reverts the drift.
             var spec = JsonNode.Parse("""{"policies": [{"name": "guard", "acknowledgeDataLoss": false}]}""")!;
-            var edit = Find(platform, Cluster)!.ToApplyPatch("spec", spec.AsObject());
+            var annotations = new JsonObject { [MetadataKeys.AppliedGuards] = null };
+            var edit = new JsonObject
+            {
+                ["metadata"] = new JsonObject { ["annotations"] = annotations },
+                ["spec"] = spec,
+            };
             platform.Platform.Environment.LateKind = Cluster.Kind;
-            await platform.Platform.Environment.Kubernetes.ApplyAsync(edit, new ApplyOptions("kubectl"), default);
+            await platform.Platform.Environment.Kubernetes.PatchAsync(
+                ResourceKinds.ObjectOf(Cluster),
+                edit,
+                "kubectl",
+                default
+            );
             await platform.Platform.WaitAsync(TimeSpan.FromMinutes(1));
             platform.Platform.Environment.LateKind = null;
             await platform.Platform.WaitAsync(TimeSpan.FromMinutes(12));
 
             Assert.Equal((Forever, DataLossGuard.DataLossNotAcknowledged), (RetentionOf(platform), BlockOf(platform)));
-        });
-
-    [Fact]
-    public void Guard_ends_with_its_commit_although_kubectl_has_applied_its_record() =>
-        Run(async platform =>
-        {
-            await platform.CommitAsync(null, Manifest(Week));
-            platform.ClusterSpec = Guard;
-            await platform.CommitAsync(null, Manifest(Week));
-            var live = Find(platform, Cluster)!;
-            var record = new JsonObject { [MetadataKeys.AppliedGuards] = live.Annotation(MetadataKeys.AppliedGuards) };
-            var restored = live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = record });
-            await platform.Platform.Environment.Kubernetes.ApplyAsync(restored, new ApplyOptions("kubectl"), default);
-
-            platform.ClusterSpec = "";
-            await platform.CommitAsync(null, Manifest(Week));
-            await platform.CommitAsync(null, Manifest(Hour));
-
-            Assert.Equal(Hour, RetentionOf(platform));
         });
 
     [Fact]
