@@ -19,7 +19,7 @@ internal sealed class ClusterWatcher(CliServices services, IKubernetesApi api, F
 
     /// <summary>
     /// The version at which the next watch resumes. No update may be missed: the annotation is empty only briefly
-    /// before it is removed, and only that state distinguishes a completed rebalance from a canceled one.
+    /// before it is removed, which is the only sign of a completed rebalance for a user who may not read the records.
     /// </summary>
     private string _resourceVersion = "";
 

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
@@ -24,6 +25,9 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
         MetadataKeys.CliManager
     );
 
+    /// <summary>The records that had a result before the request.</summary>
+    private HashSet<ObjectKey> _earlier = [];
+
     /// <param name="live">
     /// The live KafkaCluster. If it already has the same request, this method only waits for it.
     /// </param>
@@ -38,10 +42,15 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
         RebalanceOptions.CheckBrokers(request, [.. ResourceJson.Read<KafkaCluster>(live.Json).BrokerIds()]);
         if (!_requester.IsPending(live, $"{request}") && !isConfirmed && !await ConfirmAsync(cancellationToken))
             return ExitCode.Findings;
-        live = await _requester.SetAsync(live, $"{request}", cancellationToken);
+        var value = $"{request}";
+        var records = await _requester.ListRecordsAsync(live, cancellationToken);
+        _earlier = [.. records.Where(record => record.IsFinished).Select(record => record.Key)];
+        live = await _requester.SetAsync(live, value, cancellationToken);
         try
         {
-            var watcher = new ClusterWatcher(services, api, updated => Task.FromResult(IsComplete(updated)));
+            var watcher = new ClusterWatcher(services, api, updated =>
+                IsCompleteAsync(updated, value, cancellationToken)
+            );
             await watcher.WaitAsync(live, cancellationToken);
             services.Console.Note("rebalance complete");
             return ExitCode.Success;
@@ -57,21 +66,39 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
     }
 
     /// <exception cref="CommandException">The rebalance is not possible or was canceled.</exception>
-    private static bool IsComplete(KubeObject live)
+    private async Task<bool> IsCompleteAsync(KubeObject live, string value, CancellationToken cancellationToken)
     {
-        var request = live.Annotation(MetadataKeys.Rebalance)
-            ?? throw new CommandException(
-                "the rebalance annotation was removed: the rebalance was canceled, or it completed while the "
-                    + "watch was disconnected"
-            );
-        if (request.Length == 0)
+        if (ClusterRequest.Rebalance.ValueIn(live) != value)
+        {
+            await RequireSuccessAsync(live, value, cancellationToken);
             return true;
+        }
+
         var state = ResourceState.Of(live);
         if (state.Reason == PartitionMovePlanning.Code)
             throw new CommandException(
                 $"{state.Message}; the request stays pending until you remove the annotation {MetadataKeys.Rebalance}"
             );
         return false;
+    }
+
+    /// <summary>Without a record, only the empty value that precedes the removal shows the completion.</summary>
+    private async Task RequireSuccessAsync(KubeObject live, string value, CancellationToken cancellationToken)
+    {
+        var records = await _requester.ListRecordsAsync(live, cancellationToken);
+        if (records.Find(record => record.Spec.Target == value && !_earlier.Contains(record.Key)) is { } own)
+        {
+            var result = RequestState.Of(own).Result ?? ClusterRequest.Rebalance.StopOf(own);
+            if (result.Phase != OperationPhase.Succeeded)
+                throw new CommandException($"the rebalance was canceled: {result.Message}");
+        }
+        else if (live.Annotation(MetadataKeys.Rebalance) is not "")
+        {
+            throw new CommandException(
+                "the rebalance annotation was removed: the rebalance was canceled, or it completed while the "
+                    + "watch was disconnected"
+            );
+        }
     }
 
     private async Task<bool> ConfirmAsync(CancellationToken cancellationToken)

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
@@ -45,7 +46,7 @@ internal static class RebalanceStatusCommand
 
     private static int PrintStatus(CliConsole console, KubeObject live, string format)
     {
-        var request = live.Annotation(MetadataKeys.Rebalance) ?? "";
+        var request = ClusterRequest.Rebalance.ValueIn(live) ?? "";
         var isInProgress = request.Length > 0 || live.Annotation(MetadataKeys.Scaling) is not null;
         var state = ResourceState.Of(live);
         if (format != "text")

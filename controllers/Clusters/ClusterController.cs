@@ -1,11 +1,14 @@
 using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using ResourceHealth = GitOpsKafka.Platform.Status.Health;
 
 namespace GitOpsKafka.Controllers.Clusters;
@@ -22,17 +25,33 @@ internal sealed class ClusterController(
     OutcomeReporter reporter,
     PendingSettingsWriter pendingSettings,
     PauseGate pauses,
+    ClusterOperations operations,
     ActionResultRecorder actionResults
 ) : IKindController
 {
-    private static readonly ClusterRequest[] Cancelable = [ClusterRequest.Rebalance, ClusterRequest.Replace];
+    /// <summary>Conflicts in more passes than this are not races, so the worker stops repeating the pass immediately.</summary>
+    private const int MaxConflicts = 5;
 
     public string Kind => KafkaCluster.KindName;
 
     public ChangeRun CreateRun(RunContext context, DesiredResource desired) => new ClusterRun(context, desired);
 
-    public Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken) =>
-        TakeStepAsync((ClusterRun)run, cancellationToken);
+    public async Task<StepResult> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var clusterRun = (ClusterRun)run;
+        try
+        {
+            var result = await TakeStepAsync(clusterRun, cancellationToken);
+            clusterRun.Conflicts = 0;
+            return result;
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict && clusterRun.Conflicts < MaxConflicts)
+        {
+            // A person or a loop has written a record or the cluster, so the next pass decides from the new version.
+            clusterRun.Conflicts++;
+            return new StepResult.Replan();
+        }
+    }
 
     /// <summary>Deletes the resource and follows its teardown, which <see cref="TeardownLoop"/> performs.</summary>
     public async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)
@@ -65,8 +84,8 @@ internal sealed class ClusterController(
         if (run.LastSnapshot is null)
             await pauses.BeginAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), cancellationToken);
         run.LastSnapshot = snapshot;
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
-        run.SeenRequests.UnionWith(Cancelable.Where(request => request.ValueIn(live) is not null));
+        if (await UpdateRecordsAsync(run, snapshot, cancellationToken))
+            return new StepResult.Replan();
         run.IsFinalizing &= snapshot.FindEffect<ClusterEffect.Finalize>() is not null;
         if (UnmanagedResources.IsSuperseded(run.Desired, snapshot.Observed) && run.CanBeSuperseded)
             return new StepResult.Done(new Outcome.Superseded(0));
@@ -93,6 +112,36 @@ internal sealed class ClusterController(
             ClusterStepResult.Wait wait => ToRequeue(run, snapshot, wait),
             _ => new StepResult.Replan(),
         };
+    }
+
+    /// <summary>If no record can be stored, only the steps of requests wait.</summary>
+    /// <returns>Whether something was written.</returns>
+    private async Task<bool> UpdateRecordsAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var (key, observed) = (run.Resource.Key, snapshot.Observed);
+        run.RecordFailure = observed.Objects.ContainsKey(ResourceType.KafkaOperations) ? null : "they cannot be listed";
+        if (
+            run.RecordFailure is not null
+            || observed.Find(key) is not { IsTerminating: false } live
+            || !ReadableClusters.Contains(live)
+        )
+            return false;
+        var isApplied =
+            snapshot.Change?.Effects.OfType<Effect.ApplyObject>().Any(write => write.Desired.Key == key) != true;
+        try
+        {
+            return await operations.UpdateAsync(live, observed, mayOpenStarted: isApplied, cancellationToken);
+        }
+        catch (KubernetesApiException rejection)
+            when (rejection.IsRejection || (rejection.IsConflict && run.Conflicts >= MaxConflicts))
+        {
+            run.RecordFailure = rejection.Message;
+            return false;
+        }
     }
 
     /// <summary>A repair does not wait for other failed nodes, and does not fail for a blocked commit.</summary>

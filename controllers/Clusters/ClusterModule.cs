@@ -7,6 +7,7 @@ using GitOpsKafka.Controllers.Clusters.Listeners;
 using GitOpsKafka.Controllers.Clusters.Migration;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
@@ -33,6 +34,9 @@ internal static class ClusterModule
             .AddSlaMonitoring()
             .AddAutomation()
             .AddSingleton<ActionResultRecorder>()
+            .AddSingleton<ClusterRequestWriter>()
+            .AddSingleton<ClusterOperations>()
+            .AddLoop<ClusterOperationLoop>()
             .AddSingleton<ClusterReader>()
             .AddSingleton<ClusterPlanner>()
             .AddSingleton<ClusterSteps>()

@@ -9,9 +9,14 @@ internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traf
 {
     public async Task<ClusterSnapshot> ObserveAsync(ClusterRun run, CancellationToken cancellationToken)
     {
+        var key = run.Desired.Manifest.Key;
         var snapshot = CreateSnapshot(
             run,
-            await observer.ObserveClusterAsync(run.Desired.Manifest.Key, cancellationToken)
+            await observer.ObserveWithOperationsAsync(
+                key,
+                run.LastSnapshot?.Observed.Find(key) ?? run.Resource.Live,
+                cancellationToken
+            )
         );
         var moves = snapshot.FindEffect<ClusterEffect.MovePartitions>();
         // A run may outlast a rebalance request by days. The next request must measure the write rates again.

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
@@ -42,6 +43,29 @@ internal sealed class ClusterReader(
             [key.Type, .. types]
         );
         return await OptionalObjects.AddAsync(kubernetes, observed, key.Namespace, selector, cancellationToken);
+    }
+
+    /// <summary>
+    /// Like <see cref="ObserveClusterAsync"/>, with the records of the cluster's operations. They are read first, and stay
+    /// unobserved without their CRD or roles.
+    /// </summary>
+    /// <param name="known">An earlier version of the cluster, for its UID; null if there is none.</param>
+    public async Task<ObservedState> ObserveWithOperationsAsync(
+        ObjectKey key,
+        KubeObject? known,
+        CancellationToken cancellationToken
+    )
+    {
+        var records = known is null ? null : await OperationStore.ListAsync(kubernetes, known, cancellationToken);
+        var observed = await ObserveClusterAsync(key, cancellationToken);
+        if (observed.Find(key) is { } live && live.Uid != known?.Uid)
+            return await ObserveWithOperationsAsync(key, live, cancellationToken);
+        return records is null
+            ? observed
+            : observed with
+            {
+                Objects = observed.Objects.SetItem(ResourceType.KafkaOperations, records),
+            };
     }
 
     /// <summary>Queries Kafka for the health of the quorum and of all partitions, including internal ones.</summary>

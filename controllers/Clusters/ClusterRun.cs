@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
@@ -6,6 +7,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -117,11 +119,16 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     public bool IsRepair =>
         Request.Cause.Reason is not null || Request.Deltas is [var only] && only.Path == ClusterRequest.Replace.Path;
 
-    /// <summary>The requests that were pending in some pass of this run.</summary>
-    public HashSet<ClusterRequest> SeenRequests { get; } = [];
+    /// <summary>The number of consecutive passes that have ended with a conflict.</summary>
+    public int Conflicts { get; set; }
 
-    /// <summary>The requests whose work this run has finished. Any other request has ended by a cancellation.</summary>
-    public HashSet<ClusterRequest> FulfilledRequests { get; } = [];
+    /// <summary>Why this pass could not update the records of the cluster; null if it could.</summary>
+    public string? RecordFailure { get; set; }
+
+    /// <summary>What a request without a record waits for, as a phrase that follows "waiting for".</summary>
+    public string RecordWait =>
+        $"a KafkaOperation that records the request ({RecordFailure ?? "it was not created yet"}); "
+        + "apply the CRDs and the roles of this release";
 
     /// <summary>The waits that delay no later step, but only the end of the change.</summary>
     public IEnumerable<string> SideWaits => MinIsrWaitReason is null ? RepairWaits : [MinIsrWaitReason, .. RepairWaits];
@@ -157,11 +164,18 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
 
     public override StepResult Complete(ObservedState observed)
     {
-        var canceled = SeenRequests.Except(FulfilledRequests);
-        if (Request.Deltas is [var only] && canceled.Any(request => request.Path == only.Path))
+        if (IsRequestCanceled(observed))
             return new StepResult.Done(new Outcome.Superseded(0) { IsCanceled = true });
         return CompletedSteps.Count == 0 && FinalizePlanning.IsDone(Request.Deltas, observed.Find(Resource.Key))
             ? new StepResult.Done(new Outcome.Applied([], IsResumed: true))
             : base.Complete(observed);
     }
+
+    /// <summary>Returns whether the change was only for a request, which has ended without its effect.</summary>
+    private bool IsRequestCanceled(ObservedState observed) =>
+        Request.Deltas is [{ After: { ValueKind: JsonValueKind.String } value } only]
+        && ClusterRequest.All.FirstOrDefault(request => request.Path == only.Path) is { } request
+        && observed.Find(Resource.Key) is { } live
+        && request.RecordsOf(live, observed).LastOrDefault(record => value.ValueEquals(RequestState.Of(record).Value))
+            is { Status.Phase: OperationPhase.Canceled or OperationPhase.Withdrawn or OperationPhase.Rejected };
 }

@@ -52,6 +52,12 @@ internal sealed class OperationLoop(
 
     private async Task CheckAsync(TrackedOperation operation, ObservedState cached, CancellationToken cancellationToken)
     {
+        if (operation.Record.ResourceUid is not null)
+        {
+            await CheckResourceAsync(operation, cached, cancellationToken);
+            return;
+        }
+
         await operation.ReviewAsync(cancellationToken);
 
         // A type without a handler belongs to a later release.
@@ -81,6 +87,29 @@ internal sealed class OperationLoop(
         }
 
         bool IsRequestedBy(KubeObject? live) => live is { IsTerminating: false } && handler.IsRequested(record, live);
+    }
+
+    /// <summary>The loop of the resource ends the record of an <see cref="OperationType"/> while that resource exists.</summary>
+    private async Task CheckResourceAsync(
+        TrackedOperation operation,
+        ObservedState cached,
+        CancellationToken cancellationToken
+    )
+    {
+        var record = operation.Record;
+        var key = ResourceKinds.ObjectOf(record.Resource);
+        if (Exists(cached.Find(key)) || Exists(await kubernetes.GetAsync(key, cancellationToken)))
+        {
+            // A canceled request must lose its annotation before its record has a result.
+            if (!record.IsCancelRequested)
+                await operation.ReviewAsync(cancellationToken);
+            return;
+        }
+
+        var result = record.IsWaiting ? OperationPhase.Withdrawn : OperationPhase.Unconfirmed;
+        await operation.FinishAsync(result, $"{record.Resource} was deleted", cancellationToken);
+
+        bool Exists(KubeObject? live) => live?.Uid == record.ResourceUid;
     }
 
     private async Task<LoopResult> ExpireAsync(KafkaOperation record, CancellationToken cancellationToken)

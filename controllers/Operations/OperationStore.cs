@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
@@ -13,6 +14,31 @@ namespace GitOpsKafka.Controllers.Operations;
 internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher publisher, TimeProvider time)
 {
     public DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
+
+    /// <summary>Lists the records of a resource's <see cref="OperationType"/>s.</summary>
+    /// <returns>Null without the CRD or the permission.</returns>
+    public static async Task<ImmutableDictionary<ObjectKey, KubeObject>?> ListAsync(
+        IKubernetesApi api,
+        KubeObject resource,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var selector = ResourceOperations.SelectorOf(resource);
+            var list = await api.ListAsync(
+                ResourceType.KafkaOperations,
+                resource.Key.Namespace,
+                selector,
+                cancellationToken
+            );
+            return list.Items.ToImmutableDictionary(record => record.Key);
+        }
+        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
+        {
+            return null;
+        }
+    }
 
     /// <exception cref="KubernetesApiException">A conflict shows that the stored record has changed.</exception>
     public async Task<KafkaOperation> WriteAsync(KafkaOperation record, CancellationToken cancellationToken)

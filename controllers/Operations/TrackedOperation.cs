@@ -54,7 +54,11 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
         CancellationToken cancellationToken
     )
     {
-        if (Record.IsRunning && Record.IsCancelRequested)
+        if (
+            Record.IsRunning
+            && Record.IsCancelRequested
+            && (result != OperationPhase.Canceled || Record.ResourceUid is null)
+        )
         {
             var request = $"{Record.AuthorOf(KafkaOperation.CancelAnnotation)} requested its cancellation";
             message = message is null ? request : $"{message}; {request}";
@@ -79,6 +83,18 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             cancellationToken
         );
     }
+
+    /// <summary>Stores and publishes the result, together with the last state.</summary>
+    public Task FinishAsync(OperationResult result, object state, CancellationToken cancellationToken)
+    {
+        Record = Record with { Status = Status.WithState(state) };
+        return FinishAsync(result.Phase, result.Message, cancellationToken);
+    }
+
+    public Task ApplyAsync(RecordUpdate update, CancellationToken cancellationToken) =>
+        update.Result is { } result
+            ? FinishAsync(result.Phase, result.Message, cancellationToken)
+            : SaveAsync(update.Status, cancellationToken);
 
     /// <summary>Stores a wait or progress, at a limited rate.</summary>
     public Task ReportAsync(string reason, string message, CancellationToken cancellationToken) =>

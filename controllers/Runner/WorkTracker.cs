@@ -5,8 +5,8 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>
-/// Tracks what this worker is doing for each resource, for the status. It is only informational: no decision depends on
-/// it, and it is held only in memory. Thread-safe.
+/// Tracks what this worker is doing for each resource, for the status. No effect depends on it, and it is held only in
+/// memory. Thread-safe.
 /// </summary>
 internal sealed class WorkTracker
 {
@@ -16,6 +16,9 @@ internal sealed class WorkTracker
     public event Action<ResourceKey>? Changed;
 
     public Work? Get(ResourceKey key) => _workByResource.GetValueOrDefault(key);
+
+    /// <summary>Returns whether this worker is applying a change of the resource.</summary>
+    public bool IsRunning(ResourceKey key) => Get(key) is { Failure: null, Hold: null };
 
     /// <param name="work">The current work; null if there is neither work nor a failure.</param>
     public void Set(ResourceKey key, Work? work)

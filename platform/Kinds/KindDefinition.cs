@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Incremental;
 using GitOpsKafka.Platform.Policies;
@@ -46,6 +47,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
 
     /// <summary>The annotations that are part of the desired state, like fields of the spec. Default none.</summary>
     public virtual ImmutableArray<string> SpecAnnotations => [];
+
+    /// <summary>The long or one-time operations that get a record.</summary>
+    public virtual ImmutableArray<OperationType> Operations => [];
 
     /// <summary>The word for a resource of this kind in messages. Defaults to the name of the kind.</summary>
     public virtual string Noun => Name;

@@ -27,6 +27,9 @@ public sealed record KafkaOperation
     /// <summary>Like <see cref="ApprovedByAnnotation"/>, for a cancellation.</summary>
     public const string CanceledByAnnotation = MetadataKeys.Prefix + "canceled-by";
 
+    /// <summary>The label with <see cref="ResourceUid"/>.</summary>
+    public const string ResourceUidLabel = MetadataKeys.Prefix + "resource-uid";
+
     public const string ApprovalRequired = nameof(ApprovalRequired);
 
     [Required]
@@ -37,6 +40,13 @@ public sealed record KafkaOperation
     /// <summary>The object from which the record was read; null if it is not stored yet.</summary>
     [JsonIgnore]
     public KubeObject? Live { get; init; }
+
+    /// <summary>
+    /// The UID of the resource, so that a recreated one continues no operation. Only the record of an
+    /// <see cref="OperationType"/> has it.
+    /// </summary>
+    [JsonIgnore]
+    public string? ResourceUid { get; init; }
 
     [JsonIgnore]
     public ObjectKey Key => new OperationKey(Spec.Type, Spec.Server, Spec.Target, Spec.Request).Under(Parent);
@@ -56,7 +66,10 @@ public sealed record KafkaOperation
     /// <summary>Whether no edit or return of the request starts another attempt.</summary>
     public bool IsFinal => IsFinished && Status.Phase is not (OperationPhase.Rejected or OperationPhase.Withdrawn);
 
-    public bool IsCancelRequested => Live?.Annotation(CancelAnnotation) == "true";
+    /// <inheritdoc cref="OperationType.IsCancelable"/>
+    public bool IsCancelable => OperationType.Of(this)?.IsCancelable ?? true;
+
+    public bool IsCancelRequested => Live?.Annotation(CancelAnnotation) == "true" && IsCancelable;
 
     /// <summary>Whether a person must still approve. A worker may not have stored a given approval yet.</summary>
     public bool NeedsApproval =>
@@ -65,7 +78,7 @@ public sealed record KafkaOperation
     /// <summary>Why the operation waits for a person, with the way out; null if it does not.</summary>
     public string? MissingApproval =>
         IsWaiting && Status is { ApprovalReason: { } reason, ApprovedBy: null }
-            ? $"request {Spec.Request} needs an approval, because {reason}; remove the request, or approve it: "
+            ? $"{(ResourceUid is null ? $"request {Spec.Request}" : $"the {Spec.Type}")} needs an approval, because {reason}; remove the request, or approve it: "
                 + ApproveCommand
             : null;
 
@@ -91,6 +104,7 @@ public sealed record KafkaOperation
                 Spec = spec,
                 Status = status,
                 Live = live,
+                ResourceUid = live.Label(ResourceUidLabel),
             };
             return record.Key == live.Key ? record : null;
         }
@@ -117,11 +131,19 @@ public sealed record KafkaOperation
             {
                 ["apiVersion"] = Key.Type.ApiVersion,
                 ["kind"] = Key.Type.Kind,
-                ["metadata"] = new JsonObject { ["name"] = Key.Name, ["namespace"] = Key.Namespace },
+                ["metadata"] = ToMetadata(),
                 ["spec"] = WithoutEmptyStrings(Spec),
                 ["status"] = WithoutEmptyStrings(Status),
             }
         );
+
+    private JsonObject ToMetadata()
+    {
+        var metadata = new JsonObject { ["name"] = Key.Name, ["namespace"] = Key.Namespace };
+        if (ResourceUid is not null)
+            metadata["labels"] = new JsonObject { [ResourceUidLabel] = ResourceUid };
+        return metadata;
+    }
 
     /// <summary>Kubernetes 1.20 reads an empty string in an apply as null, which the schema rejects.</summary>
     private static JsonObject WithoutEmptyStrings<T>(T part)

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Platform.Status;
 /// <summary>What the worker does for a resource without a commit. Immutable.</summary>
 public sealed record AutomationStatus
 {
-    private const int MaxResultsPerFeature = 3;
+    internal const int MaxResultsPerFeature = 3;
 
     [Description("For each feature, the last requested action and the action that is due next.")]
     public IReadOnlyList<AutomaticAction>? Actions { get; init; }
@@ -40,6 +40,7 @@ public sealed record AutomationStatus
                 .. (Results ?? [])
                     .Where(other => !other.IsSameAction(result))
                     .Prepend(result)
+                    .OrderByDescending(other => other.RequestedAt)
                     .GroupBy(other => other.Feature)
                     .SelectMany(results => results.Take(MaxResultsPerFeature))
                     .OrderByDescending(other => other.RequestedAt),

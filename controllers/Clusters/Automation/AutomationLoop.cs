@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Status;
 
@@ -14,6 +15,8 @@ namespace GitOpsKafka.Controllers.Clusters.Automation;
 /// </summary>
 internal abstract class AutomationLoop(AutomationFeature feature, AutomationContext context) : ClusterLoop
 {
+    private static readonly TimeSpan CancellationPause = TimeSpan.FromHours(1);
+
     protected AutomationContext Context => context;
 
     public sealed override bool Selects(KubeObject live, ObservedState observed) =>
@@ -21,11 +24,12 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
 
     public sealed override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
+        context.Results.Update(item.Live, item.Observed);
         foreach (var (request, automatic) in OwnRequests(item.Live))
         {
             context.Statuses.Update(item.Live, status => status.WithRequest(automatic));
             if (MustWithdraw(item, automatic))
-                await context.Requests.TryWithdrawAsync(item.Live, request, cancellationToken);
+                await context.Operations.TryWithdrawAsync(item.Live, item.Observed, request, cancellationToken);
         }
 
         var cached = item.Observed;
@@ -33,7 +37,11 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         if (advice is { State: ActionState.Requested })
         {
             // The caches may not show the result of the last action yet.
-            item.Observed = await context.Reader.ObserveClusterAsync(item.Live.Key, cancellationToken);
+            item.Observed = await context.Reader.ObserveWithOperationsAsync(
+                item.Live.Key,
+                item.Live,
+                cancellationToken
+            );
             if (item.Observed.Find(item.Live.Key)?.ResourceVersion != item.Live.ResourceVersion)
                 return LoopResult.Retry;
             advice = await FindNextAsync(item, cached, cancellationToken);
@@ -46,9 +54,6 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             return LoopResult.Done;
         }
 
-        // A new request would overwrite the result of the last one, which the status does not have yet.
-        if (advice.Request.HasUnreportedResult(item.Live))
-            return LoopResult.Retry;
         var requested = new AutomaticRequest(advice.Value, action!);
         if (!await context.Requests.TrySetAsync(item.Live, advice.Request, requested, cancellationToken))
             return LoopResult.Retry;
@@ -83,7 +88,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
         if (EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(live, cached)) is { } denial)
             return advice with { Obstacle = denial.WaitingFor };
         if (advice.Request.ValueIn(live) is not { } pending)
-            return advice;
+            return advice with { Obstacle = advice.Obstacle ?? FindCancellation(advice, live, item.Observed) };
         if (pending == advice.Value)
             return null;
         return ExtendsRequests
@@ -93,6 +98,19 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
                 Obstacle = advice.Obstacle ?? $"the request in {advice.Request.Annotation} to be completed",
             };
     }
+
+    /// <summary>Without this wait, the loop would repeat a canceled request within seconds.</summary>
+    private string? FindCancellation(Advice advice, KubeObject live, ObservedState observed) =>
+        advice
+            .Request.RecordsOf(live, observed)
+            .Any(record =>
+                record.IsCancelRequested
+                && RequestState.Of(record).Value == advice.Value
+                && record.Status.Phase != OperationPhase.Succeeded
+                && context.Time.GetUtcNow() - record.Status.UpdatedAt < CancellationPause
+            )
+            ? "an hour to pass since the last request was canceled"
+            : null;
 
     private IEnumerable<(ClusterRequest Request, AutomaticRequest Automatic)> OwnRequests(KubeObject live) =>
         from request in ClusterRequest.All

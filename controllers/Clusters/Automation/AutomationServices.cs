@@ -14,8 +14,6 @@ internal static class AutomationServices
         services
             .AddSingleton<AutomationContext>()
             .AddSingleton<AutomationStatusCache>()
-            .AddSingleton<ClusterRequestWriter>()
-            .AddLoop<ActionResultLoop>()
             .AddSingleton<FailureObserver>()
             .AddSingleton<VolumeRetainer>()
             .AddSingleton<RemountStep>()

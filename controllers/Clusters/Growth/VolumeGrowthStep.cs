@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -24,7 +23,7 @@ namespace GitOpsKafka.Controllers.Clusters.Growth;
 internal sealed class VolumeGrowthStep(
     IKubernetesApi kubernetes,
     DiskHistory disks,
-    ClusterRequestWriter requests,
+    ClusterOperations operations,
     RestartRequester restarts,
     PodGate pods,
     OutcomeReporter reporter
@@ -39,11 +38,20 @@ internal sealed class VolumeGrowthStep(
         if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
             return new ClusterStepResult.Continue(snapshot);
         if (snapshot.FindEffect<ClusterEffect.GrowVolumes>() is not { } effect)
+            return new ClusterStepResult.Continue(snapshot);
+        if (operations.Find(run, snapshot, effect.Request) is not { } operation)
         {
-            await requests.RemoveLeftoversAsync(live, ClusterRequest.Grow, cancellationToken);
+            run.RepairWaits.Add(run.RecordWait);
             return new ClusterStepResult.Continue(snapshot);
         }
 
+        if (effect.Sizes.IsEmpty)
+        {
+            await operation.RejectAsync("the spec allows none of these PVCs to grow", cancellationToken);
+            return new ClusterStepResult.Replan();
+        }
+
+        await operation.StartAsync(cancellationToken);
         var (waits, hasWritten) = (new List<string>(), false);
         foreach (var volume in GrowingVolume.Of(ReadableClusters.Read(live), snapshot.Observed))
         {
@@ -66,7 +74,7 @@ internal sealed class VolumeGrowthStep(
             await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
         }
         else if (waits.Count == 0)
-            await requests.TryRemoveAsync(live, ClusterRequest.Grow, cancellationToken);
+            await operation.CompleteAsync(cancellationToken);
         else
         {
             run.RepairWaits.Add(waits[0]);

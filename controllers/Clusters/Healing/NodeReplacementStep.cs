@@ -1,5 +1,5 @@
-using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -26,14 +26,12 @@ internal sealed class NodeReplacementStep(
     ClusterReader reader,
     FailureObserver observer,
     VolumeRetainer volumes,
+    ClusterOperations operations,
     ClusterRequestWriter requests,
     OutcomeReporter reporter,
     TimeProvider time
 ) : IClusterStep
 {
-    /// <summary>The next write of a request would overwrite that result.</summary>
-    private const string ResultWait = "the status to report the result of the last automatic action";
-
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
@@ -43,35 +41,45 @@ internal sealed class NodeReplacementStep(
         if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
             return new ClusterStepResult.Continue(snapshot);
         if (snapshot.FindEffect<ClusterEffect.ReplaceNode>() is not { } effect)
+            return new ClusterStepResult.Continue(snapshot);
+        if (operations.Find(run, snapshot, effect.Request) is not { } operation)
         {
-            await requests.RemoveLeftoversAsync(live, ClusterRequest.Replace, cancellationToken);
+            run.RepairWaits.Add(run.RecordWait);
             return new ClusterStepResult.Continue(snapshot);
         }
 
         if (effect.Pod is null)
-            return await EndAsync(run, live, effect.Describe(), cancellationToken);
+        {
+            await operation.RejectAsync($"the cluster has no node {effect.NodeId}", cancellationToken);
+            return new ClusterStepResult.Replan();
+        }
+
         var node = NodeObjects
             .Of(ReadableClusters.Read(live), snapshot.Observed)
             .First(node => node.Id == effect.NodeId);
-        if (NodeReplacement.RecordedIn(live) is not { } record || !record.HasBegun(node))
-            return await BeginAsync(run, snapshot, effect, node, cancellationToken);
+        if (operation.State.Replacement is not { } record || !record.HasBegun(node))
+            return await BeginAsync(run, snapshot, operation, node, cancellationToken);
         return await observer.FindMachineObstacleAsync(node, cancellationToken) is { } obstacle
             ? Postpone(run, snapshot, node, obstacle)
-            : await DeleteAsync(run, snapshot, effect, node, record, cancellationToken);
+            : await DeleteAsync(run, snapshot, operation, node, cancellationToken);
     }
 
     private async Task<ClusterStepResult> BeginAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
-        ClusterEffect.ReplaceNode effect,
+        RequestOperation operation,
         NodeObjects node,
         CancellationToken cancellationToken
     )
     {
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
         var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), snapshot.Observed, cancellationToken);
-        if (!await IsStillRequestedAsync(live, snapshot.Observed, node, health, cancellationToken))
-            return await EndAsync(run, live, $"cancel the replacement of {node.Name}", cancellationToken);
+        if (operation.IsStopped || !await IsStillNeededAsync(live, snapshot.Observed, node, health, cancellationToken))
+        {
+            await operation.WithdrawAsync(cancellationToken);
+            return new ClusterStepResult.Replan();
+        }
+
         var kind = ClusterRequest.Replace.FindAutomatic(live) is null
             ? EffectClass.Replacement
             : EffectClass.SelfHealing;
@@ -82,13 +90,9 @@ internal sealed class NodeReplacementStep(
         if (obstacle is not null)
             return Postpone(run, snapshot, node, obstacle);
 
-        if (ClusterRequest.Replace.HasUnreportedResult(live))
-            return new ClusterStepResult.Wait(ResultWait);
-        var record = NodeReplacement.Of(node);
-        if (!await requests.TryRecordAsync(live, record, cancellationToken))
-            return new ClusterStepResult.Replan();
-        await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
-        return await DeleteAsync(run, snapshot, effect, node, record, cancellationToken);
+        await operation.StartAsync(NodeReplacement.Of(node), cancellationToken);
+        await reporter.ReportProgressAsync(run.Request, live, EffectOf(snapshot).Describe(), 0, 1, cancellationToken);
+        return await DeleteAsync(run, snapshot, operation, node, cancellationToken);
     }
 
     /// <summary>The node would return with any of its <see cref="RestoredClaims"/>, which are never deleted.</summary>
@@ -124,7 +128,7 @@ internal sealed class NodeReplacementStep(
     }
 
     /// <summary>An automatic request can be old, so self-healing must still come to the same decision.</summary>
-    private async Task<bool> IsStillRequestedAsync(
+    private async Task<bool> IsStillNeededAsync(
         KubeObject live,
         ObservedState observed,
         NodeObjects node,
@@ -133,7 +137,7 @@ internal sealed class NodeReplacementStep(
     )
     {
         if (ClusterRequest.Replace.FindAutomatic(live) is null)
-            return ClusterRequest.Replace.ValueIn(live) == $"{node.Id}";
+            return true;
         var failures = await observer.ObserveAsync(live, observed, health, cancellationToken);
         return ReadableClusters.Read(live).Spec.SelfHealing is { Mode: AutomationMode.Apply }
             && failures.FirstOrDefault(failure => failure.Node.Id == node.Id) is { Loss: not null } lost
@@ -144,13 +148,12 @@ internal sealed class NodeReplacementStep(
     private async Task<ClusterStepResult> DeleteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
-        ClusterEffect.ReplaceNode effect,
+        RequestOperation operation,
         NodeObjects node,
-        NodeReplacement record,
         CancellationToken cancellationToken
     )
     {
-        var observed = snapshot.Observed;
+        var (observed, record) = (snapshot.Observed, operation.State.Replacement!);
         var live = observed.Find(run.Desired.Manifest.Key)!;
         var wait = new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
         if (record.MustDeletePod(node))
@@ -174,13 +177,15 @@ internal sealed class NodeReplacementStep(
         await DeletePvcsAsync();
         if (!record.OldPvcsOf(node).Any() && node.Pod is not { IsTerminating: true })
         {
-            run.FulfilledRequests.Add(ClusterRequest.Replace);
-            if (GrowthRequest.AfterReplacement(live, record, observed) is not { } growth)
-                return await EndAsync(run, live, effect.Describe(), cancellationToken);
-            if (growth.Request.HasUnreportedResult(live))
-                return new ClusterStepResult.Wait(ResultWait);
-            var action = growth.ToAction(AutomationFeature.VolumeGrowth, time.GetUtcNow());
-            await requests.TrySetAsync(live, growth.Request, new(growth.Value, action), cancellationToken);
+            if (GrowthRequest.AfterReplacement(live, record, observed) is { } growth)
+            {
+                var action = growth.ToAction(AutomationFeature.VolumeGrowth, time.GetUtcNow());
+                await requests.TrySetAsync(live, growth.Request, new(growth.Value, action), cancellationToken);
+                return new ClusterStepResult.Replan();
+            }
+
+            run.RecordOnce(EffectOf(snapshot));
+            await operation.CompleteAsync(cancellationToken);
             return new ClusterStepResult.Replan();
         }
 
@@ -197,15 +202,6 @@ internal sealed class NodeReplacementStep(
         }
     }
 
-    private async Task<ClusterStepResult> EndAsync(
-        ClusterRun run,
-        KubeObject live,
-        string step,
-        CancellationToken cancellationToken
-    )
-    {
-        if (await requests.TryRemoveAsync(live, ClusterRequest.Replace, cancellationToken))
-            run.CompletedSteps.Add(step);
-        return new ClusterStepResult.Replan();
-    }
+    private static ClusterEffect.ReplaceNode EffectOf(ClusterSnapshot snapshot) =>
+        snapshot.FindEffect<ClusterEffect.ReplaceNode>()!;
 }

@@ -1,10 +1,9 @@
-using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -17,7 +16,7 @@ internal sealed class RemountStep(
     PodGate pods,
     ClusterReader reader,
     FailureObserver observer,
-    ClusterRequestWriter requests,
+    ClusterOperations operations,
     OutcomeReporter reporter
 ) : IClusterStep
 {
@@ -30,16 +29,18 @@ internal sealed class RemountStep(
         if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
             return new ClusterStepResult.Continue(snapshot);
         if (snapshot.FindEffect<ClusterEffect.RemountVolumes>() is not { } effect)
+            return new ClusterStepResult.Continue(snapshot);
+        if (operations.Find(run, snapshot, effect.Request) is not { } operation)
         {
-            await requests.RemoveLeftoversAsync(live, ClusterRequest.Remount, cancellationToken);
+            run.RepairWaits.Add(run.RecordWait);
             return new ClusterStepResult.Continue(snapshot);
         }
 
         var key = new ObjectKey(ResourceType.Pods, live.Key.Namespace, effect.Pod);
         if (snapshot.Observed.Find(key) is not { IsTerminating: false } pod || pod.Uid != effect.PodUid)
         {
-            if (await requests.TryRemoveAsync(live, effect.Request, cancellationToken))
-                run.RecordOnce(effect);
+            run.RecordOnce(effect);
+            await operation.CompleteAsync(cancellationToken);
         }
         else if (await FindDueNodeAsync(live, snapshot.Observed, effect, cancellationToken) is { } node)
         {
@@ -47,10 +48,19 @@ internal sealed class RemountStep(
             {
                 // A node that still runs may not start again with its failed volume.
                 Shutdown = node.IsUp ? NodeShutdown.Replacing(node, live, snapshot.Observed) : null,
-                BeforeAsync = () =>
-                    run.ReportedRestarts.Add(pod.Uid)
-                        ? reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken)
-                        : Task.CompletedTask,
+                BeforeAsync = async () =>
+                {
+                    await operation.StartAsync(cancellationToken);
+                    if (run.ReportedRestarts.Add(pod.Uid))
+                        await reporter.ReportProgressAsync(
+                            run.Request,
+                            live,
+                            effect.Describe(),
+                            0,
+                            1,
+                            cancellationToken
+                        );
+                },
             };
             if (await pods.DeleteAsync(run, snapshot, deletion, cancellationToken) is { } obstacle)
             {
@@ -58,8 +68,8 @@ internal sealed class RemountStep(
                 return new ClusterStepResult.Continue(snapshot);
             }
         }
-        else if (await requests.TryWithdrawAsync(live, effect.Request, cancellationToken))
-            run.CompletedSteps.Add($"cancel the restart of {effect.Pod}");
+        else
+            await operation.WithdrawAsync(cancellationToken);
         return new ClusterStepResult.Replan();
     }
 

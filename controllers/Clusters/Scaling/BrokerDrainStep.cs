@@ -44,7 +44,7 @@ internal sealed class BrokerDrainStep(
         {
             return moves.IsDrained
                 ? await RemoveBrokersAsync(run, snapshot, scaling, cancellationToken)
-                : await reassigner.AdvanceAsync(run, snapshot, moves, cancellationToken)
+                : await reassigner.AdvanceAsync(run, snapshot, moves, operation: null, cancellationToken)
                     ?? new ClusterStepResult.Wait(
                         $"Kafka to report no replicas on {ScalingText.DescribeBrokers(scaling.Leaving)}"
                     );

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -24,12 +25,14 @@ internal sealed class PartitionReassigner(
     TimeProvider time
 )
 {
+    /// <param name="operation">The request for the moves; null for those of a scaling.</param>
     /// <returns>The result of the step; null if all replicas are on their target brokers.</returns>
     /// <exception cref="ServerApiException">A request to Kafka failed.</exception>
     public async Task<ClusterStepResult?> AdvanceAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
         ClusterEffect.MovePartitions moves,
+        RequestOperation? operation,
         CancellationToken cancellationToken
     )
     {
@@ -61,6 +64,8 @@ internal sealed class PartitionReassigner(
             return pause;
         }
 
+        if (operation is not null && placement.Reassignments.IsEmpty && !plan.IsEmpty)
+            await operation.StartAsync(cancellationToken);
         var (step, errors) = await run.Mover.TakeStepAsync(
             placement,
             plan,

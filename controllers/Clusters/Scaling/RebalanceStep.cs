@@ -1,4 +1,4 @@
-using GitOpsKafka.Controllers.Clusters.Automation;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -15,7 +15,7 @@ internal sealed class RebalanceStep(
     PartitionReassigner reassigner,
     VolumeBalancer volumes,
     ScalingAnnotationWriter annotations,
-    ClusterRequestWriter requests
+    ClusterOperations operations
 ) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(
@@ -29,24 +29,23 @@ internal sealed class RebalanceStep(
             snapshot.FindEffect<ClusterEffect.MovePartitions>()
             is not { Scaling: null or { Leaving.IsEmpty: true } } moves
         )
-        {
-            if (live is not null)
-                await annotations.RemoveCompletedRebalanceAsync(live, cancellationToken);
-            if (live?.Annotation(ClusterRequest.Rebalance.ReasonAnnotation) is not null)
-                await requests.RemoveLeftoversAsync(live, ClusterRequest.Rebalance, cancellationToken);
             return new ClusterStepResult.Continue(snapshot);
-        }
+        var operation = moves.Scaling is null ? operations.Find(run, snapshot, ClusterRequest.Rebalance) : null;
+        // Without the annotation, the moves are only the last batch of a canceled rebalance.
+        if (operation is null && moves.Scaling is null && ClusterRequest.Rebalance.ValueIn(live) is not null)
+            return new ClusterStepResult.Wait(run.RecordWait);
 
         try
         {
             var isMovingVolumes = moves.VolumePlans is not null && run.LogDirs.IsThrottled;
             if (
-                !isMovingVolumes && await reassigner.AdvanceAsync(run, snapshot, moves, cancellationToken) is { } result
+                !isMovingVolumes
+                && await reassigner.AdvanceAsync(run, snapshot, moves, operation, cancellationToken) is { } result
             )
                 return result;
             if (
                 moves.VolumePlans is { } plans
-                && await volumes.AdvanceAsync(run, snapshot, plans, moves.Reason, cancellationToken) is { } wait
+                && await volumes.AdvanceAsync(run, snapshot, plans, operation!, cancellationToken) is { } wait
             )
                 return wait;
         }
@@ -57,18 +56,9 @@ internal sealed class RebalanceStep(
         }
 
         if (moves.Scaling is not null)
-        {
             await annotations.WriteAsync(live!, value: null, cancellationToken);
-            return new ClusterStepResult.Replan();
-        }
-
-        // Without the annotation, the moves were only the last batch of a canceled rebalance.
-        if (ClusterRequest.Rebalance.ValueIn(live) is not null)
-            run.FulfilledRequests.Add(ClusterRequest.Rebalance);
-        if (moves.Reason is not null)
-            await requests.TryCompleteAsync(live!, ClusterRequest.Rebalance, cancellationToken);
-        else
-            await annotations.CompleteRebalanceAsync(live!, cancellationToken);
+        else if (operation is not null)
+            await operation.CompleteAsync(cancellationToken);
         return new ClusterStepResult.Replan();
     }
 }

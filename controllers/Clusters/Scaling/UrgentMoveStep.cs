@@ -25,18 +25,10 @@ internal sealed class UrgentMoveStep(RebalanceStep rebalance) : IClusterStep
                 || DrainsDeletedPvc(run, moves, snapshot)
             )
             && !AwaitsRepair(snapshot);
-        return isDue || MayHaveLeftovers(snapshot)
+        return isDue
             ? rebalance.ExecuteAsync(run, snapshot, cancellationToken)
             : Task.FromResult<ClusterStepResult>(new ClusterStepResult.Continue(snapshot));
     }
-
-    /// <summary>
-    /// Without moves, the rebalance step only removes the annotations that a crash left behind. Their removal must not
-    /// wait for an unready node either.
-    /// </summary>
-    private static bool MayHaveLeftovers(ClusterSnapshot snapshot) =>
-        snapshot.FindEffect<ClusterEffect.MovePartitions>() is null
-        && snapshot.Nodes.Roles.Any(role => !role.Unready.IsEmpty);
 
     private static bool DrainsUnreadyBroker(ClusterEffect.MovePartitions moves, ClusterNodes nodes) =>
         moves.Scaling is null

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
+using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Ports;
 
@@ -14,7 +15,7 @@ internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)
         ClusterRun run,
         ClusterSnapshot snapshot,
         ImmutableSortedDictionary<int, LogDirPlan> plans,
-        string? reason,
+        RequestOperation operation,
         CancellationToken cancellationToken
     )
     {
@@ -27,11 +28,14 @@ internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)
         var total = Math.Max(run.LogDirs.Total, remaining);
         var since = run.LogDirs.IsThrottled ? run.ChangeStart : (DateTimeOffset?)null;
         var next = new PausableStep("rebalance", since, total - remaining, total, _ => Task.FromResult(false));
-        if (
-            plans.Values.Any(plan => plan.Copying.IsEmpty)
-            && await pauses.CheckAsync(run, snapshot, next, cancellationToken) is { } pause
-        )
-            return pause;
+        if (plans.Values.Any(plan => plan.Copying.IsEmpty))
+        {
+            if (await pauses.CheckAsync(run, snapshot, next, cancellationToken) is { } pause)
+                return pause;
+            await operation.StartAsync(cancellationToken);
+        }
+
+        var reason = operation.State.Action?.Reason;
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
         return await mover.AdvanceAsync(run, live, $"balance the volumes, because {reason}", plans, cancellationToken);
     }

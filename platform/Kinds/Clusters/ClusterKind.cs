@@ -11,6 +11,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
@@ -78,6 +79,8 @@ public sealed class ClusterKind
         ClusterRequest.Remount.Annotation,
         .. ClusterRequest.All.Select(request => request.ReasonAnnotation),
     ];
+
+    public override ImmutableArray<OperationType> Operations { get; } = [.. ClusterRequest.All];
 
     /// <summary>The annotations that record the scaling progress, request an operation or name a CA.</summary>
     public override ImmutableArray<string> AllowedAnnotations { get; } =

@@ -196,7 +196,7 @@ internal static class AnnotationsPage
                 + "emptied, and those that no node uses any longer.",
         ],
         ["gitopskafka.io/replace-reason", "KafkaCluster", "Why self-healing has requested a replacement."],
-        ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
+        ["gitopskafka.io/replacing", "KafkaCluster", "The state of a replacement that an earlier release has begun."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],
@@ -334,6 +334,7 @@ internal static class AnnotationsPage
         ["gitopskafka.io/pool", "Pods of a broker pool and their objects", "The name in `spec.brokerPools`."],
         ["gitopskafka.io/route-kind", "Service", "The kind of the route that leads to the Service."],
         ["gitopskafka.io/role", "Kafka pods and their objects", "`broker`, `controller`, `combined` or `zookeeper`."],
+        ["gitopskafka.io/resource-uid", "KafkaOperation", "The UID of the cluster that has the operation."],
         [
             "gitopskafka.io/mounted-by",
             "PersistentVolumeClaim",
@@ -370,7 +371,7 @@ internal static class AnnotationsPage
         ["gitopskafka-growth", "The annotations that request the growth of volumes."],
         ["gitopskafka-remount", "The annotations that request a new pod for a failed volume."],
         ["gitopskafka-pod-owner", "The owner reference of a pod that its StatefulSet does not control."],
-        ["gitopskafka-rebalance", "An automatic request to move replicas."],
+        ["gitopskafka-rebalance", "An automatic request to move replicas, and the removal of any request."],
         ["gitopskafka-acceptance", "The field `status.accepted`, when no other part of the status changes."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
         [
@@ -406,10 +407,7 @@ internal static class AnnotationsPage
                 + "that records that the quorum has formed.",
         ],
         ["gitopskafka-pending-config", "The annotation `gitopskafka.io/pending-config`."],
-        [
-            "gitopskafka-scaling",
-            "The annotation `gitopskafka.io/scaling`. This manager also removes `gitopskafka.io/rebalance`.",
-        ],
+        ["gitopskafka-scaling", "The annotation `gitopskafka.io/scaling`."],
         ["gitopskafka-status", "The status of resources."],
         ["gitopskafka-validation", "The annotation `gitopskafka.io/rejected-config`."],
         [

@@ -1,10 +1,13 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 
@@ -12,10 +15,13 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 /// An operation that an annotation on the live KafkaCluster requests once. A user or the worker's automation sets the
 /// annotation, the planner turns it into a change, and the worker removes it. Immutable. See decision 0074.
 /// </summary>
-/// <param name="ReasonAnnotation">The annotation with the <see cref="AutomaticRequest"/>.</param>
-/// <param name="Manager">The field manager with which the worker writes both annotations.</param>
-public sealed record ClusterRequest(string Annotation, string ReasonAnnotation, string Manager)
+public sealed class ClusterRequest : OperationType
 {
+    /// <summary>
+    /// The value that precedes the removal of a request that was not completed. A completed one gets the empty value.
+    /// </summary>
+    public const string Canceled = "canceled";
+
     private const string RebalanceReason = MetadataKeys.Prefix + "rebalance-reason";
     private const string ReplaceRequest = MetadataKeys.Prefix + "replace";
     private const string ReplaceReason = MetadataKeys.Prefix + "replace-reason";
@@ -24,43 +30,148 @@ public sealed record ClusterRequest(string Annotation, string ReasonAnnotation, 
     private const string RemountRequest = MetadataKeys.Prefix + "remount";
     private const string RemountReason = MetadataKeys.Prefix + "remount-reason";
 
+    private readonly Func<string, string?> _describe;
+
+    /// <param name="describe">Describes the operation for a value, or returns null if the value requests none.</param>
+    private ClusterRequest(string type, Func<string, string?> describe)
+        : base(type) => _describe = describe;
+
     public static ClusterRequest Rebalance { get; } =
-        new(MetadataKeys.Rebalance, RebalanceReason, MetadataKeys.RebalanceManager);
+        new("rebalance", value => BalanceRequest.Parse(value) is { } moves ? ScalingText.DescribeStep(moves) : null)
+        {
+            Annotation = MetadataKeys.Rebalance,
+            ReasonAnnotation = RebalanceReason,
+            Manager = MetadataKeys.RebalanceManager,
+        };
 
     /// <summary>The value is the ID of the node.</summary>
-    public static ClusterRequest Replace { get; } = new(ReplaceRequest, ReplaceReason, MetadataKeys.ReplaceManager);
+    public static ClusterRequest Replace { get; } =
+        new("replacement", value => NumberList.ParseOne(value) is { } id ? $"replace node {id}" : null)
+        {
+            Annotation = ReplaceRequest,
+            ReasonAnnotation = ReplaceReason,
+            Manager = MetadataKeys.ReplaceManager,
+        };
 
     /// <summary>The value is a <see cref="Growth.GrowthRequest"/>.</summary>
-    public static ClusterRequest Grow { get; } = new(GrowRequest, GrowReason, MetadataKeys.GrowthManager);
+    public static ClusterRequest Grow { get; } =
+        new("volume-growth", value => $"grow the PVCs {value}")
+        {
+            Annotation = GrowRequest,
+            ReasonAnnotation = GrowReason,
+            Manager = MetadataKeys.GrowthManager,
+        };
 
     /// <summary>The value is the name and the UID of a pod. Only self-healing makes this request.</summary>
-    public static ClusterRequest Remount { get; } = new(RemountRequest, RemountReason, MetadataKeys.RemountManager);
+    public static ClusterRequest Remount { get; } =
+        new("remount", _ => null)
+        {
+            Annotation = RemountRequest,
+            ReasonAnnotation = RemountReason,
+            Manager = MetadataKeys.RemountManager,
+        };
 
     public static ImmutableArray<ClusterRequest> All { get; } = [Rebalance, Replace, Grow, Remount];
 
-    public string Path => $"metadata.annotations[{Annotation}]";
+    public required string Annotation { get; init; }
 
-    /// <returns>Null if nothing is requested. An empty annotation is about to be removed.</returns>
-    public string? ValueIn(KubeObject? live) => live?.Annotation(Annotation) is { Length: > 0 } value ? value : null;
+    /// <summary>The annotation with the <see cref="AutomaticRequest"/>.</summary>
+    public required string ReasonAnnotation { get; init; }
+
+    /// <summary>The field manager with which the worker writes both annotations.</summary>
+    public required string Manager { get; init; }
+
+    public string Path => PathOf(Annotation);
+
+    public override bool IsCancelable => true;
+
+    /// <summary>Returns whether the value of an annotation is a request, and not one that is being removed.</summary>
+    public static bool IsRequest([NotNullWhen(true)] string? value) => value is not (null or "" or Canceled);
+
+    /// <returns>Null if nothing is requested.</returns>
+    public string? ValueIn(KubeObject? live) =>
+        live?.Annotation(Annotation) is var value && IsRequest(value) ? value : null;
 
     /// <returns>Null if nothing is requested, or if a user has set the current value.</returns>
     public AutomaticRequest? FindAutomatic(KubeObject? live) =>
-        FindRecord(live) is { Result: null } request && request.Value == ValueIn(live) ? request : null;
-
-    /// <summary>
-    /// Also returns the record of a request that has ended, or that a user has removed or overwritten.
-    /// </summary>
-    public AutomaticRequest? FindRecord(KubeObject? live) =>
         AnnotationJson.TryRead<AutomaticRequest>(live?.Annotation(ReasonAnnotation))
-            is { Value: not null, Action: not null } record
-            ? record
+            is { Value: not null, Action: not null } request
+        && request.Value == ValueIn(live)
+            ? request
             : null;
 
-    /// <summary>Returns whether only the record has the result. The status omits that of a disabled feature.</summary>
-    public bool HasUnreportedResult(KubeObject live) =>
-        FindRecord(live) is { Result: not null } record
-        && ReadableClusters.Read(live).IsEnabled(record.Action.Feature)
-        && !record.IsReportedIn(AutomationStatus.Of(live));
+    /// <summary>Returns whether the cluster still has the request of a record, and not a later one.</summary>
+    public bool IsPending(KubeObject live, RequestState state) =>
+        ValueIn(live) == state.Value && FindAutomatic(live)?.Action == state.Action;
+
+    /// <summary>
+    /// Returns the annotations that remain of an ended request. One that a user has emptied is omitted, because an
+    /// apply cannot remove it.
+    /// </summary>
+    /// <param name="ended">The state of that request; null if it has no record.</param>
+    public ImmutableArray<string> FindLeftovers(KubeObject live, RequestState? ended)
+    {
+        var hasOther = ValueIn(live) is not null && (ended is null || !IsPending(live, ended));
+        if (hasOther && (ended is null || FindAutomatic(live) is not null))
+            return [];
+        List<string> names = hasOther ? [ReasonAnnotation] : [Annotation, ReasonAnnotation];
+        if (this == Replace)
+            names.Add(NodeReplacement.Annotation);
+        return [.. names.Where(IsRemovable)];
+
+        bool IsRemovable(string name) =>
+            live.Annotation(name) is { } value
+            && (IsRequest(value) || !FieldOwners.IsSharedBy(live, PathOf(name), Manager));
+    }
+
+    /// <summary>Returns the state with which an operation must end now, or null if it continues.</summary>
+    public RequestState? FindEnd(KafkaOperation record, KubeObject live)
+    {
+        var state = RequestState.Of(record);
+        if (state.MustContinue)
+            return state.Result is null ? null : state;
+        if (FindRequest(live)?.Target == record.Spec.Target && !record.IsCancelRequested)
+            return null;
+        return state with { Result = StopOf(record) };
+    }
+
+    /// <summary>Returns the result of an operation that a person has canceled, or whose request is gone.</summary>
+    public OperationResult StopOf(KafkaOperation record)
+    {
+        var effects = record.IsRunning && this != Replace ? " after its start; what it has changed stays" : "";
+        return record.IsCancelRequested
+            ? new(OperationPhase.Canceled, $"{record.AuthorOf(KafkaOperation.CancelAnnotation)} canceled it{effects}")
+            : OperationResult.Withdrawn($"the request in the annotation {Annotation} was removed{effects}");
+    }
+
+    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
+    {
+        if (FindUnfinished(live, observed) is { } record && RequestState.Of(record).MustContinue)
+            return [new DueOperation(record.Spec.Target, record.Spec.Description)];
+        return FindRequest(live) is { } requested ? [requested] : [];
+    }
+
+    /// <summary>The annotations must be removed first, so <see cref="FindEnd"/> gives the result.</summary>
+    public override OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed) => null;
+
+    private static string PathOf(string annotation) => $"metadata.annotations[{annotation}]";
+
+    private DueOperation? FindRequest(KubeObject live)
+    {
+        var begun = this == Replace ? NodeReplacement.ReadEarlier(live) : null;
+        if ((begun is null ? ValueIn(live) : $"{begun.NodeId}") is not { } value)
+            return null;
+        var action = value == ValueIn(live) ? FindAutomatic(live)?.Action : null;
+        if ((action?.Action ?? _describe(value)) is not { } description)
+            return null;
+        // The worker extends a request for growth, which stays one operation.
+        return new DueOperation(this == Grow ? "volumes" : value, description)
+        {
+            State = new RequestState(value, action) { Replacement = begun },
+            RequestPath = Path,
+            AutomaticReason = action?.Reason,
+        };
+    }
 
     internal Cause CauseOf(ResourceDifference difference) =>
         FindAutomatic(difference.Live) is { } automatic

@@ -106,10 +106,11 @@ internal static class ClusterAnnotationRules
             || cluster.Pools().Any(pool => pod[..dash] == $"{cluster.Metadata.Name}-brokers-{pool.Name}")
         );
 
-    /// <summary>An empty annotation requests nothing, because a worker is about to remove it.</summary>
+    /// <summary>An annotation that a worker is about to remove requests nothing.</summary>
     private static IEnumerable<Finding> CheckRebalance(KafkaCluster cluster, RuleInput input)
     {
-        if (cluster.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rebalance) is not { Length: > 0 } request)
+        var request = cluster.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rebalance);
+        if (!ClusterRequest.IsRequest(request))
             yield break;
         var path = FieldPath.Metadata.Field("annotations").Key(MetadataKeys.Rebalance);
         if (BalanceRequest.Parse(request) is null)
@@ -133,7 +134,8 @@ internal static class ClusterAnnotationRules
             .Append(NodeReplacement.Annotation);
         foreach (var name in names.Where(name => name != MetadataKeys.Rebalance))
         {
-            if (cluster.Metadata.Annotations.GetValueOrDefault(name) is not { Length: > 0 } value)
+            var value = cluster.Metadata.Annotations.GetValueOrDefault(name);
+            if (!ClusterRequest.IsRequest(value))
                 continue;
             var path = FieldPath.Metadata.Field("annotations").Key(name);
             if (input.Old is null || input.IsFromGit)

@@ -1,0 +1,78 @@
+using GitOpsKafka.Controllers.Operations;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Operations;
+
+/// <summary>
+/// Updates the records of a cluster while no change does, as when it is suspended or blocked. It also copies the
+/// progress from the status of the cluster to them.
+/// </summary>
+internal sealed class ClusterOperationLoop(
+    ClusterReader reader,
+    ClusterOperations operations,
+    OperationStore store,
+    WorkTracker work
+) : ClusterLoop
+{
+    private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
+
+    public override LoopSettings Settings { get; } =
+        new("record the operations of", ResourceKinds.Clusters)
+        {
+            Watches = type => type == ResourceType.KafkaOperations,
+        };
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var (live, cached) = (item.Live, item.Observed);
+        if (!cached.Objects.ContainsKey(ResourceType.KafkaOperations))
+            return LoopResult.Done;
+        var needsUpdate = ClusterOperations.NeedUpdate(live, cached);
+        var unfinished = ResourceOperations.Of(live, cached).Where(record => !record.IsFinished).ToList();
+        try
+        {
+            if (needsUpdate && !work.IsRunning(item.Resource))
+            {
+                await UpdateAsync(live, cancellationToken);
+            }
+            else if (ProgressOf(live) is var (reason, message))
+            {
+                foreach (var record in unfinished.Where(record => record.MissingApproval is null))
+                    await new TrackedOperation(store, record).ReportAsync(reason, message, cancellationToken);
+            }
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            return LoopResult.Retry;
+        }
+
+        return needsUpdate || unfinished.Count > 0 ? LoopResult.After(CheckInterval) : LoopResult.Done;
+    }
+
+    private static (string Reason, string Message)? ProgressOf(KubeObject live)
+    {
+        if (ReportedBlock.Of(live)?.Reason is { } block)
+            return (block.Code, block.Explanation);
+        return (live.FindTrueCondition("Stalled") ?? live.FindTrueCondition("Reconciling")) is { } condition
+            ? (condition.Reason, condition.Message)
+            : null;
+    }
+
+    private async Task UpdateAsync(KubeObject cached, CancellationToken cancellationToken)
+    {
+        var observed = await reader.ObserveWithOperationsAsync(cached.Key, cached, cancellationToken);
+        if (
+            observed.Objects.ContainsKey(ResourceType.KafkaOperations)
+            && observed.Find(cached.Key) is { } live
+            && Selects(live, observed)
+        )
+            await operations.UpdateAsync(live, observed, mayOpenStarted: false, cancellationToken);
+    }
+}

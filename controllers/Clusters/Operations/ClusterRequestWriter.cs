@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Operations;
+
+/// <summary>
+/// Writes and removes the annotations of a <see cref="ClusterRequest"/>. Each write requires that the cluster has not
+/// changed since it was read, because the change may be a user's request. Thread-safe.
+/// </summary>
+internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
+{
+    /// <returns>False if the cluster has changed.</returns>
+    public async Task<bool> TrySetAsync(
+        KubeObject live,
+        ClusterRequest request,
+        AutomaticRequest automatic,
+        CancellationToken cancellationToken
+    )
+    {
+        var annotations = new JsonObject
+        {
+            [request.Annotation] = automatic.Value,
+            [request.ReasonAnnotation] = JsonSerializer.Serialize(automatic, ResourceJson.Options),
+        };
+        try
+        {
+            await ApplyAsync(live, request, annotations, cancellationToken);
+            return true;
+        }
+        catch (KubernetesApiException failure) when (failure.IsConflict)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Removes annotations. Only their owner can do that, so a first write takes them over with another value. The
+    /// empty value also shows a watcher of the cluster that the request was completed.
+    /// </summary>
+    /// <exception cref="KubernetesApiException">A conflict shows that the cluster has changed.</exception>
+    public async Task RemoveAsync(
+        KubeObject live,
+        ClusterRequest request,
+        ImmutableArray<string> names,
+        bool isCompleted,
+        CancellationToken cancellationToken
+    )
+    {
+        if (names.IsEmpty)
+            return;
+        var annotations = new JsonObject();
+        foreach (var name in names.Where(name => ClusterRequest.IsRequest(live.Annotation(name))))
+            annotations[name] = isCompleted ? "" : ClusterRequest.Canceled;
+        if (annotations.Count > 0)
+            live = await ApplyAsync(live, request, annotations, cancellationToken);
+        await ApplyAsync(live, request, annotations: null, cancellationToken);
+    }
+
+    private Task<KubeObject> ApplyAsync(
+        KubeObject live,
+        ClusterRequest request,
+        JsonObject? annotations,
+        CancellationToken cancellationToken
+    )
+    {
+        var metadata = new JsonObject { ["resourceVersion"] = live.ResourceVersion };
+        if (annotations is not null)
+            metadata["annotations"] = annotations;
+        return kubernetes.ApplyAsync(
+            live.ToApplyPatch("metadata", metadata),
+            new ApplyOptions(request.Manager),
+            cancellationToken
+        );
+    }
+}

@@ -1,0 +1,107 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Operations;
+
+/// <summary>Compares the records of a resource with what its <see cref="OperationType"/>s find. Pure.</summary>
+public static class ResourceOperations
+{
+    /// <summary>Returns the label selector for the records of a resource.</summary>
+    public static string SelectorOf(KubeObject live) => $"{KafkaOperation.ResourceUidLabel}={live.Uid}";
+
+    /// <summary>Returns the observed records of a resource, oldest first.</summary>
+    public static IEnumerable<KafkaOperation> Of(KubeObject live, ObservedState observed) =>
+        observed.Objects.ContainsKey(ResourceType.KafkaOperations)
+            ? observed
+                .InNamespace(ResourceType.KafkaOperations, ServerOf(live).Namespace)
+                .Where(record => record.Label(KafkaOperation.ResourceUidLabel) == live.Uid)
+                .Select(KafkaOperation.Read)
+                .OfType<KafkaOperation>()
+                .OrderBy(NumberOf)
+            : [];
+
+    /// <summary>Returns the writes that bring the records up to date, with the results first.</summary>
+    /// <param name="mayOpenStarted">
+    /// Whether an operation that has started gets a record. Its change must have applied the manifest, because the live
+    /// resource otherwise has the spec and the commit from before it.
+    /// </param>
+    public static List<RecordUpdate> PlanUpdates(KubeObject live, ObservedState observed, bool mayOpenStarted)
+    {
+        var records = Of(live, observed).ToList();
+        var number = records.Select(NumberOf).DefaultIfEmpty().Max();
+        var updates = new List<RecordUpdate>();
+        foreach (var type in ResourceKinds.Get(live.Key.Type.Kind).Operations)
+        {
+            var due = type.FindDue(live, observed).ToDictionary(operation => operation.Target);
+            foreach (var record in records.Where(record => record.Spec.Type == type.Name && !record.IsFinished))
+            {
+                if (!due.Remove(record.Spec.Target, out var operation))
+                {
+                    if (type.Conclude(record, live, observed) is { } result)
+                        updates.Add(new RecordUpdate(record, record.Status) { Result = result });
+                }
+                else if (Update(record, operation) is var update && update != new RecordUpdate(record, record.Status))
+                    updates.Add(update);
+            }
+
+            foreach (var operation in due.Values.Where(operation => mayOpenStarted || !operation.HasStarted))
+                updates.Add(Update(Create(type, operation, ++number, live), operation));
+        }
+
+        return updates;
+    }
+
+    private static RecordUpdate Update(KafkaOperation record, DueOperation operation)
+    {
+        var status = record.Status with
+        {
+            Phase = operation.HasStarted ? OperationPhase.Running : record.Status.Phase,
+            ApprovalReason = record.Status.ApprovedBy is null ? operation.ApprovalReason : record.Status.ApprovalReason,
+        };
+        return new RecordUpdate(
+            record with
+            {
+                Spec = record.Spec with { Description = operation.Description },
+            },
+            operation.State is null ? status : status.WithState(operation.State)
+        );
+    }
+
+    /// <summary>The name follows from the number, so two workers cannot both create a record for one operation.</summary>
+    private static KafkaOperation Create(OperationType type, DueOperation operation, int number, KubeObject live)
+    {
+        var isFromGit = operation.RequestPath is null && !UnmanagedResources.IsUnmanaged(live);
+        var managers = FieldOwners.Of(live, [new FieldDelta(operation.RequestPath ?? "spec", null, null)]);
+        var manual = isFromGit ? null : string.Join(", ", managers.Select(owner => owner.Manager).Distinct());
+        return new KafkaOperation
+        {
+            ResourceUid = live.Uid,
+            Spec = new KafkaOperationSpec
+            {
+                Type = type.Name,
+                Server = live.Status.Text("clusterId") ?? live.Uid,
+                Target = operation.Target,
+                Request = string.Create(CultureInfo.InvariantCulture, $"{Planner.Hash([live.Uid])[..8]}-{number}"),
+                Resource = $"{ResourceKinds.ResourceOf(live.Key)}",
+                Parent = $"{ServerOf(live)}",
+                Cause =
+                    operation.AutomaticReason is not null ? "automatic"
+                    : isFromGit ? "commit"
+                    : "kubectl",
+                Commit = isFromGit
+                    ? live.Annotation(MetadataKeys.ChangedIn) ?? live.Annotation(MetadataKeys.Commit)
+                    : null,
+                RequestedBy = operation.AutomaticReason ?? manual,
+            },
+        };
+    }
+
+    private static ResourceKey ServerOf(KubeObject live) =>
+        ResourceKinds.ParentOf(live) ?? ResourceKinds.ResourceOf(live.Key);
+
+    private static int NumberOf(KafkaOperation record) =>
+        int.TryParse(record.Spec.Request.Split('-')[^1], CultureInfo.InvariantCulture, out var number) ? number : 0;
+}
