@@ -27,7 +27,7 @@ internal static class DecisionCommands
         """,
         """
         0  The cancellation is requested. A running operation that cannot stop safely still completes
-        1  The operation was not found, or already has another result
+        1  The operation was not found, already has another result, or ends only with a revert
         2  Invalid usage, or the request to the cluster failed
         """
     );

@@ -40,13 +40,21 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
             return Fail(NotFound);
 
         var operation = Parse(live);
-        if (operation is { IsFinished: false, IsCancelRequested: false })
+        if (operation is { IsFinished: false, IsCancelable: true, IsCancelRequested: false })
         {
             var patch = PatchOf(live, KafkaOperation.CancelAnnotation, "true");
             operation = Parse(await api.ApplyAsync(patch, new(MetadataKeys.CancelManager), cancellationToken));
         }
 
         Print(operation);
+        if (operation is { IsFinished: false, IsCancelable: false })
+        {
+            var change = operation.Spec.Commit is { } commit
+                ? $"commit {commit}"
+                : $"the change of {operation.Resource}";
+            return Fail($"follows from the spec, so it cannot be canceled; to end it, revert {change}");
+        }
+
         return operation.Status.Phase switch
         {
             OperationPhase.Waiting when operation.Status.Interrupted == true => Succeed(

@@ -60,7 +60,9 @@ public sealed class OperationItem(KafkaOperation operation)
     public string? ApproveCommand => operation.NeedsApproval && !CancelRequested ? operation.ApproveCommand : null;
 
     public string? CancelCommand =>
-        Finished || CancelRequested ? null : $"gitopskafka operations cancel {Name} -n {Namespace}";
+        Finished || CancelRequested || !operation.IsCancelable
+            ? null
+            : $"gitopskafka operations cancel {Name} -n {Namespace}";
 
     /// <summary>What a person can do besides the commands; null if there is nothing.</summary>
     public string? Remedy =>
@@ -68,8 +70,10 @@ public sealed class OperationItem(KafkaOperation operation)
         {
             OperationPhase.Succeeded or OperationPhase.Withdrawn => null,
             OperationPhase.Unconfirmed => "Check the state of the server before you make a new request.",
+            OperationPhase.Rejected when operation.ResourceUid is not null => "Make a corrected request.",
             OperationPhase.Rejected => "Correct or remove the request.",
             OperationPhase.Expired => "Remove the request, or make a new one.",
+            OperationPhase.Canceled when operation.ResourceUid is not null => null,
             _ when Commit is not null => $"To withdraw the request from Git, review and revert commit {Commit}.",
             _ when Cause == "commit" => $"To withdraw the request from Git, revert the change of {Resource}.",
             _ => null,

@@ -39,13 +39,15 @@ internal sealed class MigrationStep(
         if (record.Phase == RemovingZooKeeper)
             return await RemoveEnsembleAsync(run, snapshot, record, cancellationToken);
 
-        var approval = snapshot.Observed.Find(run.Desired.Manifest.Key)!.Annotation(MetadataKeys.Finalize);
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
+        var approval = live.Annotation(MetadataKeys.Finalize);
         // A rollback of this migration would skip its checks, although the annotation was meant for an earlier one.
         if (record.Phase == Preparing && approval == MigrationPlanning.ForcedRollback)
             return new ClusterStepResult.Wait($"the annotation {MetadataKeys.Finalize}={approval} to be removed");
+        var isApproved = FinalizationOperation.IsApproved(MigrationPlanning.Approval, live, snapshot.Observed);
         if (
             record.Phase == DualWrite
-            && MigrationReadiness.SoakWaitReason(run.Cluster, record, approval, time.GetUtcNow()) is { } soak
+            && MigrationReadiness.SoakWaitReason(run.Cluster, record, isApproved, time.GetUtcNow()) is { } soak
         )
             return new ClusterStepResult.Wait(soak) { IsIntentional = true };
         try

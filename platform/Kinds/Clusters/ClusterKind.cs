@@ -10,6 +10,8 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -80,7 +82,14 @@ public sealed class ClusterKind
         .. ClusterRequest.All.Select(request => request.ReasonAnnotation),
     ];
 
-    public override ImmutableArray<OperationType> Operations { get; } = [.. ClusterRequest.All];
+    public override ImmutableArray<OperationType> Operations { get; } =
+    [
+        .. ClusterRequest.All,
+        new ScalingOperation(),
+        new VolumeRemovalOperation(),
+        new MigrationOperation(),
+        FinalizationOperation.Instance,
+    ];
 
     /// <summary>The annotations that record the scaling progress, request an operation or name a CA.</summary>
     public override ImmutableArray<string> AllowedAnnotations { get; } =
@@ -256,7 +265,9 @@ public sealed class ClusterKind
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         reason.Code == FinalizePlanning.NotApproved
-        && (FinalizePlanning.IsAwaitingApproval(live) || MigrationPlanning.IsAwaitingApproval(live));
+        && (
+            FinalizePlanning.IsAwaitingApproval(live, observed) || MigrationPlanning.IsAwaitingApproval(live, observed)
+        );
 
     internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
         UpgradeWaves.Apply(change, observed);

@@ -68,7 +68,7 @@ public static class MigrationPlanning
             difference.Desired.Manifest.Json,
             [new FieldDelta(PhasePath, ToJson(MigrationPhase.DualWrite), ToJson(MigrationPhase.Completed))],
             [ToEffect(cluster, record), .. RebalancePlanning.ConcurrentEffects(live, cluster, observed)],
-            CheckApproval(cluster, live)
+            CheckApproval(cluster, live, observed)
         )
         {
             HasFixedId = true,
@@ -76,10 +76,10 @@ public static class MigrationPlanning
         };
     }
 
-    internal static bool IsAwaitingApproval(KubeObject live) =>
+    internal static bool IsAwaitingApproval(KubeObject live, ObservedState observed) =>
         ReadableClusters.TryRead(live)
             is { Spec.Zookeeper: null, Status.Migration.Phase: MigrationPhase.DualWrite } cluster
-        && CheckApproval(cluster, live) is not null;
+        && CheckApproval(cluster, live, observed) is not null;
 
     private static bool AwaitsFinalization(KafkaCluster cluster) =>
         cluster is { Spec.Zookeeper: null, Layout.Migration.Phase: MigrationPhase.DualWrite };
@@ -99,9 +99,12 @@ public static class MigrationPlanning
             .Roles.Where(isSelected)
             .SelectMany(role => role.DesiredOrdinals.Select(role.PodName));
 
-    private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live)
+    private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
-        if (cluster.Spec.Upgrade.MigrationSoak is not null || live.Annotation(MetadataKeys.Finalize) == Approval)
+        if (
+            cluster.Spec.Upgrade.MigrationSoak is not null
+            || FinalizationOperation.IsApproved(Approval, live, observed)
+        )
             return null;
         var missing =
             "all nodes run in KRaft mode, and the controllers still write to ZooKeeper: until the migration is "

@@ -66,11 +66,11 @@ public static class MigrationReadiness
     public static string? SoakWaitReason(
         KafkaCluster cluster,
         MigrationRecord record,
-        string? approval,
+        bool isApproved,
         DateTimeOffset now
     )
     {
-        if (approval == MigrationPlanning.Approval)
+        if (isApproved)
             return null;
         var annotation = $"annotation {MetadataKeys.Finalize}={MigrationPlanning.Approval}";
         if (record.Since + DurationText.TryParse(cluster.Spec.Upgrade.MigrationSoak) is not { } end)

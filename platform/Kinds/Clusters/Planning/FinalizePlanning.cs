@@ -61,7 +61,7 @@ public static class FinalizePlanning
                     .. ClusterObjects.PlanControllerAccess(cluster, live.Uid, observed),
                     .. RebalancePlanning.ConcurrentEffects(live, cluster, observed),
                 ],
-                CheckApproval(cluster, version, live)
+                CheckApproval(cluster, version, live, observed)
             )
             {
                 HasFixedId = true,
@@ -73,11 +73,11 @@ public static class FinalizePlanning
     /// Returns whether the live cluster has a finalization that is not approved, regardless of any other planned or
     /// pending change.
     /// </summary>
-    internal static bool IsAwaitingApproval(KubeObject live) =>
+    internal static bool IsAwaitingApproval(KubeObject live, ObservedState observed) =>
         ReadableClusters.TryRead(live) is { } cluster
         && KafkaVersions.Find(cluster.Spec.Version) is { } version
         && TargetMetadataVersion(version, live) is not null
-        && CheckApproval(cluster, version, live) is not null;
+        && CheckApproval(cluster, version, live, observed) is not null;
 
     /// <summary>Returns whether the upgrade from a version is finalized without a further approval.</summary>
     internal static bool FollowsUpgrade(string from, KafkaCluster cluster, KubeObject live)
@@ -94,7 +94,7 @@ public static class FinalizePlanning
     /// <summary>
     /// Returns the metadata version to finalize, or null if the cluster has it or it is not known yet.
     /// </summary>
-    private static string? TargetMetadataVersion(KafkaVersion version, KubeObject live)
+    internal static string? TargetMetadataVersion(KafkaVersion version, KubeObject live)
     {
         var current = MetadataVersions.LevelOf(live.Status.MetadataVersion);
         return MetadataSupport.HighestLevel(version, ObservedReleases.Of(live)) is { } highest && current < highest
@@ -102,11 +102,16 @@ public static class FinalizePlanning
             : null;
     }
 
-    private static BlockReason? CheckApproval(KafkaCluster cluster, KafkaVersion version, KubeObject live)
+    private static BlockReason? CheckApproval(
+        KafkaCluster cluster,
+        KafkaVersion version,
+        KubeObject live,
+        ObservedState observed
+    )
     {
         if (
             cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto
-            || live.Annotation(MetadataKeys.Finalize) == version.Text
+            || FinalizationOperation.IsApproved(version.Text, live, observed)
         )
             return null;
         var missing =
