@@ -69,7 +69,7 @@ internal sealed class UserHistories(
     )
     {
         var (current, isReadable) = await FindRecordAsync(user, principal, cancellationToken);
-        var earlier = access.HasProvidedCa && isReadable ? await ListAsync(user.ClusterKey, cancellationToken) : [];
+        var earlier = access.MayTrustEarlierCa && isReadable ? await ListAsync(user.ClusterKey, cancellationToken) : [];
         return earlier
             .Where(record => record.Spec.Target == principal && record.Key != current.Key)
             .Prepend(current)

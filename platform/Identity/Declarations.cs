@@ -123,7 +123,9 @@ public static class Declarations
     private static IEnumerable<Resource> FindSuccessors(Resource resource, ObservedState observed) =>
         FindOthers(resource, observed)
             .Where(other =>
-                other.HoldsName() && Duplicates.IsCredible(other, resource, new LiveRelatedResources(observed))
+                other.HoldsName()
+                && (resource as IServerObject)?.MustNotLeaveTo(other) != true
+                && Duplicates.IsCredible(other, resource, new LiveRelatedResources(observed))
             );
 
     private static IEnumerable<Resource> FindOn(ResourceKey parent, Resource resource, IRelatedResources related)

@@ -116,6 +116,8 @@ public sealed class Handovers
         // A terminating resource no longer holds its name, and it must not keep its namespace from being deleted.
         if (live.IsTerminating)
         {
+            if (((IServerObject)old).MustNotLeaveTo(successor))
+                return deletion;
             return _live.Find(successor.Key) is not null
                 ? handover
                 : Block(

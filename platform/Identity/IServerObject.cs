@@ -21,4 +21,7 @@ internal interface IServerObject
     /// it can.
     /// </summary>
     string? FindHandoverObstacle(Resource successor) => null;
+
+    /// <summary>Returns whether a deletion must remove the object although that resource declares it too.</summary>
+    bool MustNotLeaveTo(Resource successor) => false;
 }

@@ -69,7 +69,19 @@ internal sealed class CertificateNames(
         )
             return;
         if (user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls)
+        {
             await RequireUnlistedAsync(user.UserName);
+            var others = UserHandover.FindPredecessors(user, await identities.ObserveAsync(user, cancellationToken));
+            if (
+                others
+                    .Select(old => UserHandover.FindUnconfirmedCertificate(old, user))
+                    .OfType<string>()
+                    .FirstOrDefault() is
+                { } message
+            )
+                throw UserHistories.Reject(message);
+        }
+
         if (live.Status.UserName is null && RotationNames.FindCertificateOwner(user.UserName) is { } owner)
             await RequireUnlistedAsync(owner);
 
@@ -90,7 +102,7 @@ internal sealed class CertificateNames(
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         if (user.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls)
             return;
-        if (live.Status.HasCertificate || await HadOneBeforeRebuildAsync())
+        if (live.Status.HasCertificate || UserHandover.KeepsCertificate(user) || await HadOneBeforeRebuildAsync())
             await histories.UpdateAsync(
                 user,
                 history => history with { HasFormerCertificate = true },
@@ -98,7 +110,7 @@ internal sealed class CertificateNames(
             );
 
         async Task<bool> HadOneBeforeRebuildAsync() =>
-            access.HasProvidedCa
+            access.MayTrustEarlierCa
             && live.Status.UserName is null
             && (await histories.ReadForCertificatesAsync(user, user.UserName, access, cancellationToken)).Values.Any(
                 history => history.HasFormerCertificate
@@ -121,7 +133,9 @@ internal sealed class CertificateNames(
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         if (!MayBeRenamed(user, access))
             return (stored, null);
-        var revoked = await ReadRevokedAsync(user, user.UserName, access, cancellationToken);
+        // A user that works in this cluster must not lose its name to the history of an earlier one.
+        var scope = live.Status.HasCertificate ? access with { MayTrustEarlierCa = false } : access;
+        var revoked = await ReadRevokedAsync(user, user.UserName, scope, cancellationToken);
         var current = RotationStep.CurrentNameOf(user, stored);
         if (!revoked.Contains(current))
         {

@@ -34,8 +34,11 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
     /// <summary>Whether the cluster has an mTLS listener, even one without an address.</summary>
     public bool AcceptsCertificates { get; init; }
 
-    /// <summary>Whether the clients CA is user-provided, so that it may have issued certificates for an earlier cluster.</summary>
-    public bool HasProvidedCa { get; init; }
+    /// <summary>
+    /// Whether the nodes may trust a clients CA that has issued certificates for an earlier cluster. Such a CA is
+    /// user-provided, and it stays trusted for a while after another one has replaced it.
+    /// </summary>
+    public bool MayTrustEarlierCa { get; init; }
 
     /// <param name="trustSecret">The Secret that publishes the cluster CAs, or null if it does not exist.</param>
     /// <param name="clientsCaSecret">The Secret with the clients CA, or null if it does not exist.</param>
@@ -84,7 +87,9 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
         {
             PasswordListeners = [.. logins],
             SuperUsers = cluster.Spec.Authorization?.SuperUsers ?? [],
-            HasProvidedCa = cluster.Metadata.Annotations.ContainsKey(ClusterCertificates.ClientsSecretAnnotation),
+            MayTrustEarlierCa =
+                cluster.Metadata.Annotations.ContainsKey(ClusterCertificates.ClientsSecretAnnotation)
+                || clientsCaSecret?.Annotation(CertificateAnnotations.Generation) is not (null or "1"),
             AcceptsCertificates = listeners.Exists(listener =>
                 listener.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
             ),

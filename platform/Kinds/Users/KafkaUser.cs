@@ -26,6 +26,9 @@ public sealed record KafkaUser : Resource, IServerObject
     string? IServerObject.FindHandoverObstacle(Resource successor) =>
         UserHandover.FindObstacle(this, (KafkaUser)successor);
 
+    bool IServerObject.MustNotLeaveTo(Resource successor) =>
+        successor is KafkaUser user && UserHandover.FindUnconfirmedCertificate(this, user) is not null;
+
     /// <summary>
     /// The name in Kafka: that of <c>spec.principal</c>, or <c>spec.userName</c>, or <c>metadata.name</c> by default.
     /// </summary>

@@ -30,6 +30,17 @@ public static class UserHandover
             user.ClusterKey == other.ClusterKey || FindPredecessors(user, observed).Any(found => found.Key == other.Key)
         );
 
+    /// <summary>Returns the message if a certificate would keep its access without consent; otherwise null.</summary>
+    public static string? FindUnconfirmedCertificate(KafkaUser old, KafkaUser successor) =>
+        old is { Spec.Authentication.Type: ListenerAuthenticationType.Mtls, Status.UserName: not null }
+            ? CredentialRules.FindMissingConfirmation(old, successor)
+            : null;
+
+    /// <summary>Returns whether the manifest says that the user has had a certificate, which keeps its access.</summary>
+    public static bool KeepsCertificate(KafkaUser user) =>
+        user.Metadata.Annotations.GetValueOrDefault(CredentialRules.AllowChangeAnnotation)
+            ?.EndsWith(CredentialRules.KeepCertificate, StringComparison.Ordinal) == true;
+
     /// <inheritdoc cref="IServerObject.FindHandoverObstacle"/>
     internal static string? FindObstacle(KafkaUser old, KafkaUser successor)
     {
@@ -42,10 +53,7 @@ public static class UserHandover
                 + "clients to a new user first";
         }
 
-        if (
-            old.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
-            && CredentialRules.FindMissingConfirmation(old, successor) is { } unconfirmed
-        )
+        if (FindUnconfirmedCertificate(old, successor) is { } unconfirmed)
             return unconfirmed;
 
         var needsPassword =

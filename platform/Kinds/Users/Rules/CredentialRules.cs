@@ -15,7 +15,7 @@ internal static class CredentialRules
     public const string AllowChangeAnnotation = MetadataKeys.Prefix + "allow-credential-change";
 
     /// <summary>The consent to a certificate that keeps its access, which no other type needs.</summary>
-    private const string KeepCertificate = ",keep-certificate";
+    public const string KeepCertificate = ",keep-certificate";
 
     private const int MinIterations = 4096;
 

@@ -72,6 +72,55 @@ public sealed class RevokedCredentialTests
         });
 
     [Fact]
+    public void Certificate_stays_revoked_after_a_generated_CA_has_replaced_the_provided_one() =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            await DeleteUserAsync();
+            await RebuildAsync(hasProvidedCa: false);
+            await Users.PatchAsync(
+                new ObjectKey(ResourceType.Secrets, "streaming", "orders-clients-ca-key"),
+                """{"metadata": {"annotations": {"gitopskafka.io/ca-generation": "2"} } }"""
+            );
+
+            await _fixture.ApplyAsync();
+
+            Assert.NotEqual("checkout", (await _fixture.ReadLoginAsync()).Name);
+        });
+
+    [Theory]
+    [InlineData("scram-sha-512")]
+    [InlineData("scram-sha-512,keep-certificate")]
+    public void Deletion_leaves_a_certificate_to_a_password_only_with_consent(string consent) =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            var json = User(Scram, gracePeriod: null).Manifest.ToNode();
+            json["metadata"]!["name"] = "renamed";
+            json["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/allow-credential-change"] = consent };
+            json["spec"]!["userName"] = "checkout";
+            var successor = World.Desired(json.ToJsonString());
+            await Users.ApplyObjectAsync(successor.Manifest);
+
+            await Users.RunWithLoopsAsync(async _ =>
+            {
+                await Users.DeleteAsync(UserFixture.User);
+                await Users.WaitAsync(5);
+            });
+            var outcome = await Users.ApplyAsync(successor);
+
+            var history = Assert.Single(await ListRecordsAsync()).At("spec", "history")!.Value.GetString();
+            if (consent == Scram)
+            {
+                OutcomeAssert.Rejected("CredentialRevoked", outcome);
+                Assert.Empty(await _fixture.NamesInKafkaAsync());
+            }
+            else
+            {
+                Assert.IsType<Outcome.Applied>(outcome);
+                Assert.Contains("\"hasFormerCertificate\":true", history);
+            }
+        });
+
+    [Fact]
     public void Password_cannot_take_the_name_of_a_certificate_from_before_a_rebuild() =>
         _fixture.Run(User(Mtls, gracePeriod: null), async () =>
         {
