@@ -10,7 +10,7 @@ public static class UnknownHeads
 {
     private const string RevisionRejected = nameof(RevisionRejected);
 
-    private const string SourceUnread = nameof(SourceUnread);
+    internal const string SourceUnread = nameof(SourceUnread);
 
     /// <summary>Returns whether this class produced the block. A worker cannot find such a block by itself.</summary>
     public static bool IsCauseOf(BlockReason? block) => block?.Code is RevisionRejected or SourceUnread;

@@ -24,6 +24,8 @@ public static class DataLossGuard
     private const string Title = "A change with the risk data loss is acknowledged if a policy requires it";
     private const string Why = "Kafka deletes the records within minutes, and reverting the change restores none.";
 
+    private static readonly Hazard LostGuard = new(RiskClass.DataLoss, "the removal of a guard that Git declares");
+
     private static readonly FieldPath AnnotationPath = FieldPath
         .Metadata.Field("annotations")
         .Key(MetadataKeys.AcknowledgeDataLoss);
@@ -231,11 +233,17 @@ public static class DataLossGuard
 
     private static IEnumerable<Finding> CheckUpdate(Resource old, Resource updated, RuleInput input)
     {
-        if (input.IsPlanned || (IsFromGit(old) && IsFromGit(updated)))
+        if (input.IsPlanned)
             return [];
 
         var policies = PoliciesFor(old, input.Related).ToList();
         if (policies.Count == 0 || IsUnused(Acknowledgements.Of(updated)))
+            return [];
+
+        // A deletion with kubectl is checked against the live guard, and no plan precedes it.
+        if (IsFromGit(old) && GuardsItself(old) && !GuardsItself(updated))
+            return Require(policies, ExplainUpdate(LostGuard, adopted: null, IsUnused));
+        if (IsFromGit(old) && IsFromGit(updated))
             return [];
 
         var loss = ManifestRisks
@@ -245,6 +253,11 @@ public static class DataLossGuard
 
         bool IsUnused(string? value) => !string.IsNullOrEmpty(value) && value != Acknowledgements.Of(old);
     }
+
+    private static bool GuardsItself(Resource resource) =>
+        AppliedPolicy
+            .PoliciesOf(resource)
+            .Any(policy => policy is { AcknowledgeDataLoss: true, Action: PolicyAction.Deny, Scope: PolicyScope.All });
 
     private static IEnumerable<Finding> Require(IEnumerable<AppliedPolicy> policies, string explanation) =>
         policies.Select(policy => policy.Attribute(Finding.Required(AnnotationPath, explanation)));

@@ -52,7 +52,12 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
         var block = kept ?? change.Blocked ?? CheckRules(change, live) ?? CheckLoss(change, live);
         if (block is not null)
             return block == change.Blocked ? change : change with { Blocked = block };
-        return change.Desired is not null && FindGuard(change) is { } guard ? change with { Guard = guard } : change;
+        return change.Desired is not null && (FindGuard(change) ?? FindUnknownGuard(change)) is { } guard
+            ? change with
+            {
+                Guard = guard,
+            }
+            : change;
     }
 
     private BlockReason? CheckRules(Change change, KubeObject? live) =>
@@ -71,19 +76,27 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     }
 
     /// <summary>Returns why a change needs an acknowledgement, or null if it needs none.</summary>
-    public BlockReason? CheckLoss(Change change, KubeObject? live)
+    public BlockReason? CheckLoss(Change change, KubeObject? live) =>
+        CheckGuards(findGuard => CheckLoss(change, live, findGuard));
+
+    /// <summary>A block of the guard outlasts its policy, so one for an unknown guard gets another reason.</summary>
+    private BlockReason? CheckGuards(Func<Func<Change, string?>, BlockReason?> check) =>
+        check(FindGuard)
+        ?? (check(FindUnknownGuard) is { } block ? block with { Code = UnknownHeads.SourceUnread } : null);
+
+    private BlockReason? CheckLoss(Change change, KubeObject? live, Func<Change, string?> findGuard)
     {
         if (!AppliesNewManifest(change, observed))
         {
-            return DataLossGuard.CheckPropagatedDeletion(change, live, FindGuard)
-                ?? DataLossGuard.CheckPendingWrite(change, live, FindGuard);
+            return DataLossGuard.CheckPropagatedDeletion(change, live, findGuard)
+                ?? DataLossGuard.CheckPendingWrite(change, live, findGuard);
         }
 
         var isObserved = new ObserveMode(revision, observed).IsActiveFor(change.Desired!);
         var hazards =
             isObserved || change.Blocked is not null ? change.Hazards.Concat(RateManifest(change)) : change.Hazards;
         return hazards.LastOrDefault(hazard => hazard.Risk == RiskClass.DataLoss) is { } loss
-            ? DataLossGuard.CheckUpdate(change, loss, live, FindPredecessor(change), isObserved, FindGuard)
+            ? DataLossGuard.CheckUpdate(change, loss, live, FindPredecessor(change), isObserved, findGuard)
             : null;
     }
 
@@ -99,7 +112,14 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
 
     /// <summary>Returns why a resource that a commit has removed must not be deleted, or null if it may be.</summary>
     public BlockReason? CheckPruning(Change deletion) =>
-        DataLossGuard.CheckPruning(deletion, observed.Find(ResourceKinds.ObjectOf(deletion.Key))!, revision, FindGuard);
+        CheckGuards(findGuard =>
+            DataLossGuard.CheckPruning(
+                deletion,
+                observed.Find(ResourceKinds.ObjectOf(deletion.Key))!,
+                revision,
+                findGuard
+            )
+        );
 
     /// <summary>
     /// Returns the block of a deletion that the guard has blocked before. Another reason must not replace it in the
@@ -128,8 +148,7 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
                 .Others.Revisions.Select(other =>
                     FindGuard(change, new OverlaidResources(live, new CommittedResources(other)))
                 )
-                .FirstOrDefault(guard => guard is not null)
-            ?? FindUnknownGuard(change, live);
+                .FirstOrDefault(guard => guard is not null);
     }
 
     private static string? FindGuard(Change change, IRelatedResources related) =>
@@ -137,13 +156,14 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
             ? DataLossGuard.FindEnforcing(resource, related)?.Attribution
             : null;
 
-    /// <summary>If an ancestor has drifted and its source is unread, nothing shows whether Git declares a guard.</summary>
-    private string? FindUnknownGuard(Change change, LiveRelatedResources live)
+    /// <summary>
+    /// If an ancestor has drifted, only its source shows whether Git declares a guard. That source may be unread, or
+    /// belong to another reconciler.
+    /// </summary>
+    private string? FindUnknownGuard(Change change)
     {
-        if (
-            observed.Others.UnreadSources.IsEmpty
-            || (live.Find(change.Key) ?? change.Desired?.Value) is not { } resource
-        )
+        var live = new LiveRelatedResources(observed);
+        if ((live.Find(change.Key) ?? change.Desired?.Value) is not { } resource)
             return null;
 
         for (
@@ -155,10 +175,11 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
             var label = owner.Metadata.Labels.GetValueOrDefault(MetadataKeys.Source);
             var stored = observed.Find(ResourceKinds.ObjectOf(owner.Key))!;
             if (
-                observed.Others.UnreadSources.Any(source => MetadataKeys.SourceLabelOf(source) == label)
+                label is not null
+                && !observed.Others.Revisions.Prepend(revision).Any(source => source.Commit.SourceLabel == label)
                 && Acceptance.Of(stored).FindVersion(stored) is null
             )
-                return $"{owner.Key} may have a guard in Git, because it has drifted and its source is unread";
+                return $"{owner.Key} may have a guard in Git, because it differs from its last applied manifest and its source is unread";
         }
 
         return null;

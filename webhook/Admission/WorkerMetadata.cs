@@ -95,8 +95,8 @@ internal static class WorkerMetadata
     }
 
     /// <summary>
-    /// The worker reads the guard from the live resource, so drift in the fields that determine it would allow a loss
-    /// until that drift is reverted.
+    /// The webhook reads the guard from the live resource, so drift in the fields that determine it would allow a
+    /// deletion until that drift is reverted.
     /// </summary>
     private static IEnumerable<Violation> FindEditedGuard(ReviewRequest request)
     {

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
 
@@ -29,10 +30,32 @@ public sealed class DriftedGuardTests
     }
 
     [Theory]
-    [InlineData(true, true, DataLossGuard.DataLossNotAcknowledged)]
-    [InlineData(true, false, null)]
-    [InlineData(false, true, null)]
-    public void Drifted_cluster_of_an_unread_source_counts_as_guarded(bool hasDrifted, bool isUnread, string? reason)
+    [InlineData("", false)]
+    [InlineData("gitopskafka.io/acknowledge-data-loss: unguard", true)]
+    public void Removal_of_a_guard_from_Git_with_kubectl_needs_an_acknowledgement(string annotation, bool isAllowed)
+    {
+        var old = FromGit(Cluster("acknowledgeDataLoss: true"), "");
+
+        var result = RuleSet.Validate(
+            new RuleInput(old, FromGit(Cluster(policy: null), annotation), new RelatedResourceSet([], isComplete: false))
+        );
+
+        Assert.Equal(isAllowed, !result.Denials.Any(denial => denial.RuleId == "PO-14"));
+
+        static Resource FromGit(string manifest, string annotations)
+        {
+            var resource = Desired(
+                manifest.Replace("name: orders,", $"name: orders, annotations: {{{annotations}}},")
+            ).Value;
+            var labels = new Dictionary<string, string> { [MetadataKeys.Source] = "platform" };
+            return resource with { Metadata = resource.Metadata with { Labels = labels } };
+        }
+    }
+
+    [Theory]
+    [InlineData(true, "SourceUnread")]
+    [InlineData(false, null)]
+    public void Loss_waits_for_the_source_of_a_drifted_cluster(bool hasDrifted, string? reason)
     {
         var cluster = Desired(Cluster(policy: null));
         var world = new World().Has(Desired(Topic("shop.carts", spec: Month))).Has(cluster);
@@ -43,9 +66,8 @@ public sealed class DriftedGuardTests
             json["status"]![Acceptance.StatusField] = $"{(hasDrifted ? accepted with { Spec = "0:other" } : accepted)}";
         });
         world.HasInGit(Desired(Topic("shop.carts", spec: Day)));
-        var observed = world.Observed with { Others = new OtherSources([], isUnread ? [Owner] : []) };
 
-        var plan = Planner.Plan(world.Revision, observed, PlanPolicy.Default);
+        var plan = world.Plan();
 
         Assert.Equal(reason, Assert.Single(plan.Changes, change => change.Key.Name == "shop.carts").Blocked?.Code);
     }

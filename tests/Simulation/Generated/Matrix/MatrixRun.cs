@@ -27,6 +27,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     private Task? _disturbing;
     private TimeSpan? _resumeAt;
     private bool _wasAchieved;
+    private bool _hasUndoneRevert;
     private bool _wasCanceledInTime;
 
     public IReadOnlyList<RecordedWrite> Writes => _faults.Writes;
@@ -72,6 +73,13 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                 await SuspendAsync(isSuspended: false);
             foreach (var record in Records.Where(AwaitsApproval))
                 await AnnotateAsync(record, "approve", "1");
+            // The revert of a final migration is blocked, and the record names this remedy.
+            if (!_hasUndoneRevert && Records.Any(record => record.At("status")?.Text("reason") == "ModeChange"))
+            {
+                _hasUndoneRevert = true;
+                await cluster.PushAsync(operation.After!);
+            }
+
             if (_resumeAt is not null || !Records.Any() || !Records.All(IsFinished))
                 quietSince = _faults.Now;
         }
@@ -86,6 +94,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
     private async Task DisturbAsync()
     {
+        _wasAchieved |= operation.IsAchieved(cluster);
         switch (disturbance)
         {
             case Disturbance.Crash:
@@ -112,9 +121,11 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                 await cluster.Platform.CauseAsync(new Incident.ResourceDeleted(OperatedCluster.Key));
                 break;
             default:
-                var second =
+                var (request, value) =
                     operation.Type == "rebalance" ? (ClusterRequest.Replace, "2") : (ClusterRequest.Rebalance, "all");
-                await cluster.AnnotateAsync(second.Item1.Annotation, second.Item2);
+                await cluster.Platform.CauseAsync(
+                    new Incident.ResourceAnnotated(OperatedCluster.Key, request.Annotation, value)
+                );
                 break;
         }
     }
