@@ -206,6 +206,8 @@ internal sealed record ResourceDifference(
             annotations[MetadataKeys.File] = new ManifestOrigin(Commit.Repository, Commit.Branch, file).ToString();
         if (Acknowledgements.Record(Desired, Live) is { } hashes)
             annotations[MetadataKeys.Acknowledged] = hashes;
+        if (RecordedGuards.Write(Desired.Value, Live) is { } guards)
+            annotations[MetadataKeys.AppliedGuards] = guards;
         if (TakenFrom is { } previousOwner)
             annotations[MetadataKeys.TakenFrom] = previousOwner;
         return KubeObject.Of(Desired.Applied.Key.Type, json);

@@ -29,7 +29,15 @@ public sealed record AppliedPolicy(Policy Policy, Resource Owner)
 
     /// <summary>Returns the policies of a resource's parent and of that parent's own parents.</summary>
     /// <returns>Empty if the parent is unknown, or does not grant the namespace of the resource.</returns>
-    public static IEnumerable<AppliedPolicy> For(Resource resource, IRelatedResources related)
+    public static IEnumerable<AppliedPolicy> For(Resource resource, IRelatedResources related) =>
+        For(resource, related, PoliciesOf);
+
+    /// <inheritdoc cref="For(Resource, IRelatedResources)"/>
+    internal static IEnumerable<AppliedPolicy> For(
+        Resource resource,
+        IRelatedResources related,
+        Func<Resource, IReadOnlyList<Policy>> policiesOf
+    )
     {
         for (
             var owner = related.FindParent<Resource>(resource);
@@ -37,7 +45,7 @@ public sealed record AppliedPolicy(Policy Policy, Resource Owner)
             owner = related.FindParent<Resource>(owner)
         )
         {
-            var policies = PoliciesOf(owner);
+            var policies = policiesOf(owner);
             var tenant = policies.Count == 0 ? null : TenantGrant.Find(resource, owner)?.Tenant;
             foreach (var policy in policies)
             {

@@ -118,6 +118,7 @@ public static class DataLossGuard
     internal static AppliedPolicy? FindEnforcing(Resource resource, IRelatedResources related) =>
         PoliciesFor(resource, related)
             .Concat(PoliciesFor(resource, new LastAppliedResources(related)))
+            .Concat(AppliedPolicy.For(resource, related, RecordedGuards.Read))
             .FirstOrDefault(found => found.Policy.Action == PolicyAction.Deny);
 
     /// <summary>Returns the policies that guard a resource, including those that it declares itself.</summary>

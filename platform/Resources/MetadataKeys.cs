@@ -172,7 +172,7 @@ public static class MetadataKeys
     /// </summary>
     public const string Acknowledged = Prefix + "acknowledged";
 
-    /// <summary>An annotation that an earlier release wrote. Nothing reads it, and the next apply removes it.</summary>
+    /// <summary>The annotation with the guards against data loss that Git declares for a resource, as JSON.</summary>
     public const string AppliedGuards = Prefix + "applied-guards";
 
     /// <summary>The annotation on a cluster whose last change of the spec removes parts of a pod template.</summary>

@@ -431,6 +431,48 @@ public sealed class GuardedTopicTests
         });
 
     [Fact]
+    public void Commit_that_removes_a_drifted_guard_does_not_release_its_own_loss() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(null, Manifest(Week));
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Week));
+            var edit = JsonNode.Parse(
+                """{"metadata": {"annotations": {"gitopskafka.io/suspend": "true"}}, "spec": {"policies": null}}"""
+            )!;
+            await platform.Platform.Environment.Kubernetes.PatchAsync(
+                ResourceKinds.ObjectOf(Cluster),
+                edit.AsObject(),
+                "kubectl",
+                default
+            );
+
+            platform.ClusterSpec = "";
+            await platform.CommitAsync(null, Manifest(Hour));
+
+            Assert.Equal((Week, DataLossGuard.DataLossNotAcknowledged), (RetentionOf(platform), BlockOf(platform)));
+        });
+
+    [Fact]
+    public void Guard_ends_with_its_commit_although_kubectl_has_applied_its_record() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(null, Manifest(Week));
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Week));
+            var live = Find(platform, Cluster)!;
+            var record = new JsonObject { [MetadataKeys.AppliedGuards] = live.Annotation(MetadataKeys.AppliedGuards) };
+            var restored = live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = record });
+            await platform.Platform.Environment.Kubernetes.ApplyAsync(restored, new ApplyOptions("kubectl"), default);
+
+            platform.ClusterSpec = "";
+            await platform.CommitAsync(null, Manifest(Week));
+            await platform.CommitAsync(null, Manifest(Hour));
+
+            Assert.Equal(Hour, RetentionOf(platform));
+        });
+
+    [Fact]
     public void Drift_is_reverted_without_an_acknowledgement() =>
         Run(async platform =>
         {

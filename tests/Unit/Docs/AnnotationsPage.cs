@@ -145,7 +145,11 @@ internal static class AnnotationsPage
             "The fields that mutating admission has changed, so that they do not count as drift.",
         ],
         ["gitopskafka.io/advertised", "Kafka pod", "The advertised addresses of the external listeners."],
-        ["gitopskafka.io/applied-guards", "Resource from Git", "Written by an earlier release, and no longer used."],
+        [
+            "gitopskafka.io/applied-guards",
+            "Resource from Git",
+            "The guards against data loss that were last applied from Git, so that they outlast an edit with kubectl.",
+        ],
         ["gitopskafka.io/applied-spec", "Resource that is not managed by Git", "The last applied spec, as JSON."],
         [
             "gitopskafka.io/ca-generation",
