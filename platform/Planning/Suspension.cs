@@ -33,7 +33,7 @@ public static class Suspension
 
     /// <summary>Returns whether the annotation was applied from a manifest in Git.</summary>
     public static bool IsAnnotatedInGit(KubeObject live) =>
-        IsAnnotated(live) && FieldOwners.IsAppliedByUs(live, AnnotationPath);
+        IsAnnotated(live) && FieldOwners.IsKeyAppliedByUs(live, AnnotationPath);
 
     /// <summary>
     /// Returns the time of the last write by the field manager that suspended the resource, or null if it is unknown.

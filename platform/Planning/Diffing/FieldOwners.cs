@@ -90,6 +90,18 @@ public static class FieldOwners
                 && OwnedPaths.Overlap(entry, live.Key.Type, path)
             );
 
+    /// <summary>
+    /// Like <see cref="IsAppliedByUs"/>, for one key of a map. On Kubernetes 1.20, a field manager can keep the map
+    /// itself after it has lost all its keys.
+    /// </summary>
+    internal static bool IsKeyAppliedByUs(KubeObject live, string path) =>
+        ManagedFields
+            .Of(live)
+            .Any(entry =>
+                ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager)
+                && OwnedPaths.Of(entry, live.Key.Type).Contains(path)
+            );
+
     /// <summary>Returns whether the value has an owner, and no field manager owns one of its parts.</summary>
     internal static bool IsOwnedAsWhole(KubeObject live, string path)
     {
