@@ -116,6 +116,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <param name="resource">A manifest or a live resource.</param>
     public virtual bool PropagatesDeletion(KubeObject resource) => false;
 
+    /// <summary>Returns whether another tool's deletion removes the object from its server although Git declares it.</summary>
+    internal virtual bool IsRemovedBeforeRecreation(KubeObject live) => false;
+
     /// <summary>Returns the parent of a resource, or null if it references none.</summary>
     public ResourceKey? ParentOf(Resource resource) => Parent?.TargetOf(resource);
 

@@ -40,7 +40,7 @@ public static class ConfirmedDeletions
     {
         var deletion = Pruning.PlanOne(key, revision.Commit, observed)!;
         if (observed.Others.Contain(key) || IgnoredManifest.FindBlocks(revision, [key], observed).Count > 0)
-            return Handovers.Of(deletion, Successor);
+            return Release(deletion, observed);
         deletion = handovers.Apply(KeptObjects.Apply(deletion, observed));
         if (deletion.Blocked is not null || deletion.Effects.Any(effect => effect is IRetainEffect))
             return deletion;
@@ -52,7 +52,7 @@ public static class ConfirmedDeletions
 
     /// <summary>
     /// Replaces the change of an awaited resource that the revision contains with one that releases the resource and
-    /// keeps its object. The resource is recreated afterward.
+    /// usually keeps its object. The resource is recreated afterward.
     /// </summary>
     internal static Change ReleaseIfAwaited(Change change, ObservedState observed)
     {
@@ -62,8 +62,15 @@ public static class ConfirmedDeletions
         )
             return change;
         var deletion = Pruning.PlanOne(change.Key, change.Cause.Commit, observed)!;
-        return deletion.Blocked is null ? Handovers.Of(deletion, Successor) : change;
+        return deletion.Blocked is null ? Release(deletion, observed) : change;
     }
+
+    private static Change Release(Change deletion, ObservedState observed) =>
+        ResourceKinds
+            .Get(deletion.Key.Kind)
+            .IsRemovedBeforeRecreation(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!)
+            ? deletion
+            : Handovers.Of(deletion, Successor);
 
     private static bool LacksMark(KubeObject live) =>
         ResourceKinds.Get(live.Key.Type.Kind) is { Category: KindCategory.ServerObject, Deletion.Destroys: not null }

@@ -1,0 +1,44 @@
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Crashes;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
+
+namespace GitOpsKafka.Tests.Simulation.Users;
+
+public sealed class DeletedCertificateTests
+{
+    private static readonly ResourceKey Cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
+    private static readonly ResourceKey User = ResourceKey.Of("KafkaUser", "streaming", "checkout");
+
+    [Fact]
+    public void Deletion_with_kubectl_revokes_the_certificate_of_a_user_that_Git_declares()
+    {
+        var secured = Baselines.Get("secured").Manifests;
+        var manifests = WrittenWorkloads.Patch(secured, User, """{"spec": {"authentication": {"type": "mtls"} } }""");
+        var step = new HistoryStep("Add the user", manifests.ToFiles());
+        var (before, after) = SimulatedPlatform.Run(1, async platform =>
+        {
+            await platform.CreateAsync(Prerequisites.For([step]));
+            await platform.PushAsync(step);
+            await platform.SettleAsync();
+            var first = await NamesWithAclsAsync(platform);
+
+            await platform.CauseAsync(new Incident.ResourceDeleted(User));
+            await platform.SettleAsync();
+
+            Assert.Empty(await platform.FindProblemsAsync());
+            return (first, await NamesWithAclsAsync(platform));
+        });
+
+        Assert.Equal(["checkout"], before);
+        Assert.Matches("^checkout_[0-9a-f]{8}$", Assert.Single(after));
+    }
+
+    private static async Task<List<string>> NamesWithAclsAsync(SimulatedPlatform platform) =>
+        [
+            .. from user in await platform.Environment.Kafka.For(Cluster).DescribeUsersAsync(null, default)
+            where user.Key.StartsWith(User.Name, StringComparison.Ordinal) && user.Value.Acls.Any()
+            select user.Key,
+        ];
+}
