@@ -60,7 +60,7 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
         run.RecordFailure is null
         && snapshot.Observed.Find(run.Resource.Key) is { } live
         && request.FindUnfinished(live, snapshot.Observed) is { } record
-            ? new RequestOperation(this, new TrackedOperation(store, record, run.Request.ChangeId), live, request)
+            ? new RequestOperation(this, new TrackedOperation(store, record), live, request)
             : null;
 
     /// <summary>Ends an automatic request that is no longer needed. After a conflict, the caller decides again.</summary>

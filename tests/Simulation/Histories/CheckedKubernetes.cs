@@ -19,7 +19,8 @@ internal sealed class CheckedKubernetes(
     )
     {
         // The eviction guard delays evictions until replicas are in sync, and does so without a requested change.
-        if (options.FieldManager != MetadataKeys.EvictionManager)
+        // The record of an operation reports its wait and its result, also while no change runs.
+        if (options.FieldManager != MetadataKeys.EvictionManager && desired.Key.Type != ResourceType.KafkaOperations)
             invariants.CheckApply(process, desired);
         return base.ApplyAsync(desired, options, cancellationToken);
     }

@@ -410,7 +410,11 @@ public sealed class GuardedTopicTests
 
             // The worker gets the request of the topic before the one that reverts the drift.
             var spec = JsonNode.Parse("""{"policies": [{"name": "guard", "acknowledgeDataLoss": false}]}""")!;
-            var annotations = new JsonObject { [MetadataKeys.AppliedGuards] = null };
+            var annotations = new JsonObject
+            {
+                [MetadataKeys.AppliedGuards] = null,
+                [MetadataKeys.AcknowledgeDataLoss] = "unguard",
+            };
             var edit = new JsonObject
             {
                 ["metadata"] = new JsonObject { ["annotations"] = annotations },
@@ -438,7 +442,7 @@ public sealed class GuardedTopicTests
             platform.ClusterSpec = Guard;
             await platform.CommitAsync(null, Manifest(Week));
             var edit = JsonNode.Parse(
-                """{"metadata": {"annotations": {"gitopskafka.io/suspend": "true"}}, "spec": {"policies": null}}"""
+                """{"metadata": {"annotations": {"gitopskafka.io/suspend": "true", "gitopskafka.io/acknowledge-data-loss": "unguard"}}, "spec": {"policies": null}}"""
             )!;
             await platform.Platform.Environment.Kubernetes.PatchAsync(
                 ResourceKinds.ObjectOf(Cluster),

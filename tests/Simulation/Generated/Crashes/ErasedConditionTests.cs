@@ -46,7 +46,7 @@ public sealed class ErasedConditionTests(ITestOutputHelper output)
                 .. BlockedWorkloads
                     .All()
                     .Concat(WrittenWorkloads.All())
-                    .Concat([WrittenWorkloads.OffsetReset(), WrittenWorkloads.Replacement()])
+                    .Append(WrittenWorkloads.OffsetReset())
                     .Where(workload => WorkloadSelection.IsRequested(workload.Name)),
             ]
             : [BlockedWorkloads.GuardedRemoval];

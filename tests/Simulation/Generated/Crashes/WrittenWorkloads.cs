@@ -42,6 +42,8 @@ internal static class WrittenWorkloads
             Step = drain.Step with { Incidents = [request] },
         };
 
+        yield return Replacement();
+
         foreach (var ca in new[] { "cluster", "clients" })
         {
             var rotated = Annotate(Secured, Cluster, MetadataKeys.RotateCa, ca);
@@ -57,7 +59,7 @@ internal static class WrittenWorkloads
         }
     }
 
-    public static Workload Replacement()
+    private static Workload Replacement()
     {
         var brokers = Baselines.Get("three-brokers").Manifests;
         var workload = Create("replacement", minutes: 0, brokers, brokers);
