@@ -38,7 +38,7 @@ public sealed class DeletedCertificateTests
     private static async Task<List<string>> NamesWithAclsAsync(SimulatedPlatform platform) =>
         [
             .. from user in await platform.Environment.Kafka.For(Cluster).DescribeUsersAsync(null, default)
-            where user.Key.StartsWith(User.Name, StringComparison.Ordinal) && user.Value.Acls.Any()
+            where user.Key.StartsWith(User.Name, StringComparison.Ordinal) && !user.Value.Acls.IsEmpty
             select user.Key,
         ];
 }

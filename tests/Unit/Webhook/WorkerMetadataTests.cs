@@ -72,10 +72,16 @@ public sealed class WorkerMetadataTests
     }
 
     [Theory]
-    [InlineData("shop", true, false)]
-    [InlineData("shop", false, true)]
-    [InlineData("system:masters", true, true)]
-    public void User_cannot_remove_a_guard_that_Git_declares(string group, bool guards, bool isAllowed)
+    [InlineData("shop", true, true, false)]
+    [InlineData("shop", false, false, true)]
+    [InlineData("system:masters", true, false, false)]
+    [InlineData("system:masters", true, true, true)]
+    public void Only_an_administrator_with_an_acknowledgment_can_remove_a_guard_that_Git_declares(
+        string group,
+        bool guards,
+        bool acknowledges,
+        bool isAllowed
+    )
     {
         var edited = JsonNode.Parse(Reviews.Prod)!;
         edited["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = "platform" };
@@ -83,6 +89,8 @@ public sealed class WorkerMetadataTests
         old["spec"]!["policies"] = new JsonArray(
             new JsonObject { ["name"] = "guard", ["acknowledgeDataLoss"] = guards }
         );
+        if (acknowledges)
+            edited["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.AcknowledgeDataLoss] = "incident-7" };
         var review = JsonNode.Parse(Reviews.Update(old.ToJsonString(), edited.ToJsonString(), "KafkaCluster"))!;
         review["request"]!["userInfo"]!["groups"] = new JsonArray(group);
 
