@@ -169,7 +169,7 @@ internal sealed class UserRemover(
         KubeObject? secret,
         CancellationToken cancellationToken
     ) =>
-        live.Status.HasCertificate
+        live.WasIssuedCertificate
         || UserCredential.Read(secret, ListenerAuthenticationType.Mtls) is not null
         || (
             !ServerPolicy.IsExternal(user.ClusterKey)

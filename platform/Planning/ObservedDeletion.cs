@@ -17,6 +17,13 @@ public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? D
     /// <summary>For a resource, the version that a worker had accepted; otherwise null.</summary>
     public Acceptance? Accepted { get; init; }
 
+    /// <summary>Whether a worker may have marked the resource only to revoke its access before it is recreated.</summary>
+    public bool MayBeReleased { get; init; }
+
+    /// <summary>Returns whether the resource was last applied from this manifest.</summary>
+    internal bool Had(DesiredResource desired) =>
+        DesiredHash == desired.Hash || (MayBeReleased && Accepted!.Covers(desired));
+
     /// <summary>
     /// Returns whether a generated object was deleted from its present owner. Otherwise it went with an earlier
     /// resource of the same name.
@@ -33,6 +40,10 @@ public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? D
         new(deleted.Uid, deleted.Label(MetadataKeys.Source), deleted.Annotation(MetadataKeys.DesiredHash))
         {
             Accepted = deleted.Key.Type.Group == ResourceKinds.Group ? Acceptance.Of(deleted) : null,
+            MayBeReleased =
+                deleted.Key.Type.Group == ResourceKinds.Group
+                && ConfirmedDeletions.IsMarked(deleted)
+                && ResourceKinds.Get(deleted.Key.Type.Kind).IsRemovedBeforeRecreation(deleted),
             OwnerUid = deleted
                 .At("metadata", "ownerReferences")
                 ?.EnumerateArray()

@@ -45,8 +45,7 @@ internal sealed record ResourceDifference(
     /// </summary>
     public bool IsManifestApplied =>
         Live is null
-            ? ObservedDeletion is { } deletion
-                && (deletion.SourceLabel, deletion.DesiredHash) == (Commit.SourceLabel, Desired.Hash)
+            ? ObservedDeletion is { } deletion && deletion.SourceLabel == Commit.SourceLabel && deletion.Had(Desired)
             : Live.Annotation(MetadataKeys.DesiredHash) == Desired.Hash;
 
     public bool MustApply =>

@@ -161,5 +161,5 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
     protected override string? GuardedNameOf(KafkaUser resource) => resource.UserName;
 
     /// <summary>A new password replaces the old one, but a certificate keeps its access unless its name loses it.</summary>
-    internal override bool IsRemovedBeforeRecreation(KubeObject live) => live.Status.HasCertificate;
+    internal override bool IsRemovedBeforeRecreation(KubeObject live) => live.WasIssuedCertificate;
 }
