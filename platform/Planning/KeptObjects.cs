@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Tenancy;
@@ -24,7 +25,7 @@ public static class KeptObjects
             return "the resource or its cluster does not match the schema of its kind";
         if (
             TenantAccess.IsTenantResource(resource)
-            && TenantAccess.CheckOwnership(resource, parent, observed) is { } block
+            && TenantAccess.CheckOwnership(resource, parent, observed, MustNotInherit) is { } block
         )
         {
             return block.Code == TenantAccess.NotGranted
@@ -33,6 +34,9 @@ public static class KeptObjects
         }
 
         return null;
+
+        bool MustNotInherit(Resource other) =>
+            other is IServerObject { AdoptedName: null } && (resource as IServerObject)?.MustNotLeaveTo(other) == true;
     }
 
     /// <summary>Returns the deletion with only the effect that deletes the Kubernetes object.</summary>

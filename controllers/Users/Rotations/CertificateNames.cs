@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -30,11 +31,14 @@ internal sealed class CertificateNames(
     )
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
-        if (!MayBeRenamed(user, access) || (live.Status.HasCertificate && NewerCertificates.AllowAccess(inKafka.Acls)))
+        var hasAccess = live.Status.UserName is not null && NewerCertificates.AllowAccess(inKafka.Acls);
+        if (!MayBeRenamed(user, access) || (live.Status.HasCertificate && hasAccess))
             return false;
         if (
             !live.Status.HasCertificate
-            && (await ReadRevokedAsync(user, user.UserName, access, cancellationToken)).Contains(user.UserName)
+            && (await ReadRevokedAsync(user, user.UserName, ScopeOf(access, hasAccess), cancellationToken)).Contains(
+                user.UserName
+            )
         )
             return true;
 
@@ -62,18 +66,19 @@ internal sealed class CertificateNames(
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         var active = RotationNames.Active(user, user.Status?.Credentials);
         var hasOwnName = active == user.UserName || active == RotationNames.AlternateOf(user.UserName);
+        // An mTLS listener can be added later, and the clients CA outlasts the removal of one.
         if (
-            !access.AcceptsCertificates
-            || access.SuperUsers.Contains(user.UserName, StringComparer.Ordinal)
+            access.SuperUsers.Contains(user.UserName, StringComparer.Ordinal)
             || (live.Status.UserName is not null && hasOwnName)
         )
             return;
         if (user.Spec.Authentication?.Type != ListenerAuthenticationType.Mtls)
         {
             await RequireUnlistedAsync(user.UserName);
-            var others = UserHandover.FindPredecessors(user, await identities.ObserveAsync(user, cancellationToken));
+            var others = Declarations.FindOthers(user, await identities.ObserveAsync(user, cancellationToken));
             if (
                 others
+                    .Cast<KafkaUser>()
                     .Select(old => UserHandover.FindUnconfirmedCertificate(old, user))
                     .OfType<string>()
                     .FirstOrDefault() is
@@ -133,8 +138,7 @@ internal sealed class CertificateNames(
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         if (!MayBeRenamed(user, access))
             return (stored, null);
-        // A user that works in this cluster must not lose its name to the history of an earlier one.
-        var scope = live.Status.HasCertificate ? access with { MayTrustEarlierCa = false } : access;
+        var scope = ScopeOf(access, live.Status.HasCertificate || user.Status?.Credentials is not null);
         var revoked = await ReadRevokedAsync(user, user.UserName, scope, cancellationToken);
         var current = RotationStep.CurrentNameOf(user, stored);
         if (!revoked.Contains(current))
@@ -153,6 +157,10 @@ internal sealed class CertificateNames(
         var names = RotationNames.Unused(user, live.Uid).Prepend(RotationStep.CurrentNameOf(user, stored: null));
         return (null, names.First(name => name != inSecret && !revoked.Contains(name)));
     }
+
+    /// <summary>A user that works in this cluster must not lose its name to the history of an earlier one.</summary>
+    private static ClientAccess ScopeOf(ClientAccess access, bool isWorking) =>
+        isWorking ? access with { MayTrustEarlierCa = false } : access;
 
     /// <summary>Returns the records that list each revoked name of a principal.</summary>
     private async Task<ILookup<string, ObjectKey>> ReadRevokedAsync(

@@ -31,12 +31,9 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
 
     public IReadOnlyList<string> SuperUsers { get; init; } = [];
 
-    /// <summary>Whether the cluster has an mTLS listener, even one without an address.</summary>
-    public bool AcceptsCertificates { get; init; }
-
     /// <summary>
     /// Whether the nodes may trust a clients CA that has issued certificates for an earlier cluster. Such a CA is
-    /// user-provided, and it stays trusted for a while after another one has replaced it.
+    /// user-provided or restored, and it stays trusted for a while after another one has replaced it.
     /// </summary>
     public bool MayTrustEarlierCa { get; init; }
 
@@ -89,11 +86,22 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
             SuperUsers = cluster.Spec.Authorization?.SuperUsers ?? [],
             MayTrustEarlierCa =
                 cluster.Metadata.Annotations.ContainsKey(ClusterCertificates.ClientsSecretAnnotation)
-                || clientsCaSecret?.Annotation(CertificateAnnotations.Generation) is not (null or "1"),
-            AcceptsCertificates = listeners.Exists(listener =>
-                listener.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
-            ),
+                || (clientsCaSecret is not null && !HasFirstGeneratedCa(cluster, clientsCaSecret)),
         };
+    }
+
+    /// <summary>
+    /// A user-provided CA stays in the Secret after its annotation is removed. It has another name than a generated one,
+    /// or it is older than that Secret.
+    /// </summary>
+    private static bool HasFirstGeneratedCa(KafkaCluster cluster, KubeObject secret)
+    {
+        var name = CertificateSecrets.CaName(cluster.Metadata.Name, CaKind.Clients, generation: 1);
+        var storedAt = secret.At("metadata", "creationTimestamp")?.GetDateTimeOffset() ?? DateTimeOffset.MinValue;
+        return secret.Annotation(CertificateAnnotations.Generation) is null or "1"
+            && Certificate.ReadAllOrEmpty(SecretText.Read(secret, CertificateSecrets.CertificateFile)) is [var ca]
+            && ca.Subject == DistinguishedNames.FromCommonName(name).Name
+            && storedAt < ca.NotBefore + (2 * CertificateAuthority.ClockSkew);
     }
 
     /// <summary>

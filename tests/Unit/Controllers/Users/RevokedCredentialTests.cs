@@ -88,6 +88,30 @@ public sealed class RevokedCredentialTests
         });
 
     [Theory]
+    [InlineData("saved clients CA", 0)]
+    [InlineData("orders clients CA v1", 30)]
+    public void Certificate_stays_revoked_while_a_provided_CA_outlasts_its_annotation(string name, int ageInDays) =>
+        _fixture.Run(User(Mtls, gracePeriod: null), async () =>
+        {
+            await DeleteUserAsync();
+            await RebuildAsync(hasProvidedCa: false);
+            var ca = CertificateAuthority.Create(name, TimeSpan.FromDays(1000), Users.Now.AddDays(-ageInDays));
+            var data = new JsonObject
+            {
+                ["ca.crt"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(ca.CertificatesPem)),
+                ["ca.key"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(ca.Key.Reveal())),
+            };
+            await Users.PatchAsync(
+                new ObjectKey(ResourceType.Secrets, "streaming", "orders-clients-ca-key"),
+                new JsonObject { ["data"] = data }.ToJsonString()
+            );
+
+            await _fixture.ApplyAsync();
+
+            Assert.NotEqual("checkout", (await _fixture.ReadLoginAsync()).Name);
+        });
+
+    [Theory]
     [InlineData("scram-sha-512")]
     [InlineData("scram-sha-512,keep-certificate")]
     public void Deletion_leaves_a_certificate_to_a_password_only_with_consent(string consent) =>
