@@ -28,9 +28,13 @@ internal sealed class GuardRemovals(Revision revision, ObservedState observed, I
             || ResourceKinds.Of(desired) is not IPolicyOwnerKind
             || ManifestRisks.FindPreviousVersion(change, observed) is not { } version
             || LiveRelatedResources.Read(version) is not { } previous
-            || !AppliedPolicy.PoliciesOf(previous).Any(policy => policy is { AcknowledgeDataLoss: true })
-            || AppliedPolicy.FingerprintOf(previous) == AppliedPolicy.FingerprintOf(desired)
         )
+            return change;
+
+        var mayChangeGuard =
+            AppliedPolicy.PoliciesOf(previous).Any(policy => policy is { AcknowledgeDataLoss: true })
+            && AppliedPolicy.FingerprintOf(previous) != AppliedPolicy.FingerprintOf(desired);
+        if (!mayChangeGuard && PolicyStrictness.FindRemovedGuard(previous, desired) is null)
             return change;
 
         return change with

@@ -179,7 +179,8 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
                 && !observed.Others.Revisions.Prepend(revision).Any(source => source.Commit.SourceLabel == label)
                 && Acceptance.Of(stored).FindVersion(stored) is null
             )
-                return $"{owner.Key} may have a guard in Git, because it differs from its last applied manifest and its source is unread";
+                return $"{owner.Key} may have a guard in Git, because it differs from its last applied manifest and its "
+                    + $"source is unread; if that source is gone, remove the label {MetadataKeys.Source}";
         }
 
         return null;

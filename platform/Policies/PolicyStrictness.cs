@@ -20,6 +20,7 @@ internal static class PolicyStrictness
     public static Policy? FindRemovedGuard(Resource previous, Resource desired) =>
         AppliedPolicy
             .PoliciesOf(previous)
+            .Concat(RecordedGuards.Read(previous))
             .FirstOrDefault(old =>
                 old is { AcknowledgeDataLoss: true, Action: PolicyAction.Deny }
                 && !AppliedPolicy

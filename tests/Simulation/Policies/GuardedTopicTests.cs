@@ -458,6 +458,29 @@ public sealed class GuardedTopicTests
         });
 
     [Fact]
+    public void Removal_of_a_drifted_guard_releases_no_adoption_after_a_suspension() =>
+        Run(async platform =>
+        {
+            SetRetention(platform, Week);
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, "");
+            var edit = JsonNode.Parse(
+                """{"metadata": {"annotations": {"gitopskafka.io/suspend": "true"}}, "spec": {"policies": null}}"""
+            )!;
+            var kubernetes = platform.Platform.Environment.Kubernetes;
+            await kubernetes.PatchAsync(ResourceKinds.ObjectOf(Cluster), edit.AsObject(), "kubectl", default);
+            platform.ClusterSpec = "";
+            await platform.CommitAsync(null, Manifest(Hour));
+
+            await platform.Platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, null));
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(7));
+            Assert.Equal(Week, RetentionOf(platform));
+
+            await platform.CommitAsync(null, Manifest(Hour, SuggestionOf(platform)));
+            Assert.Equal(Hour, RetentionOf(platform));
+        });
+
+    [Fact]
     public void Guard_ends_with_its_commit_although_kubectl_has_applied_its_record() =>
         Run(async platform =>
         {

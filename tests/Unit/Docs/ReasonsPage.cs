@@ -457,8 +457,10 @@ internal static class ReasonsPage
         [
             "SourceUnread",
             "The manifest may be in a source whose newest commit is unread or has errors. This includes a "
-                + "GitSource that Git declares and that has not been read with its current spec.",
-            "Fix or delete [that " + "GitSource](../guides/deletion.md#pruning).",
+                + "GitSource that Git declares and that has not been read with its current spec. A loss of data also "
+                + "waits while its cluster has drifted and the source of that cluster is unread.",
+            "Fix or delete [that GitSource](../guides/deletion.md#pruning). For a cluster without a source, "
+                + "revert the edit, remove the label `gitopskafka.io/source`, or acknowledge the loss.",
         ],
         [
             "StaticQuorum",
