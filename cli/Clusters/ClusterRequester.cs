@@ -5,7 +5,6 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Cli.Clusters;
@@ -31,16 +30,13 @@ internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest reques
         return pending is not null;
     }
 
-    /// <summary>Observes the records of the cluster. There are none if the user may not list them.</summary>
-    public async Task<ObservedState> ObserveRecordsAsync(KubeObject live, CancellationToken cancellationToken)
+    /// <summary>Returns the records of this request, oldest first. There are none if the user may not list them.</summary>
+    public async Task<List<KafkaOperation>> ListRecordsAsync(KubeObject live, CancellationToken cancellationToken)
     {
         var records = await OperationStore.ListAsync(api, live, cancellationToken);
-        return UncachedObserver.ToObservedState(records?.Values ?? [], [ResourceType.KafkaOperations]);
+        var observed = UncachedObserver.ToObservedState(records?.Values ?? [], [ResourceType.KafkaOperations]);
+        return [.. request.RecordsOf(live, observed)];
     }
-
-    /// <summary>Returns the records of this request, oldest first.</summary>
-    public async Task<List<KafkaOperation>> ListRecordsAsync(KubeObject live, CancellationToken cancellationToken) =>
-        [.. request.RecordsOf(live, await ObserveRecordsAsync(live, cancellationToken))];
 
     /// <returns>The live KafkaCluster with the request.</returns>
     /// <exception cref="CommandException">A different request is pending, or the cluster was deleted.</exception>

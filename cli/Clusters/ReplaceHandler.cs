@@ -42,7 +42,7 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
     {
         var nodes = await ObserveNodesAsync(live, cancellationToken);
         var node = NodeSelection.Find(ReadableClusters.Read(live), nodes, request.Node);
-        var isRequested = IsRequested(live, node, await FindBegunAsync(live, cancellationToken));
+        var isRequested = IsRequested(live, node);
         if (isRequested)
         {
             services.Console.Note($"the replacement of {node.Name} is already requested");
@@ -92,9 +92,9 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
     }
 
     /// <exception cref="CommandException">The replacement of another node is pending.</exception>
-    private bool IsRequested(KubeObject live, NodeObjects node, NodeReplacement? record)
+    private bool IsRequested(KubeObject live, NodeObjects node)
     {
-        if (record is null)
+        if (NodeReplacement.RecordedIn(live) is not { } record)
             return _requester.IsPending(live, $"{node.Id}");
         if (record.NodeId != node.Id)
             throw new CommandException($"node {record.NodeId} is being replaced; wait for that replacement to finish");
@@ -135,7 +135,7 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
     /// <param name="old">The node before the request.</param>
     private async Task<bool> IsCompleteAsync(KubeObject live, NodeObjects old, CancellationToken cancellationToken)
     {
-        if (await FindBegunAsync(live, cancellationToken) is { } record && record.NodeId == old.Id)
+        if (NodeReplacement.RecordedIn(live) is { } record && record.NodeId == old.Id)
         {
             _record = record;
             return false;
@@ -150,9 +150,6 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
             throw new CommandException($"the replacement of {old.Name} was canceled, and nothing was deleted");
         return node.IsUp;
     }
-
-    private async Task<NodeReplacement?> FindBegunAsync(KubeObject live, CancellationToken cancellationToken) =>
-        NodeReplacement.Find(live, await _requester.ObserveRecordsAsync(live, cancellationToken));
 
     private async Task<ImmutableArray<NodeObjects>> ObserveNodesAsync(
         KubeObject live,

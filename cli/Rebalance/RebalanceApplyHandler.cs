@@ -44,7 +44,13 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
             return ExitCode.Findings;
         var value = $"{request}";
         var records = await _requester.ListRecordsAsync(live, cancellationToken);
-        _earlier = [.. records.Where(record => record.IsFinished).Select(record => record.Key)];
+        var isNew = !_requester.IsPending(live, value);
+        _earlier =
+        [
+            .. from record in records
+            where record.IsFinished || (isNew && RequestState.Of(record).Result is not null)
+            select record.Key,
+        ];
         live = await _requester.SetAsync(live, value, cancellationToken);
         try
         {

@@ -25,7 +25,7 @@ public static class ResourceOperations
 
     /// <summary>Returns the writes that bring the records up to date, with the results first.</summary>
     /// <param name="mayOpenStarted">
-    /// Whether an operation that has started gets a record. Its change must have applied the manifest, because the live
+    /// Whether a started operation of the manifest gets a record. Its change must have applied the manifest, because the live
     /// resource otherwise has the spec and the commit from before it.
     /// </param>
     public static List<RecordUpdate> PlanUpdates(KubeObject live, ObservedState observed, bool mayOpenStarted)
@@ -47,7 +47,11 @@ public static class ResourceOperations
                     updates.Add(update);
             }
 
-            foreach (var operation in due.Values.Where(operation => mayOpenStarted || !operation.HasStarted))
+            foreach (
+                var operation in due.Values.Where(next =>
+                    mayOpenStarted || next is not { HasStarted: true, RequestPath: null }
+                )
+            )
                 updates.Add(Update(Create(type, operation, ++number, live), operation));
         }
 

@@ -87,7 +87,9 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             return null;
         if (EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(live, cached)) is { } denial)
             return advice with { Obstacle = denial.WaitingFor };
-        if (advice.Request.ValueIn(live) is not { } pending)
+        if (!cached.Objects.ContainsKey(ResourceType.KafkaOperations))
+            return advice with { Obstacle = "the CRD and the roles for KafkaOperation" };
+        if (advice.Request.PendingIn(live) is not { } pending)
             return advice with { Obstacle = advice.Obstacle ?? FindCancellation(advice, live, item.Observed) };
         if (pending == advice.Value)
             return null;
@@ -105,7 +107,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             .Request.RecordsOf(live, observed)
             .Any(record =>
                 record.IsCancelRequested
-                && RequestState.Of(record).Value == advice.Value
+                && record.Spec.Target == advice.Request.TargetOf(advice.Value)
                 && record.Status.Phase != OperationPhase.Succeeded
                 && context.Time.GetUtcNow() - record.Status.UpdatedAt < CancellationPause
             )

@@ -42,26 +42,29 @@ internal sealed class NodeReplacementStep(
             return new ClusterStepResult.Continue(snapshot);
         if (snapshot.FindEffect<ClusterEffect.ReplaceNode>() is not { } effect)
             return new ClusterStepResult.Continue(snapshot);
-        if (operations.Find(run, snapshot, effect.Request) is not { } operation)
-        {
-            run.RepairWaits.Add(run.RecordWait);
-            return new ClusterStepResult.Continue(snapshot);
-        }
-
-        if (effect.Pod is null)
-        {
-            await operation.RejectAsync($"the cluster has no node {effect.NodeId}", cancellationToken);
-            return new ClusterStepResult.Replan();
-        }
-
+        var operation = operations.Find(run, snapshot, effect.Request);
         var node = NodeObjects
             .Of(ReadableClusters.Read(live), snapshot.Observed)
-            .First(node => node.Id == effect.NodeId);
-        if (operation.State.Replacement is not { } record || !record.HasBegun(node))
+            .FirstOrDefault(node => node.Id == effect.NodeId);
+        if (node is not null && NodeReplacement.RecordedIn(live) is { } begun && begun.HasBegun(node))
+        {
+            return await observer.FindMachineObstacleAsync(node, cancellationToken) is { } obstacle
+                ? Postpone(run, snapshot, node, obstacle)
+                : await DeleteAsync(run, snapshot, operation, node, begun, cancellationToken);
+        }
+
+        if (operation is null)
+            return WaitForRecord(run, snapshot);
+        if (node is not null)
             return await BeginAsync(run, snapshot, operation, node, cancellationToken);
-        return await observer.FindMachineObstacleAsync(node, cancellationToken) is { } obstacle
-            ? Postpone(run, snapshot, node, obstacle)
-            : await DeleteAsync(run, snapshot, operation, node, cancellationToken);
+        await operation.RejectAsync($"the cluster has no node {effect.NodeId}", cancellationToken);
+        return new ClusterStepResult.Replan();
+    }
+
+    private static ClusterStepResult.Continue WaitForRecord(ClusterRun run, ClusterSnapshot snapshot)
+    {
+        run.RepairWaits.Add(run.RecordWait);
+        return new ClusterStepResult.Continue(snapshot);
     }
 
     private async Task<ClusterStepResult> BeginAsync(
@@ -90,9 +93,13 @@ internal sealed class NodeReplacementStep(
         if (obstacle is not null)
             return Postpone(run, snapshot, node, obstacle);
 
-        await operation.StartAsync(NodeReplacement.Of(node), cancellationToken);
+        // The first write fails after a cancellation, and the second one after the removal of the request.
+        var replacement = NodeReplacement.Of(node);
+        await operation.StartAsync(cancellationToken);
+        if (!await requests.TryBeginAsync(live, replacement, cancellationToken))
+            return new ClusterStepResult.Replan();
         await reporter.ReportProgressAsync(run.Request, live, EffectOf(snapshot).Describe(), 0, 1, cancellationToken);
-        return await DeleteAsync(run, snapshot, operation, node, cancellationToken);
+        return await DeleteAsync(run, snapshot, operation, node, replacement, cancellationToken);
     }
 
     /// <summary>The node would return with any of its <see cref="RestoredClaims"/>, which are never deleted.</summary>
@@ -145,15 +152,17 @@ internal sealed class NodeReplacementStep(
     }
 
     /// <summary>Deletes the PVCs before the pod, because a new pod would otherwise use them again.</summary>
+    /// <param name="operation">Null without a record, for which only the result waits.</param>
     private async Task<ClusterStepResult> DeleteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
-        RequestOperation operation,
+        RequestOperation? operation,
         NodeObjects node,
+        NodeReplacement record,
         CancellationToken cancellationToken
     )
     {
-        var (observed, record) = (snapshot.Observed, operation.State.Replacement!);
+        var observed = snapshot.Observed;
         var live = observed.Find(run.Desired.Manifest.Key)!;
         var wait = new ClusterStepResult.Wait($"the old pod and the old PVCs of {node.Name} to be deleted");
         if (record.MustDeletePod(node))
@@ -184,6 +193,8 @@ internal sealed class NodeReplacementStep(
                 return new ClusterStepResult.Replan();
             }
 
+            if (operation is null)
+                return WaitForRecord(run, snapshot);
             run.RecordOnce(EffectOf(snapshot));
             await operation.CompleteAsync(cancellationToken);
             return new ClusterStepResult.Replan();

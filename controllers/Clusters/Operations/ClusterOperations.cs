@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
@@ -57,9 +58,9 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
 
     /// <summary>Returns the operation whose effect a step has found, or null if it has no record.</summary>
     public RequestOperation? Find(ClusterRun run, ClusterSnapshot snapshot, ClusterRequest request) =>
-        run.RecordFailure is null
-        && snapshot.Observed.Find(run.Resource.Key) is { } live
+        snapshot.Observed.Find(run.Resource.Key) is { } live
         && request.FindUnfinished(live, snapshot.Observed) is { } record
+        && (run.RecordFailure is null || (record.IsRunning && request.FindEnd(record, live) is null))
             ? new RequestOperation(this, new TrackedOperation(store, record), live, request)
             : null;
 
@@ -71,13 +72,19 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
         CancellationToken cancellationToken
     )
     {
-        if (request.FindUnfinished(live, observed) is not { } record)
-            return;
-        var operation = new RequestOperation(this, new TrackedOperation(store, record), live, request);
         try
         {
-            if (operation.State is { Result: null } state && request.IsPending(live, state))
-                await operation.WithdrawAsync(cancellationToken);
+            if (request.FindUnfinished(live, observed) is { } record)
+            {
+                var operation = new RequestOperation(this, new TrackedOperation(store, record), live, request);
+                if (operation.State is { Result: null } state && request.IsPending(live, state))
+                    await operation.WithdrawAsync(cancellationToken);
+            }
+            else if (!observed.Objects.ContainsKey(ResourceType.KafkaOperations))
+            {
+                ImmutableArray<string> names = [request.Annotation, request.ReasonAnnotation];
+                await requests.RemoveAsync(live, request, names, isCompleted: false, cancellationToken);
+            }
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
         {
@@ -98,7 +105,11 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
         if (request.FindLeftovers(live, state) is { IsEmpty: false } names)
         {
             if (RequestState.Of(operation.Record).Result is null)
+            {
+                state = state with { Occurrence = request.OccurrenceIn(live) };
                 await operation.SaveAsync(operation.Status.WithState(state), cancellationToken);
+            }
+
             var isCompleted = result.Phase == OperationPhase.Succeeded;
             await requests.RemoveAsync(live, request, names, isCompleted, cancellationToken);
         }
@@ -106,7 +117,7 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
         await operation.FinishAsync(result, state, cancellationToken);
     }
 
-    /// <summary>The state of an earlier release is no leftover until a record has it.</summary>
+    /// <summary>A replacement that has begun is no leftover, even without its request.</summary>
     private static bool HasLeftovers(ClusterRequest request, KubeObject live, ObservedState observed) =>
         !request.FindLeftovers(live, ended: null).IsEmpty && !request.FindDue(live, observed).Any();
 }

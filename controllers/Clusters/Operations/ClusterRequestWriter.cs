@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -15,27 +16,21 @@ namespace GitOpsKafka.Controllers.Clusters.Operations;
 internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
 {
     /// <returns>False if the cluster has changed.</returns>
-    public async Task<bool> TrySetAsync(
+    public Task<bool> TrySetAsync(
         KubeObject live,
         ClusterRequest request,
         AutomaticRequest automatic,
         CancellationToken cancellationToken
-    )
+    ) => TryApplyAsync(live, request, AnnotationsOf(request, automatic), cancellationToken);
+
+    /// <summary>Stores what a replacement is about to delete.</summary>
+    /// <returns>False if the cluster has changed, so that the request may be gone.</returns>
+    public Task<bool> TryBeginAsync(KubeObject live, NodeReplacement replacement, CancellationToken cancellationToken)
     {
-        var annotations = new JsonObject
-        {
-            [request.Annotation] = automatic.Value,
-            [request.ReasonAnnotation] = JsonSerializer.Serialize(automatic, ResourceJson.Options),
-        };
-        try
-        {
-            await ApplyAsync(live, request, annotations, cancellationToken);
-            return true;
-        }
-        catch (KubernetesApiException failure) when (failure.IsConflict)
-        {
-            return false;
-        }
+        var request = ClusterRequest.Replace;
+        var annotations = request.FindAutomatic(live) is { } automatic ? AnnotationsOf(request, automatic) : [];
+        annotations[NodeReplacement.Annotation] = JsonSerializer.Serialize(replacement, ResourceJson.Options);
+        return TryApplyAsync(live, request, annotations, cancellationToken);
     }
 
     /// <summary>
@@ -59,6 +54,31 @@ internal sealed class ClusterRequestWriter(IKubernetesApi kubernetes)
         if (annotations.Count > 0)
             live = await ApplyAsync(live, request, annotations, cancellationToken);
         await ApplyAsync(live, request, annotations: null, cancellationToken);
+    }
+
+    private static JsonObject AnnotationsOf(ClusterRequest request, AutomaticRequest automatic) =>
+        new()
+        {
+            [request.Annotation] = automatic.Value,
+            [request.ReasonAnnotation] = JsonSerializer.Serialize(automatic, ResourceJson.Options),
+        };
+
+    private async Task<bool> TryApplyAsync(
+        KubeObject live,
+        ClusterRequest request,
+        JsonObject annotations,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            await ApplyAsync(live, request, annotations, cancellationToken);
+            return true;
+        }
+        catch (KubernetesApiException failure) when (failure.IsConflict)
+        {
+            return false;
+        }
     }
 
     private Task<KubeObject> ApplyAsync(

@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Operations;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -25,10 +24,6 @@ internal sealed class RequestOperation(
     /// </summary>
     public Task StartAsync(CancellationToken cancellationToken) =>
         operation.Record.IsRunning ? Task.CompletedTask : operation.MarkRunningAsync(null, cancellationToken);
-
-    /// <summary>Precedes the first deletion. From then on, only the step ends the operation.</summary>
-    public Task StartAsync(NodeReplacement replacement, CancellationToken cancellationToken) =>
-        operation.MarkRunningAsync(State with { Replacement = replacement }, cancellationToken);
 
     public Task CompleteAsync(CancellationToken cancellationToken) =>
         EndAsync(State with { Result = OperationResult.Succeeded }, cancellationToken);

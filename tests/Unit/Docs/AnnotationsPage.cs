@@ -200,7 +200,7 @@ internal static class AnnotationsPage
                 + "emptied, and those that no node uses any longer.",
         ],
         ["gitopskafka.io/replace-reason", "KafkaCluster", "Why self-healing has requested a replacement."],
-        ["gitopskafka.io/replacing", "KafkaCluster", "The state of a replacement that an earlier release has begun."],
+        ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],

@@ -20,17 +20,11 @@ public sealed record NodeReplacement(
     IReadOnlyDictionary<string, Quantity> Sizes
 )
 {
-    /// <summary>The annotation in which an earlier release kept this state.</summary>
+    /// <summary>The state is next to the request, so that one conditional write decides between start and withdrawal.</summary>
     public const string Annotation = MetadataKeys.Prefix + "replacing";
 
     /// <summary>Returns the replacement that is about to delete something or has done so, or null.</summary>
-    public static NodeReplacement? Find(KubeObject live, ObservedState observed) =>
-        ClusterRequest.Replace.FindUnfinished(live, observed) is { } record
-        && RequestState.Of(record) is { Result: null, Replacement: { } stored }
-            ? stored
-            : ReadEarlier(live);
-
-    internal static NodeReplacement? ReadEarlier(KubeObject live) =>
+    public static NodeReplacement? RecordedIn(KubeObject live) =>
         AnnotationJson.TryRead<NodeReplacement>(live.Annotation(Annotation))
             is { Pvcs: not null, Sizes: not null } record
             ? record
@@ -70,7 +64,7 @@ public sealed record NodeReplacement(
     internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed)
     {
         if (
-            (Find(live, observed)?.NodeId ?? NumberList.ParseOne(ClusterRequest.Replace.ValueIn(live))) is not { } id
+            (RecordedIn(live)?.NodeId ?? NumberList.ParseOne(ClusterRequest.Replace.ValueIn(live))) is not { } id
             || !ReadableClusters.Contains(live)
         )
             yield break;

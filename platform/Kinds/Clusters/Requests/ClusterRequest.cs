@@ -92,6 +92,9 @@ public sealed class ClusterRequest : OperationType
     public string? ValueIn(KubeObject? live) =>
         live?.Annotation(Annotation) is var value && IsRequest(value) ? value : null;
 
+    /// <summary>Like <see cref="ValueIn"/>, but a replacement that has begun outlasts its annotation.</summary>
+    public string? PendingIn(KubeObject live) => FindBegun(live) is { } begun ? $"{begun.NodeId}" : ValueIn(live);
+
     /// <returns>Null if nothing is requested, or if a user has set the current value.</returns>
     public AutomaticRequest? FindAutomatic(KubeObject? live) =>
         AnnotationJson.TryRead<AutomaticRequest>(live?.Annotation(ReasonAnnotation))
@@ -102,7 +105,16 @@ public sealed class ClusterRequest : OperationType
 
     /// <summary>Returns whether the cluster still has the request of a record, and not a later one.</summary>
     public bool IsPending(KubeObject live, RequestState state) =>
-        ValueIn(live) == state.Value && FindAutomatic(live)?.Action == state.Action;
+        ValueIn(live) == state.Value
+        && FindAutomatic(live)?.Action == state.Action
+        && (state.Occurrence is null || state.Occurrence == OccurrenceIn(live) || FindBegun(live) is not null);
+
+    /// <summary>Returns the target of the record for a value. An extended request for growth stays one operation.</summary>
+    public string TargetOf(string value) => this == Grow ? "volumes" : value;
+
+    /// <summary>Returns a value that distinguishes a repeated request from the first one.</summary>
+    public string OccurrenceIn(KubeObject live) =>
+        FindAutomatic(live) is null ? FieldOwners.LastWriteTime(live, Path) : live.Annotation(ReasonAnnotation)!;
 
     /// <summary>
     /// Returns the annotations that remain of an ended request. One that a user has emptied is omitted, because an
@@ -128,11 +140,11 @@ public sealed class ClusterRequest : OperationType
     public RequestState? FindEnd(KafkaOperation record, KubeObject live)
     {
         var state = RequestState.Of(record);
-        if (state.MustContinue)
-            return state.Result is null ? null : state;
-        if (FindRequest(live)?.Target == record.Spec.Target && !record.IsCancelRequested)
-            return null;
-        return state with { Result = StopOf(record) };
+        if (state.Result is not null)
+            return state;
+        if (FindRequest(live) is not { State: RequestState current } due || due.Target != record.Spec.Target)
+            return state with { Result = StopOf(record) };
+        return record.IsCancelRequested && !due.HasStarted ? current with { Result = StopOf(record) } : null;
     }
 
     /// <summary>Returns the result of an operation that a person has canceled, or whose request is gone.</summary>
@@ -146,9 +158,13 @@ public sealed class ClusterRequest : OperationType
 
     public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
     {
-        if (FindUnfinished(live, observed) is { } record && RequestState.Of(record).MustContinue)
+        var requested = FindRequest(live);
+        if (
+            FindUnfinished(live, observed) is { } record
+            && (RequestState.Of(record).Result is not null || (record.IsRunning && requested?.HasStarted == true))
+        )
             return [new DueOperation(record.Spec.Target, record.Spec.Description)];
-        return FindRequest(live) is { } requested ? [requested] : [];
+        return requested is null ? [] : [requested];
     }
 
     /// <summary>The annotations must be removed first, so <see cref="FindEnd"/> gives the result.</summary>
@@ -156,18 +172,20 @@ public sealed class ClusterRequest : OperationType
 
     private static string PathOf(string annotation) => $"metadata.annotations[{annotation}]";
 
+    /// <summary>Only its step ends such a replacement, whatever happens to the request.</summary>
+    private NodeReplacement? FindBegun(KubeObject live) => this == Replace ? NodeReplacement.RecordedIn(live) : null;
+
     private DueOperation? FindRequest(KubeObject live)
     {
-        var begun = this == Replace ? NodeReplacement.ReadEarlier(live) : null;
-        if ((begun is null ? ValueIn(live) : $"{begun.NodeId}") is not { } value)
+        if (PendingIn(live) is not { } value)
             return null;
         var action = value == ValueIn(live) ? FindAutomatic(live)?.Action : null;
         if ((action?.Action ?? _describe(value)) is not { } description)
             return null;
-        // The worker extends a request for growth, which stays one operation.
-        return new DueOperation(this == Grow ? "volumes" : value, description)
+        return new DueOperation(TargetOf(value), description)
         {
-            State = new RequestState(value, action) { Replacement = begun },
+            HasStarted = FindBegun(live) is not null,
+            State = new RequestState(value, action),
             RequestPath = Path,
             AutomaticReason = action?.Reason,
         };
@@ -177,8 +195,4 @@ public sealed class ClusterRequest : OperationType
         FindAutomatic(difference.Live) is { } automatic
             ? new Cause.FromKubectl(difference.Commit, [Manager]) { Reason = automatic.Action.Reason }
             : difference.KubectlCause(Path);
-
-    /// <summary>Returns a value that distinguishes a repeated request from the first one.</summary>
-    internal string OccurrenceIn(KubeObject live) =>
-        FindAutomatic(live) is null ? FieldOwners.LastWriteTime(live, Path) : live.Annotation(ReasonAnnotation)!;
 }

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Status;
 
@@ -9,9 +8,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 /// <param name="Action">Why the worker has made the request; null if a user has.</param>
 public sealed record RequestState(string Value, AutomaticAction? Action)
 {
-    /// <summary>What a replacement deletes; null until it is about to begin.</summary>
-    public NodeReplacement? Replacement { get; init; }
-
     /// <summary>
     /// The result, which is stored before the annotation is removed. After a crash, a worker therefore neither repeats
     /// the operation nor takes the removal for a withdrawal.
@@ -21,8 +17,8 @@ public sealed record RequestState(string Value, AutomaticAction? Action)
     /// <summary>Whether the worker has withdrawn its own request, so that the work may become due again.</summary>
     public bool IsObsolete { get; init; }
 
-    /// <summary>Whether the operation continues without its annotation, and despite a cancellation.</summary>
-    internal bool MustContinue => Result is not null || Replacement is not null;
+    /// <summary>Distinguishes the ended request from a later one with the same value; null before the end.</summary>
+    public string? Occurrence { get; init; }
 
     public static RequestState Of(KafkaOperation record) =>
         record.Status.ReadState<RequestState>() ?? new RequestState(record.Spec.Target, null);

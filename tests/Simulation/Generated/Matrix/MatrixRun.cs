@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -29,6 +30,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     private bool _wasAchieved;
     private bool _hasUndoneRevert;
     private bool _wasCanceledInTime;
+    private bool _wasWithdrawnInTime;
 
     public IReadOnlyList<RecordedWrite> Writes => _faults.Writes;
 
@@ -109,6 +111,8 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
                 break;
             case Disturbance.Revert when operation.Request is var (name, _):
+                _wasWithdrawnInTime =
+                    operation.IsAtomic && EffectCount == 0 && NodeReplacement.RecordedIn(cluster.Live) is null;
                 await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(OperatedCluster.Key, name, null));
                 break;
             case Disturbance.Revert:
@@ -201,6 +205,8 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             yield return new Failure("the result denies an effect", detail);
         if (_wasCanceledInTime && (EffectCount > 0 || !phases.SequenceEqual(["Canceled"])))
             yield return new Failure("a canceled operation has started", detail);
+        if (_wasWithdrawnInTime && EffectCount > 0)
+            yield return new Failure("a withdrawn operation has started", detail);
         if (disturbance is Disturbance.SecondOperation && Records.Count(record => PhaseOf(record) == "Succeeded") < 2)
             yield return new Failure("the second operation was lost", detail);
     }

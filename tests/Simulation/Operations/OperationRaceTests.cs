@@ -1,0 +1,92 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+
+namespace GitOpsKafka.Tests.Simulation.Operations;
+
+/// <summary>A person acts between two writes of the worker.</summary>
+public sealed class OperationRaceTests
+{
+    private const string Storage = "storage: {volumes: [{id: 0, size: 10Gi}]}";
+    private const string Spec = $"controllers: {{replicas: 1, {Storage}}}, brokers: {{replicas: 4, {Storage}}}";
+
+    [Fact]
+    public void Replacement_whose_request_is_removed_during_its_checks_deletes_nothing() =>
+        OperatedCluster.Run(Spec, async cluster =>
+        {
+            var (name, pvcs) = (ClusterRequest.Replace.Annotation, cluster.UidsOf(ResourceType.PersistentVolumeClaims));
+            var removal = OnceAsync(
+                cluster,
+                () => PhasesOf(cluster) is ["Running"],
+                () => cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(OperatedCluster.Key, name, null))
+            );
+
+            await cluster.AnnotateAsync(name, "1");
+            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Withdrawn" or "Succeeded"]);
+
+            await removal;
+            Assert.Equal(pvcs, cluster.UidsOf(ResourceType.PersistentVolumeClaims));
+            Assert.Equal(["Withdrawn"], PhasesOf(cluster));
+        });
+
+    [Fact]
+    public void Replacement_whose_record_is_deleted_does_not_run_again() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            var old = cluster.UidsOf(ResourceType.PersistentVolumeClaims);
+            await cluster.AnnotateAsync(ClusterRequest.Replace.Annotation, "1");
+            await cluster.WaitUntilAsync(() => cluster.Pod("brokers-1")!.IsTerminating);
+
+            var record = Assert.Single(cluster.All(ResourceType.KafkaOperations));
+            await cluster.Kubernetes.DeleteAsync(record.Key, record.Uid, default);
+            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded"]);
+            await cluster.AssertConvergesAsync();
+
+            Assert.Single(cluster.UidsOf(ResourceType.PersistentVolumeClaims).Except(old));
+            Assert.Single(cluster.Platform.Writes, write =>
+                write.Verb == "delete" && write.Target.Contains("/data-0-")
+            );
+        });
+
+    [Fact]
+    public void Request_that_is_repeated_before_the_result_of_the_first_one_runs_again() =>
+        OperatedCluster.Run(Spec, async cluster =>
+        {
+            var name = ClusterRequest.Replace.Annotation;
+            await cluster.AnnotateAsync(name, "1");
+            var repetition = OnceAsync(
+                cluster,
+                () => cluster.Live.Annotation(name) is null,
+                () =>
+                {
+                    cluster.Platform.Kill(ControlledProcess.Worker);
+                    return cluster.AnnotateAsync(name, "1");
+                }
+            );
+
+            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded", "Succeeded"]);
+
+            await repetition;
+        });
+
+    private static string?[] PhasesOf(OperatedCluster cluster) =>
+        [.. cluster.All(ResourceType.KafkaOperations).Select(record => record.At("status")?.Text("phase"))];
+
+    /// <summary>Acts immediately after the write to Kubernetes that fulfills the condition.</summary>
+    private static Task OnceAsync(OperatedCluster cluster, Func<bool> condition, Func<Task> act)
+    {
+        var fulfilled = new TaskCompletionSource();
+        cluster.Kubernetes.Store.Subscribe(_ =>
+        {
+            if (!fulfilled.Task.IsCompleted && condition())
+                fulfilled.SetResult();
+        });
+        return ActAsync();
+
+        async Task ActAsync()
+        {
+            await fulfilled.Task;
+            await act();
+        }
+    }
+}
