@@ -17,6 +17,9 @@ internal static class OperationRecords
     private static readonly string[] Decisions = [KafkaOperation.ApproveAnnotation, KafkaOperation.CancelAnnotation];
     private static readonly string[] WorkerFields = ["spec", "status"];
 
+    /// <summary>The API server does not call the mutating webhook for an object with the label of a source.</summary>
+    private static readonly string[] WorkerLabels = [MetadataKeys.Source, KafkaOperation.ResourceUidLabel];
+
     public static bool IsWrittenBy(ReviewRequest request) =>
         request is { Operation: Operation.Create or Operation.Update, SubResource: "" }
         && request.Group == ResourceType.KafkaOperations.Group
@@ -44,9 +47,8 @@ internal static class OperationRecords
         foreach (var name in WorkerFields.Where(part => request.Changes(part)))
             yield return FieldPath.Root.Field(name);
 
-        // The API server does not call the mutating webhook for an object with this label.
-        if (request.Changes("metadata", "labels", MetadataKeys.Source))
-            yield return FieldPath.Metadata.Field("labels").Key(MetadataKeys.Source);
+        foreach (var name in WorkerLabels.Where(label => request.Changes("metadata", "labels", label)))
+            yield return FieldPath.Metadata.Field("labels").Key(name);
 
         foreach (var decision in Decisions)
         {

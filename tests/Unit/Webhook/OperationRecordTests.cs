@@ -42,6 +42,15 @@ public sealed class OperationRecordTests
             Reviews.Submit(Adapt(Reviews.Create(RecordOf(""), "KafkaOperation"), user)).IsAllowed()
         );
 
+    [Fact]
+    public void User_cannot_assign_a_record_to_another_resource()
+    {
+        var updated = RecordOf("")
+            .Replace("\"annotations\"", """ "labels": {"gitopskafka.io/resource-uid": "u"}, "annotations" """);
+
+        Assert.False(Reviews.Submit(Update(updated)).IsAllowed());
+    }
+
     private static string Update(string updated) =>
         Adapt(Reviews.Update(RecordOf(""), updated, "KafkaOperation"), "ada");
 
