@@ -120,6 +120,11 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             var next = Status with { ApprovedBy = author, Reason = null, Message = message, Unpublished = true };
             await SaveAsync(next, cancellationToken);
         }
+        else if (Record is { IsCancelable: false, Status.ApprovedBy: not null, HasApproval: false })
+        {
+            // The approval was removed, which is the only way to stop such an operation without a revert.
+            await SaveAsync(Status with { Attempt = Status.Attempt + 1, ApprovedBy = null }, cancellationToken);
+        }
     }
 
     /// <summary>Stores a status. A step calls one of the named transitions instead.</summary>

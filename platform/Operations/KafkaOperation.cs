@@ -72,8 +72,11 @@ public sealed record KafkaOperation
     public bool IsCancelRequested => Live?.Annotation(CancelAnnotation) == "true" && IsCancelable;
 
     /// <summary>Whether a person must still approve. A worker may not have stored a given approval yet.</summary>
-    public bool NeedsApproval =>
-        MissingApproval is not null && Live?.Annotation(ApproveAnnotation) != $"{Status.Attempt}";
+    public bool NeedsApproval => MissingApproval is not null && !HasApproval;
+
+    /// <summary>Whether the annotation approves this attempt.</summary>
+    [JsonIgnore]
+    public bool HasApproval => Live?.Annotation(ApproveAnnotation) == $"{Status.Attempt}";
 
     /// <summary>Why the operation waits for a person, with the way out; null if it does not.</summary>
     public string? MissingApproval =>

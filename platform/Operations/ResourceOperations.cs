@@ -96,7 +96,9 @@ public static class ResourceOperations
                     : isFromGit ? "commit"
                     : "kubectl",
                 Commit = isFromGit
-                    ? live.Annotation(MetadataKeys.ChangedIn) ?? live.Annotation(MetadataKeys.Commit)
+                    ? operation.Commit
+                        ?? live.Annotation(MetadataKeys.ChangedIn)
+                        ?? live.Annotation(MetadataKeys.Commit)
                     : null,
                 RequestedBy = operation.AutomaticReason ?? manual,
             },

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
@@ -67,6 +68,33 @@ public sealed class OperationRaceTests
             await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded", "Succeeded"]);
 
             await repetition;
+        });
+
+    [Fact]
+    public void Finalization_whose_approval_is_removed_waits_for_a_new_one() =>
+        OperatedCluster.Run($"version: 4.2.1, upgrade: {{finalize: Manual}}, {Spec}", async cluster =>
+        {
+            await cluster.PushAsync($"version: 4.3.1, upgrade: {{finalize: Manual}}, {Spec}");
+            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Waiting"]);
+            await ApproveAsync("1");
+            await cluster.WaitUntilAsync(() => Record().At("status", "approvedBy") is not null);
+
+            await ApproveAsync(null);
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("FinalizeNotApproved"));
+            await cluster.WaitAsync(minutes: 2);
+            Assert.DoesNotContain(cluster.Platform.Writes, write => write.Detail == "raise-features");
+
+            await ApproveAsync("2");
+            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded"]);
+
+            KubeObject Record() => Assert.Single(cluster.All(ResourceType.KafkaOperations));
+
+            Task ApproveAsync(string? attempt)
+            {
+                var annotations = new JsonObject { ["gitopskafka.io/approve"] = attempt };
+                var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+                return cluster.Kubernetes.PatchAsync(Record().Key, patch, "kubectl", default);
+            }
         });
 
     private static string?[] PhasesOf(OperatedCluster cluster) =>

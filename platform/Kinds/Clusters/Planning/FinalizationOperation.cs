@@ -24,7 +24,8 @@ public sealed class FinalizationOperation : OperationType
         || Instance
             .RecordsOf(live, observed)
             .Any(record =>
-                record is { IsFinished: false, Status.ApprovedBy: not null } && record.Spec.Target == target
+                record is { IsFinished: false, Status.ApprovedBy: not null, HasApproval: true }
+                && record.Spec.Target == target
             );
 
     public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
@@ -37,6 +38,7 @@ public sealed class FinalizationOperation : OperationType
             yield return new DueOperation(MigrationPlanning.Approval, "finalize the migration to KRaft")
             {
                 ApprovalReason = needsApproval ? "the cluster can then no longer return to ZooKeeper" : null,
+                Commit = new MigrationOperation().FindUnfinished(live, observed)?.Spec.Commit,
             };
         }
 

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -9,6 +10,9 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 /// <summary>Adds or removes brokers, and moves their replicas. The target is the list of the desired brokers.</summary>
 internal sealed class ScalingOperation() : OperationType("scaling")
 {
+    /// <summary>An autoscaler or <c>kubectl scale</c> can set it if the manifest does not.</summary>
+    private const string ScaledField = "spec.brokers.replicas";
+
     public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
     {
         if (ScalingRecord.Of(live) is null)
@@ -20,6 +24,7 @@ internal sealed class ScalingOperation() : OperationType("scaling")
         )
         {
             HasStarted = true,
+            RequestPath = FieldOwners.SinceLastApply(live, [new(ScaledField, null, null)]).IsEmpty ? null : ScaledField,
         };
     }
 
