@@ -10,10 +10,15 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Controllers.Deletions;
 
 /// <summary>
-/// Keeps the clients in the message of each delayed deletion current, and reports when its deadline has passed. It
+/// Keeps the record and the message of each delayed deletion current, and reports when its deadline has passed. It
 /// deletes nothing: the reconciler sees the new reason, confirms the deletion with Git and requests it.
 /// </summary>
-internal sealed class DelayLoop(UncachedObserver observer, DelayReporter delays, StatusWriter status) : ControlLoop
+internal sealed class DelayLoop(
+    UncachedObserver observer,
+    DelayReporter delays,
+    DelayRecorder records,
+    StatusWriter status
+) : ControlLoop
 {
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromMinutes(1);
 
@@ -25,14 +30,19 @@ internal sealed class DelayLoop(UncachedObserver observer, DelayReporter delays,
         new("update the status of", [.. Kinds.Select(kind => kind.Type)]) { Debounce = TimeSpan.FromSeconds(1) };
 
     public override bool Selects(KubeObject live, ObservedState observed) =>
-        !live.IsTerminating && DeletionDelays.IsReported(live);
+        !live.IsTerminating && (DeletionDelays.IsReported(live) || DeletionDelays.HasStarted(live));
 
     public override bool IsTriggeredBy(KubeObject? previous, KubeObject live) =>
-        previous is null || previous.Annotation(MetadataKeys.DeleteAt) != live.Annotation(MetadataKeys.DeleteAt);
+        previous is null
+        || previous.Annotation(MetadataKeys.DeleteAt) != live.Annotation(MetadataKeys.DeleteAt)
+        || DeletionDelays.IsReported(previous) != DeletionDelays.IsReported(live);
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var cached = item.Live;
+        if (!await records.UpdateAsync(cached, cause: null, cancellationToken) || !DeletionDelays.IsReported(cached))
+            return LoopResult.After(RefreshInterval);
+
         var block = await delays.DescribeAsync(cached, cancellationToken);
         var isCurrent =
             block == ReportedBlock.Of(cached)?.Reason

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
@@ -11,8 +10,6 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// <summary>Records the deadline of a delayed deletion on its resource, and describes it. Thread-safe.</summary>
 internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClientReader> clients, TimeProvider time)
 {
-    private static readonly ApplyOptions Options = new(MetadataKeys.DelayManager);
-
     /// <summary>
     /// Starts, keeps or ends the delay before a block is reported. The deadline survives other blocks of the same
     /// deletion, and nothing else.
@@ -45,7 +42,7 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
                 return (live, null, false);
             // The annotation has whole seconds, and the delay must not be shorter than requested.
             var deadline = time.GetUtcNow() + TimeSpan.FromSeconds(seconds + 1);
-            live = await ApplyAsync(live, DeletionDelays.Format(deadline), cancellationToken);
+            live = await kubernetes.SetDeadlineAsync(live, DeletionDelays.Format(deadline), cancellationToken);
         }
 
         return (live, await DescribeAsync(live, cancellationToken), true);
@@ -71,15 +68,15 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
         Removals.Of(live)?.ObjectId
         ?? (ReaderOf(live) is { } reader ? await reader.ReadIdAsync(live, cancellationToken) : null);
 
-    /// <summary>Removes the deadline, if the resource has one.</summary>
+    /// <summary>Ends the delay, if the resource has one.</summary>
     /// <returns>The resource afterward.</returns>
     public async Task<KubeObject> CancelAsync(KubeObject live, CancellationToken cancellationToken)
     {
         if (live.Annotation(MetadataKeys.DeleteAt) is null)
             return live;
         // A user may own the annotation. Applying another value takes it over, so that the next apply removes it.
-        await ApplyAsync(live, "canceled", cancellationToken);
-        return await ApplyAsync(live, null, cancellationToken);
+        await kubernetes.SetDeadlineAsync(live, "canceled", cancellationToken);
+        return await kubernetes.SetDeadlineAsync(live, null, cancellationToken);
     }
 
     /// <summary>Returns the block that the status of a resource with a deadline must report now.</summary>
@@ -92,10 +89,13 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
             + $"{live.Key.Name} {MetadataKeys.DeleteAt}=now";
         if (DeletionDelays.DeadlineOf(live) is not { } deadline)
         {
+            var cause =
+                live.Annotation(MetadataKeys.DeleteAt) == DelayedDeletionOperation.Never
+                    ? "its deletion was canceled; restore its manifest"
+                    : $"the annotation {MetadataKeys.DeleteAt} is not a time after its removal, in the format 2027-01-31T09:30:00Z";
             return new BlockReason(
                 DeletionDelays.Reason,
-                $"the {noun} is kept, because the annotation {MetadataKeys.DeleteAt} is not a time after its removal, "
-                    + $"in the format 2027-01-31T09:30:00Z; to delete it now, run: {command}"
+                $"the {noun} is kept, because {cause}; to delete it now, run: {command}"
             );
         }
 
@@ -113,12 +113,4 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
 
     private IClientReader? ReaderOf(KubeObject live) =>
         clients.FirstOrDefault(reader => reader.Kind == live.Key.Type.Kind);
-
-    private Task<KubeObject> ApplyAsync(KubeObject live, string? value, CancellationToken cancellationToken)
-    {
-        var metadata = new JsonObject();
-        if (value is not null)
-            metadata["annotations"] = new JsonObject { [MetadataKeys.DeleteAt] = value };
-        return kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
-    }
 }

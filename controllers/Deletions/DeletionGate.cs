@@ -22,6 +22,7 @@ internal sealed class DeletionGate(
     UncachedObserver observer,
     IdentityGuard identities,
     WriteGate writes,
+    DelayRecorder delays,
     IEventPublisher publisher
 )
 {
@@ -64,6 +65,8 @@ internal sealed class DeletionGate(
         var startsTeardown = ResourceKinds.Get(key.Type.Kind).Deletion.NeedsTeardown && !run.Live.IsTerminating;
         if (startsTeardown && !KeptObjects.IsKept(run.Change))
             await RequireDeletionAsync(run, $"{key}", cancellationToken);
+        if (!KeptObjects.IsKept(run.Change))
+            await delays.CompleteAsync(run.Live, cancellationToken);
     }
 
     /// <summary>
@@ -136,6 +139,8 @@ internal sealed class DeletionGate(
             throw new DeletionDeniedException(target, "the deletion of its resource must keep it");
         if (writes.NeedsConfirmation(run))
             run.Doubt ??= await writes.ConfirmDeletionAsync(run, cancellationToken);
+        if (run.Doubt is null)
+            await delays.StartAsync(run.Live, cancellationToken);
         if (await deletions.CheckAsync(run, cancellationToken) is not null || KeptObjects.IsKept(run.Change))
             throw new DeletionDeniedException(target, "the request is no longer valid", new StepResult.Replan());
         return run.Live;

@@ -23,6 +23,7 @@ internal static class DeletionServices
             .AddSingleton<DependentRemovals>()
             .AddSingleton<DeletionSteps>()
             .AddSingleton<DelayReporter>()
+            .AddSingleton<DelayRecorder>()
             .AddLoop<DelayLoop>()
             .AddLoop<ObserveModeLoop>()
             .Decorate<IKafkaAdminProvider, DeletionGate>((inner, gate) => new GatedKafka(inner, gate))

@@ -14,7 +14,8 @@ namespace GitOpsKafka.Controllers.Operations;
 internal sealed class OperationLoop(
     IEnumerable<OperationHandler> handlers,
     IKubernetesApi kubernetes,
-    OperationStore store
+    OperationStore store,
+    ResourceRecords records
 ) : ControlLoop
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
@@ -89,7 +90,10 @@ internal sealed class OperationLoop(
         bool IsRequestedBy(KubeObject? live) => live is { IsTerminating: false } && handler.IsRequested(record, live);
     }
 
-    /// <summary>The loop of the resource ends the record of an <see cref="OperationType"/> while that resource exists.</summary>
+    /// <summary>
+    /// Updates the record of an <see cref="OperationType"/>. The loops of a cluster update its own records, because only
+    /// they read its objects and Secrets.
+    /// </summary>
     private async Task CheckResourceAsync(
         TrackedOperation operation,
         ObservedState cached,
@@ -97,19 +101,24 @@ internal sealed class OperationLoop(
     )
     {
         var record = operation.Record;
+        if (OperationType.Of(record) is not { } type)
+            return;
+
         var key = ResourceKinds.ObjectOf(record.Resource);
-        if (Exists(cached.Find(key)) || Exists(await kubernetes.GetAsync(key, cancellationToken)))
+        if ((Own(cached.Find(key)) ?? Own(await kubernetes.GetAsync(key, cancellationToken))) is not { } live)
         {
-            // A canceled request must lose its annotation before its record has a result.
-            if (!record.IsCancelRequested)
-                await operation.ReviewAsync(cancellationToken);
+            var result = type.ConcludeWithoutResource(record);
+            await operation.FinishAsync(result.Phase, result.Message, cancellationToken);
             return;
         }
 
-        var result = record.IsWaiting ? OperationPhase.Withdrawn : OperationPhase.Unconfirmed;
-        await operation.FinishAsync(result, $"{record.Resource} was deleted", cancellationToken);
+        // A canceled request must lose its annotation before its record has a result.
+        if (!record.IsCancelRequested)
+            await operation.ReviewAsync(cancellationToken);
+        if (record.Resource != record.Parent)
+            await records.UpdateAsync(type, live, cached, cancellationToken);
 
-        bool Exists(KubeObject? live) => live?.Uid == record.ResourceUid;
+        KubeObject? Own(KubeObject? found) => found?.Uid == record.ResourceUid ? found : null;
     }
 
     private async Task<LoopResult> ExpireAsync(KafkaOperation record, CancellationToken cancellationToken)

@@ -7,7 +7,11 @@ namespace GitOpsKafka.Controllers.Operations;
 internal static class OperationServices
 {
     public static IServiceCollection AddOperationRecords(this IServiceCollection services) =>
-        services.AddSingleton<OperationStore>().AddSingleton<OperationTracker>().AddLoop<OperationLoop>();
+        services
+            .AddSingleton<OperationStore>()
+            .AddSingleton<OperationTracker>()
+            .AddSingleton<ResourceRecords>()
+            .AddLoop<OperationLoop>();
 
     /// <summary>Adds one type of operation.</summary>
     public static IServiceCollection AddOperation<THandler>(this IServiceCollection services)

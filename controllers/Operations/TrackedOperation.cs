@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 
 namespace GitOpsKafka.Controllers.Operations;
@@ -100,6 +101,13 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
     public Task ReportAsync(string reason, string message, CancellationToken cancellationToken) =>
         reason != Status.Reason || (message != Status.Message && store.Now - Status.UpdatedAt >= ProgressInterval)
             ? SaveAsync(Status with { Reason = reason, Message = message }, cancellationToken)
+            : Task.CompletedTask;
+
+    /// <summary>Stores the progress that the <see cref="OperationType"/> finds, unless an approval is missing.</summary>
+    public Task ReportProgressAsync(KubeObject resource, CancellationToken cancellationToken) =>
+        Record.MissingApproval is null
+        && OperationType.Of(Record)?.ProgressOf(Record, resource) is var (reason, message)
+            ? ReportAsync(reason, message, cancellationToken)
             : Task.CompletedTask;
 
     /// <summary>Applies the decisions that people have made about a waiting operation.</summary>

@@ -18,6 +18,7 @@ internal sealed class BlockReporter(
     UncachedObserver observer,
     LeaderFence fence,
     DelayReporter delays,
+    DelayRecorder records,
     StatusWriter status,
     KubernetesEventRecorder events,
     ConfirmationInbox confirmations,
@@ -93,7 +94,11 @@ internal sealed class BlockReporter(
                 ? await delays.RecordOfAsync(live, condition, isDelayed, stoppingToken)
                 : null;
         if (!Conditions.Of(live).Contains(condition) || removal != Removals.Of(live))
-            await status.WriteBlockAsync(live, condition, removal, stoppingToken);
+        {
+            var written = await status.WriteBlockAsync(live, condition, removal, stoppingToken);
+            await records.UpdateAsync(written, blocked.Cause, stoppingToken);
+        }
+
         if (reported?.Reason == block)
             return;
 

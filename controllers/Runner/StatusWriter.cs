@@ -103,7 +103,8 @@ internal sealed class StatusWriter(
     /// </summary>
     /// <param name="block">The condition; null to remove it.</param>
     /// <param name="removal">Null unless a deletion is blocked.</param>
-    public Task WriteBlockAsync(
+    /// <returns>The resource afterward.</returns>
+    public Task<KubeObject> WriteBlockAsync(
         KubeObject live,
         Condition? block,
         RemovalStatus? removal,
@@ -119,7 +120,7 @@ internal sealed class StatusWriter(
         CancellationToken cancellationToken
     ) => ApplyBlockAsync(live, block, removal, live.ResourceVersion, cancellationToken);
 
-    private async Task ApplyBlockAsync(
+    private async Task<KubeObject> ApplyBlockAsync(
         KubeObject live,
         Condition? block,
         RemovalStatus? removal,
@@ -134,14 +135,13 @@ internal sealed class StatusWriter(
         if (!HasAtomicConditions(live))
         {
             json = WithBlock(json, block);
-            await ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion, cancellationToken);
-            return;
+            return await ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion, cancellationToken);
         }
 
         var whole = WithBlock(StatusWithoutBlock(live)!.Value, block);
         if (removal != Removals.Of(live))
             live = await ApplyAsync(live, json, MetadataKeys.BlockManager, live.ResourceVersion, cancellationToken);
-        await ApplyAsync(live, whole, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
+        return await ApplyAsync(live, whole, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
     }
 
     /// <summary>

@@ -17,9 +17,6 @@ public sealed record DueOperation(string Target, string Description)
     /// <summary>The path of the field whose managers have made the request; null if the manifest has.</summary>
     public string? RequestPath { get; init; }
 
-    /// <summary>The commit that has made the request; null if it is the last one that changed the resource.</summary>
-    public string? Commit { get; init; }
-
     /// <summary>Why the worker has made the request; null if it has not.</summary>
     public string? AutomaticReason { get; init; }
 }

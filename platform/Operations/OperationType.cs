@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Operations;
@@ -25,6 +26,28 @@ public abstract class OperationType(string name)
 
     /// <summary>Returns the result of an operation that is no longer due, or null while it is unknown.</summary>
     public abstract OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed);
+
+    /// <summary>Returns the result of an operation whose resource no longer exists.</summary>
+    public virtual OperationResult ConcludeWithoutResource(KafkaOperation record) =>
+        new(record.IsWaiting ? OperationPhase.Withdrawn : OperationPhase.Unconfirmed, $"{record.Resource} was deleted");
+
+    /// <summary>Returns the reason and the message of an unfinished record. By default, they are those of the resource.</summary>
+    public virtual (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live)
+    {
+        if (ReportedBlock.Of(live)?.Reason is { } block)
+            return (block.Code, block.Explanation);
+        return (live.FindTrueCondition("Stalled") ?? live.FindTrueCondition("Reconciling")) is { } condition
+            ? (condition.Reason, condition.Message)
+            : null;
+    }
+
+    /// <summary>Returns the commit that has requested an operation of a manifest, or null if it is unknown.</summary>
+    internal virtual string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
+        live.Annotation(MetadataKeys.ChangedIn) ?? live.Annotation(MetadataKeys.Commit);
+
+    /// <summary>Returns the path of an annotation for <see cref="DueOperation.RequestPath"/>; null if Git has it.</summary>
+    private protected static string? FindManualAnnotation(KubeObject live, string name) =>
+        $"metadata.annotations[{name}]" is var path && FieldOwners.IsKeyAppliedByUs(live, path) ? null : path;
 
     /// <summary>Returns the observed records of this type for a resource, oldest first.</summary>
     public IEnumerable<KafkaOperation> RecordsOf(KubeObject live, ObservedState observed) =>

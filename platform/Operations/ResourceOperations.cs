@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -9,15 +11,23 @@ namespace GitOpsKafka.Platform.Operations;
 /// <summary>Compares the records of a resource with what its <see cref="OperationType"/>s find. Pure.</summary>
 public static class ResourceOperations
 {
+    /// <summary>One commit can delay thousands of deletions, each of which looks up its records.</summary>
+    private static readonly ConditionalWeakTable<
+        ImmutableDictionary<ObjectKey, KubeObject>,
+        ILookup<string?, KubeObject>
+    > ByResource = [];
+
     /// <summary>Returns the label selector for the records of a resource.</summary>
     public static string SelectorOf(KubeObject live) => $"{KafkaOperation.ResourceUidLabel}={live.Uid}";
 
     /// <summary>Returns the observed records of a resource, oldest first.</summary>
     public static IEnumerable<KafkaOperation> Of(KubeObject live, ObservedState observed) =>
-        observed.Objects.ContainsKey(ResourceType.KafkaOperations)
-            ? observed
-                .InNamespace(ResourceType.KafkaOperations, ServerOf(live).Namespace)
-                .Where(record => record.Label(KafkaOperation.ResourceUidLabel) == live.Uid)
+        observed.Objects.TryGetValue(ResourceType.KafkaOperations, out var records)
+            ? ByResource
+                .GetValue(records, all => all.Values.ToLookup(record => record.Label(KafkaOperation.ResourceUidLabel)))[
+                    live.Uid
+                ]
+                .Where(record => record.Key.Namespace == ServerOf(live).Namespace)
                 .Select(KafkaOperation.Read)
                 .OfType<KafkaOperation>()
                 .OrderBy(NumberOf)
@@ -28,12 +38,18 @@ public static class ResourceOperations
     /// Whether a started operation of the manifest gets a record. Its change must have applied the manifest, because the live
     /// resource otherwise has the spec and the commit from before it.
     /// </param>
-    public static List<RecordUpdate> PlanUpdates(KubeObject live, ObservedState observed, bool mayOpenStarted)
+    /// <param name="only">The type whose records are compared; null for all types of the kind.</param>
+    public static List<RecordUpdate> PlanUpdates(
+        KubeObject live,
+        ObservedState observed,
+        bool mayOpenStarted,
+        OperationType? only = null
+    )
     {
         var records = Of(live, observed).ToList();
         var number = records.Select(NumberOf).DefaultIfEmpty().Max();
         var updates = new List<RecordUpdate>();
-        foreach (var type in ResourceKinds.Get(live.Key.Type.Kind).Operations)
+        foreach (var type in only is null ? ResourceKinds.Get(live.Key.Type.Kind).Operations : [only])
         {
             var due = type.FindDue(live, observed).ToDictionary(operation => operation.Target);
             foreach (var record in records.Where(record => record.Spec.Type == type.Name && !record.IsFinished))
@@ -52,7 +68,7 @@ public static class ResourceOperations
                     mayOpenStarted || next is not { HasStarted: true, RequestPath: null }
                 )
             )
-                updates.Add(Update(Create(type, operation, ++number, live), operation));
+                updates.Add(Update(Create(type, operation, ++number, live, observed), operation));
         }
 
         return updates;
@@ -75,18 +91,28 @@ public static class ResourceOperations
     }
 
     /// <summary>The name follows from the number, so two workers cannot both create a record for one operation.</summary>
-    private static KafkaOperation Create(OperationType type, DueOperation operation, int number, KubeObject live)
+    private static KafkaOperation Create(
+        OperationType type,
+        DueOperation operation,
+        int number,
+        KubeObject live,
+        ObservedState observed
+    )
     {
-        var isFromGit = operation.RequestPath is null && !UnmanagedResources.IsUnmanaged(live);
+        var isFromGit =
+            operation is { RequestPath: null, AutomaticReason: null } && !UnmanagedResources.IsUnmanaged(live);
         var managers = FieldOwners.Of(live, [new FieldDelta(operation.RequestPath ?? "spec", null, null)]);
         var manual = isFromGit ? null : string.Join(", ", managers.Select(owner => owner.Manager).Distinct());
+        var server = ResourceKinds.ParentOf(live) is { } parent
+            ? observed.FindIfObserved(ResourceKinds.ObjectOf(parent)) ?? live
+            : live;
         return new KafkaOperation
         {
             ResourceUid = live.Uid,
             Spec = new KafkaOperationSpec
             {
                 Type = type.Name,
-                Server = live.Status.Text("clusterId") ?? live.Uid,
+                Server = server.Status.Text("clusterId") ?? server.Uid,
                 Target = operation.Target,
                 Request = string.Create(CultureInfo.InvariantCulture, $"{Planner.Hash([live.Uid])[..8]}-{number}"),
                 Resource = $"{ResourceKinds.ResourceOf(live.Key)}",
@@ -95,11 +121,7 @@ public static class ResourceOperations
                     operation.AutomaticReason is not null ? "automatic"
                     : isFromGit ? "commit"
                     : "kubectl",
-                Commit = isFromGit
-                    ? operation.Commit
-                        ?? live.Annotation(MetadataKeys.ChangedIn)
-                        ?? live.Annotation(MetadataKeys.Commit)
-                    : null,
+                Commit = isFromGit ? type.FindCommit(operation, live, observed) : null,
                 RequestedBy = operation.AutomaticReason ?? manual,
             },
         };

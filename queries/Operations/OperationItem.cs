@@ -73,7 +73,7 @@ public sealed class OperationItem(KafkaOperation operation)
             OperationPhase.Rejected when operation.ResourceUid is not null => "Make a corrected request.",
             OperationPhase.Rejected => "Correct or remove the request.",
             OperationPhase.Expired => "Remove the request, or make a new one.",
-            OperationPhase.Canceled when operation.ResourceUid is not null => null,
+            OperationPhase.Canceled when operation.ResourceUid is not null && Cause != "commit" => null,
             _ when Commit is not null => $"To withdraw the request from Git, review and revert commit {Commit}.",
             _ when Cause == "commit" => $"To withdraw the request from Git, revert the change of {Resource}.",
             _ => null,

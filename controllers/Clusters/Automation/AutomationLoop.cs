@@ -87,7 +87,7 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             return null;
         if (EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(live, cached)) is { } denial)
             return advice with { Obstacle = denial.WaitingFor };
-        if (!cached.Objects.ContainsKey(ResourceType.KafkaOperations))
+        if (!context.Operations.CanBeRecorded)
             return advice with { Obstacle = "the CRD and the roles for KafkaOperation" };
         if (advice.Request.PendingIn(live) is not { } pending)
             return advice with { Obstacle = advice.Obstacle ?? FindCancellation(advice, live, item.Observed) };

@@ -4,7 +4,6 @@ using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
@@ -42,10 +41,10 @@ internal sealed class ClusterOperationLoop(
             {
                 await UpdateAsync(live, cancellationToken);
             }
-            else if (ProgressOf(live) is var (reason, message))
+            else
             {
-                foreach (var record in unfinished.Where(record => record.MissingApproval is null))
-                    await new TrackedOperation(store, record).ReportAsync(reason, message, cancellationToken);
+                foreach (var record in unfinished)
+                    await new TrackedOperation(store, record).ReportProgressAsync(live, cancellationToken);
             }
         }
         catch (KubernetesApiException outdated) when (outdated.IsConflict)
@@ -54,15 +53,6 @@ internal sealed class ClusterOperationLoop(
         }
 
         return needsUpdate || unfinished.Count > 0 ? LoopResult.After(CheckInterval) : LoopResult.Done;
-    }
-
-    private static (string Reason, string Message)? ProgressOf(KubeObject live)
-    {
-        if (ReportedBlock.Of(live)?.Reason is { } block)
-            return (block.Code, block.Explanation);
-        return (live.FindTrueCondition("Stalled") ?? live.FindTrueCondition("Reconciling")) is { } condition
-            ? (condition.Reason, condition.Message)
-            : null;
     }
 
     private async Task UpdateAsync(KubeObject cached, CancellationToken cancellationToken)

@@ -12,8 +12,11 @@ namespace GitOpsKafka.Controllers.Clusters.Operations;
 /// Keeps the records of a cluster in step with its live state, and ends its requests. Every write is conditional, and
 /// throws a conflict if a person or another worker has written first. Thread-safe. See decision 0079.
 /// </summary>
-internal sealed class ClusterOperations(OperationStore store, ClusterRequestWriter requests)
+internal sealed class ClusterOperations(OperationStore store, ClusterRequestWriter requests, ResourceRecords records)
 {
+    /// <inheritdoc cref="ResourceRecords.AreAvailable"/>
+    public bool CanBeRecorded => records.AreAvailable;
+
     /// <summary>Returns whether <see cref="UpdateAsync"/> would write.</summary>
     public static bool NeedUpdate(KubeObject live, ObservedState observed) =>
         ClusterRequest.All.Any(request =>
@@ -80,7 +83,7 @@ internal sealed class ClusterOperations(OperationStore store, ClusterRequestWrit
                 if (operation.State is { Result: null } state && request.IsPending(live, state))
                     await operation.WithdrawAsync(cancellationToken);
             }
-            else if (!observed.Objects.ContainsKey(ResourceType.KafkaOperations))
+            else if (!CanBeRecorded)
             {
                 ImmutableArray<string> names = [request.Annotation, request.ReasonAnnotation];
                 await requests.RemoveAsync(live, request, names, isCompleted: false, cancellationToken);

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
@@ -16,9 +15,9 @@ public sealed class OperationRaceTests
     public void Replacement_whose_request_is_removed_during_its_checks_deletes_nothing() =>
         OperatedCluster.Run(Spec, async cluster =>
         {
+            var user = await RacingUser.JoinAsync(cluster.Platform);
             var (name, pvcs) = (ClusterRequest.Replace.Annotation, cluster.UidsOf(ResourceType.PersistentVolumeClaims));
-            var removal = OnceAsync(
-                cluster,
+            var removal = user.ActOnceAsync(
                 () => PhasesOf(cluster) is ["Running"],
                 () => cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(OperatedCluster.Key, name, null))
             );
@@ -53,14 +52,14 @@ public sealed class OperationRaceTests
     public void Request_that_is_repeated_before_the_result_of_the_first_one_runs_again() =>
         OperatedCluster.Run(Spec, async cluster =>
         {
+            var user = await RacingUser.JoinAsync(cluster.Platform);
             var name = ClusterRequest.Replace.Annotation;
             await cluster.AnnotateAsync(name, "1");
-            var repetition = OnceAsync(
-                cluster,
+            var repetition = user.ActOnceAsync(
                 () => cluster.Live.Annotation(name) is null,
                 () =>
                 {
-                    cluster.Platform.Kill(ControlledProcess.Worker);
+                    user.CrashWorker();
                     return cluster.AnnotateAsync(name, "1");
                 }
             );
@@ -97,24 +96,6 @@ public sealed class OperationRaceTests
             }
         });
 
-    private static string?[] PhasesOf(OperatedCluster cluster) =>
-        [.. cluster.All(ResourceType.KafkaOperations).Select(record => record.At("status")?.Text("phase"))];
-
-    /// <summary>Acts immediately after the write to Kubernetes that fulfills the condition.</summary>
-    private static Task OnceAsync(OperatedCluster cluster, Func<bool> condition, Func<Task> act)
-    {
-        var fulfilled = new TaskCompletionSource();
-        cluster.Kubernetes.Store.Subscribe(_ =>
-        {
-            if (!fulfilled.Task.IsCompleted && condition())
-                fulfilled.SetResult();
-        });
-        return ActAsync();
-
-        async Task ActAsync()
-        {
-            await fulfilled.Task;
-            await act();
-        }
-    }
+    private static string[] PhasesOf(OperatedCluster cluster) =>
+        [.. cluster.All(ResourceType.KafkaOperations).Select(record => record.Text("status", "phase")!)];
 }

@@ -467,6 +467,7 @@ public sealed class GuardedTopicTests
             var edit = JsonNode.Parse(
                 """{"metadata": {"annotations": {"gitopskafka.io/suspend": "true"}}, "spec": {"policies": null}}"""
             )!;
+            edit["metadata"]!["annotations"]![MetadataKeys.AcknowledgeDataLoss] = "incident-7";
             var kubernetes = platform.Platform.Environment.Kubernetes;
             await kubernetes.PatchAsync(ResourceKinds.ObjectOf(Cluster), edit.AsObject(), "kubectl", default);
             platform.ClusterSpec = "";

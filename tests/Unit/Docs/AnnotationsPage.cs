@@ -338,7 +338,7 @@ internal static class AnnotationsPage
         ["gitopskafka.io/pool", "Pods of a broker pool and their objects", "The name in `spec.brokerPools`."],
         ["gitopskafka.io/route-kind", "Service", "The kind of the route that leads to the Service."],
         ["gitopskafka.io/role", "Kafka pods and their objects", "`broker`, `controller`, `combined` or `zookeeper`."],
-        ["gitopskafka.io/resource-uid", "KafkaOperation", "The UID of the cluster that has the operation."],
+        ["gitopskafka.io/resource-uid", "KafkaOperation", "The UID of the resource that has the operation."],
         [
             "gitopskafka.io/mounted-by",
             "PersistentVolumeClaim",

@@ -38,7 +38,6 @@ public sealed class FinalizationOperation : OperationType
             yield return new DueOperation(MigrationPlanning.Approval, "finalize the migration to KRaft")
             {
                 ApprovalReason = needsApproval ? "the cluster can then no longer return to ZooKeeper" : null,
-                Commit = new MigrationOperation().FindUnfinished(live, observed)?.Spec.Commit,
             };
         }
 
@@ -78,6 +77,11 @@ public sealed class FinalizationOperation : OperationType
                 $"the cluster now has the version {cluster.Spec.Version} with the metadata version {live.Status.MetadataVersion}"
             );
     }
+
+    internal override string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
+        operation.Target == MigrationPlanning.Approval
+            ? new MigrationOperation().FindUnfinished(live, observed)?.Spec.Commit
+            : base.FindCommit(operation, live, observed);
 
     private sealed record Goal(string MetadataVersion);
 }

@@ -21,6 +21,9 @@ internal sealed class TargetedFaults
         environment.Kubernetes.Store.Subscribe(change => StoreVersion = change.Version);
     }
 
+    /// <summary>Raised after each write, before its process continues.</summary>
+    public event Action? Written;
+
     public ControlledProcess Worker { get; }
 
     public ControlledProcess Reconciler { get; }
@@ -110,5 +113,6 @@ internal sealed class TargetedFaults
         _writes.Add(new RecordedWrite(write, Now, offsets, hadEffect));
         if (write == _fault?.Write)
             _fault.AfterWrite(this);
+        Written?.Invoke();
     }
 }

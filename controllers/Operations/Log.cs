@@ -1,0 +1,14 @@
+using GitOpsKafka.Platform.Objects;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Controllers.Operations;
+
+internal static partial class Log
+{
+    [LoggerMessage(
+        2191,
+        LogLevel.Warning,
+        "Failed to record an operation of {Resource}; it continues without its record"
+    )]
+    public static partial void OperationNotRecorded(this ILogger logger, Exception exception, ObjectKey resource);
+}

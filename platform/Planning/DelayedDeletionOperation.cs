@@ -1,0 +1,60 @@
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Planning;
+
+/// <summary>
+/// A deletion that has a deadline. The deadline stays on the resource, where the planner reads it and a user can change
+/// it. A <see cref="CauseData"/> in the views of the resource names the commit that has removed it.
+/// </summary>
+public sealed class DelayedDeletionOperation : OperationType
+{
+    /// <summary>The value of <see cref="MetadataKeys.DeleteAt"/> after a cancellation.</summary>
+    public const string Never = "never";
+
+    private DelayedDeletionOperation()
+        : base("delayed-deletion") { }
+
+    public static DelayedDeletionOperation Instance { get; } = new();
+
+    /// <summary>The state from the moment when only the deletion of the resource itself remains.</summary>
+    public static object LastStep { get; } = new Stage(IsLastStep: true);
+
+    public override bool IsCancelable => true;
+
+    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
+    {
+        if (!DeletionDelays.HasStarted(live) || DeletionDelays.DeadlineOf(live) is null)
+            yield break;
+        var kind = ResourceKinds.Get(live.Key.Type.Kind);
+        var name = (LiveRelatedResources.Read(live) is { } resource ? kind.GuardedNameOf(resource) : null)
+            ?? live.Key.Name;
+        yield return new DueOperation(name, $"delete {kind.Deletion.Destroys!.Noun} {name} after its delay");
+    }
+
+    public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
+    {
+        var cause =
+            record.IsCancelRequested ? $"{record.AuthorOf(KafkaOperation.CancelAnnotation)} canceled it"
+            : live.Annotation(MetadataKeys.DeleteAt) is null or "canceled" ? $"{record.Resource} is no longer pruned"
+            : $"the annotation {MetadataKeys.DeleteAt} has no valid deadline";
+        if (record.IsRunning)
+            return new(OperationPhase.Unconfirmed, $"{cause}, but the server may have received the deletion");
+        return new(record.IsCancelRequested ? OperationPhase.Canceled : OperationPhase.Withdrawn, cause);
+    }
+
+    public override OperationResult ConcludeWithoutResource(KafkaOperation record) =>
+        record.Status.ReadState<Stage>() is { IsLastStep: true }
+            ? OperationResult.Succeeded
+            : base.ConcludeWithoutResource(record);
+
+    internal override string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
+        observed.ViewsOf<CauseData>().GetValueOrDefault(ResourceKinds.ResourceOf(live.Key))
+            is { IsCausedByCommit: true } cause
+            ? cause.Commit.Sha
+            : null;
+
+    private sealed record Stage(bool IsLastStep);
+}

@@ -1,0 +1,82 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Crashes;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+
+namespace GitOpsKafka.Tests.Simulation.Operations;
+
+public sealed class DelayedDeletionRecordTests
+{
+    private static readonly ResourceKey Topic = ResourceKey.Of("KafkaTopic", "streaming", "orders.v1");
+
+    private static readonly ManifestSet Delayed = WrittenWorkloads.Patch(
+        Baselines.Get("single-node").Manifests,
+        OperatedCluster.Key,
+        """{"spec": {"deletionDelay": "5m"}}"""
+    );
+
+    [Fact]
+    public void Record_names_the_commit_and_the_deadline_and_ends_with_the_topic() =>
+        RunAfterRemoval(async platform =>
+        {
+            var record = platform.Records[0];
+            Assert.Equal((platform.Head, "orders.v1"), (record.Text("spec", "commit"), record.Text("spec", "target")));
+            Assert.StartsWith("the topic will be deleted at 20", record.Text("status", "message"));
+
+            await platform.ExpectAsync("Succeeded");
+
+            Assert.False(HasTopic(platform));
+        });
+
+    [Fact]
+    public void Revert_withdraws_the_deletion() =>
+        RunAfterRemoval(async platform =>
+        {
+            await platform.PushAsync(Delayed);
+
+            await platform.ExpectAsync("Withdrawn");
+            Assert.True(HasTopic(platform));
+        });
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Cancellation_keeps_the_topic_until_it_gets_a_new_deadline(bool isAfterDeadline) =>
+        RunAfterRemoval(async platform =>
+        {
+            // The mark is the last write of the worker before the gate.
+            var user = await RacingUser.JoinAsync(platform.Platform);
+            await (
+                isAfterDeadline
+                    ? user.ActOnceAsync(
+                        () => LiveOf(platform).Annotation(MetadataKeys.DesiredHash) == "deleting",
+                        platform.CancelAsync
+                    )
+                    : platform.CancelAsync()
+            );
+
+            await platform.ExpectAsync("Canceled");
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
+            Assert.True(HasTopic(platform));
+            Assert.Contains("its deletion was canceled", LiveOf(platform).FindTrueCondition("Blocked")?.Message);
+
+            await platform.Platform.CauseAsync(new Incident.ResourceAnnotated(Topic, MetadataKeys.DeleteAt, "now"));
+            await platform.ExpectAsync("Canceled", "Succeeded");
+            Assert.False(HasTopic(platform));
+        });
+
+    private static KubeObject LiveOf(RecordedPlatform platform) =>
+        platform.Platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(Topic))!.Object;
+
+    private static bool HasTopic(RecordedPlatform platform) =>
+        platform.Platform.Environment.Kafka.Cluster(OperatedCluster.Key).Topics.Find(Topic.Name) is not null;
+
+    private static void RunAfterRemoval(Func<RecordedPlatform, Task> scenario) =>
+        RecordedPlatform.Run("delayed-deletion", Delayed, async platform =>
+        {
+            await platform.PushAsync(Delayed.Without(Topic));
+            await platform.ExpectAsync("Waiting");
+            await scenario(platform);
+        });
+}
