@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -34,6 +35,7 @@ internal sealed class UserController(
     UserWriter users,
     AclRevoker revoker,
     PolicyGuard guard,
+    ResourceRecords records,
     UserReader reader
 ) : DependentController(resources, cache), IRetriedController
 {
@@ -128,6 +130,9 @@ internal sealed class UserController(
         var isGenerated = user.Spec.Authentication is { Password: null };
         if (isGenerated && !policy.HasManagedSecurity && propagation.AllowForLag(run, inKafka) is { } lag)
             return lag;
+        var isRotating = RotationOperation.FindRequest(live) is not null && change.Effects.Any(IsProvisioned);
+        if (isRotating)
+            await records.TryStartAsync(RotationOperation.Instance, live, cancellationToken);
         var (credential, missingInput) = rotatesGracefully
             ? await rotator.ReconcileAsync(run, access, inKafka, cancellationToken)
             : await ProvisionAsync(run, change, observed, access, inKafka, cancellationToken);
@@ -166,6 +171,14 @@ internal sealed class UserController(
         );
         if (credential is not null)
             reconciled.Record(live, access, credential);
+        // A new provided password starts a rotation without a request.
+        if (!isRotating && credential?.Names?.Previous is not null)
+            await records.UpdateAsync(
+                RotationOperation.Instance,
+                run.Resource.Live!,
+                records.Cached,
+                cancellationToken
+            );
         return run.Complete(observed);
     }
 

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -22,7 +23,9 @@ internal sealed class CertificateLoop(
     BrokerCertificateReloader reloader,
     CertificateRestartAnnotator restartAnnotator,
     CertificateReporter reporter,
-    IOptions<CertificateOptions> options
+    IOptions<CertificateOptions> options,
+    TimeProvider time,
+    ResourceRecords? records = null
 ) : ClusterLoop
 {
     public override LoopSettings Settings { get; } =
@@ -53,6 +56,15 @@ internal sealed class CertificateLoop(
         // and restart annotations have none, so only the owner writes them.
         if (!assignment.Owns(cluster.Key))
             return LoopResult.Done;
+        if (records is not null)
+        {
+            var view = records.Cached.WithView(
+                cluster.Key,
+                new CaRotationView(result.Desired, result.State, time.GetUtcNow())
+            );
+            await records.UpdateAsync(CaRotationOperation.Instance, result.Cluster, view, cancellationToken);
+        }
+
         await reloader.ReloadAsync(
             cluster.Key,
             [.. nodes.Where(node => presented.ContainsKey(node.Pod) && result.Plan.NodesToReload.Contains(node.Pod))],

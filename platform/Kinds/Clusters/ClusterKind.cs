@@ -89,6 +89,7 @@ public sealed class ClusterKind
         new VolumeRemovalOperation(),
         new MigrationOperation(),
         FinalizationOperation.Instance,
+        CaRotationOperation.Instance,
     ];
 
     /// <summary>The annotations that record the scaling progress, request an operation or name a CA.</summary>

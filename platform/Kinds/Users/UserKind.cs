@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -53,6 +54,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
 
     public override ImmutableArray<string> AllowedAnnotations { get; } =
     [CredentialRules.AllowChangeAnnotation, MetadataKeys.Rotate];
+
+    public override ImmutableArray<OperationType> Operations { get; } = [RotationOperation.Instance];
 
     internal override IEnumerable<Rule> Rules =>
         [

@@ -1,0 +1,79 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Users.Rotations;
+
+/// <summary>
+/// Replaces the credential of a user, and lasts until the previous one is revoked. The target is the user name, followed
+/// by the value of the annotation if that has requested the rotation.
+/// </summary>
+public sealed class RotationOperation : OperationType
+{
+    private RotationOperation()
+        : base("credential-rotation") { }
+
+    public static RotationOperation Instance { get; } = new();
+
+    /// <summary>Returns the request that the user's credential does not satisfy. A first credential is no rotation.</summary>
+    public static string? FindRequest(KubeObject live) =>
+        live.Status is { Secret: not null, UserName: not null }
+        && live.At("spec", "authentication") is not null
+        && live.Annotation(MetadataKeys.Rotate) is { } request
+        && request != live.Status.Rotation
+            ? request
+            : null;
+
+    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
+    {
+        var description = $"rotate the credential of user {live.Status.UserName}";
+        if (CredentialsStatus.Read(live)?.Previous is not null && FindIssued(live, observed) is { } issued)
+            yield return new DueOperation(issued, description) { HasStarted = true, State = new Stage(IsIssued: true) };
+        if (FindRequest(live) is { } request)
+        {
+            yield return new DueOperation(TargetOf(live, request), description)
+            {
+                RequestPath = FindManualAnnotation(live, MetadataKeys.Rotate),
+            };
+        }
+    }
+
+    public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
+    {
+        if (IsIssued(record) || record.Spec.Target == TargetOf(live, live.Status.Rotation))
+            return OperationResult.Succeeded;
+        return record.IsWaiting
+            ? OperationResult.Withdrawn("its request was removed or replaced")
+            : new(OperationPhase.Unconfirmed, "its request was removed or replaced after its start");
+    }
+
+    public override (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live)
+    {
+        if (CredentialsStatus.Read(live)?.Previous is not { Expired: not true, ValidUntil: { } end })
+            return base.ProgressOf(record, live);
+        var gracePeriod = $"the previous credential works until {DeletionDelays.Format(end)}";
+        return ("GracePeriod", IsIssued(record) ? gracePeriod : $"it follows the last rotation; {gracePeriod}");
+    }
+
+    private static bool IsIssued(KafkaOperation record) => record.Status.ReadState<Stage>() is { IsIssued: true };
+
+    private static string TargetOf(KubeObject live, string? request) =>
+        request is null ? $"{live.Status.UserName}" : $"{live.Status.UserName}:{request}";
+
+    /// <summary>Returns the target of the rotation that is in its grace period.</summary>
+    /// <returns>Null if the status shows that period before it shows the request as handled.</returns>
+    private string? FindIssued(KubeObject live, ObservedState observed)
+    {
+        var running = RecordsOf(live, observed)
+            .Where(record => record.IsRunning)
+            .Select(record => record.Spec.Target)
+            .ToList();
+        var (requested, unrequested) = (TargetOf(live, live.Status.Rotation), TargetOf(live, request: null));
+        if (running.Contains(requested))
+            return requested;
+        return running.Count == 0 || running.Contains(unrequested) ? unrequested : null;
+    }
+
+    private sealed record Stage(bool IsIssued);
+}

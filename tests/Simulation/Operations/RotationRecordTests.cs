@@ -1,0 +1,87 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Crashes;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+
+namespace GitOpsKafka.Tests.Simulation.Operations;
+
+public sealed class RotationRecordTests
+{
+    private static readonly ResourceKey User = ResourceKey.Of("KafkaUser", "streaming", "checkout");
+
+    private static readonly ManifestSet Secured = Baselines.Get("secured").Manifests;
+
+    [Fact]
+    public void Each_rotation_of_a_password_has_a_record_with_its_cause() =>
+        RecordedPlatform.Run("credential-rotation", Secured, async platform =>
+        {
+            await RotateAsync(platform, User, MetadataKeys.Rotate, "first");
+            await platform.ExpectAsync("Succeeded");
+            await platform.PushAsync(
+                WrittenWorkloads.Patch(
+                    Secured,
+                    User,
+                    """{"metadata": {"annotations": {"gitopskafka.io/rotate": "second"}}}"""
+                )
+            );
+            await platform.ExpectAsync("Succeeded", "Succeeded");
+
+            Assert.Equal(
+                [("checkout:first", "kubectl", null), ("checkout:second", "commit", platform.Head)],
+                platform.Records.Select(record =>
+                    (record.Text("spec", "target"), record.Text("spec", "cause"), record.Text("spec", "commit"))
+                )
+            );
+        });
+
+    [Fact]
+    public void Graceful_rotation_runs_until_the_revocation_and_the_next_one_waits()
+    {
+        const string Graceful = """{"spec": {"authentication": {"rotation": {"gracePeriod": "5m"}}}}""";
+        RecordedPlatform.Run("credential-rotation", WrittenWorkloads.Patch(Secured, User, Graceful), async platform =>
+        {
+            await RotateAsync(platform, User, MetadataKeys.Rotate, "first");
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(2));
+            Assert.StartsWith("the previous credential works until", platform.Records[0].Text("status", "message"));
+
+            await RotateAsync(platform, User, MetadataKeys.Rotate, "second");
+            await platform.ExpectAsync("Running", "Waiting");
+            await platform.ExpectAsync("Succeeded", "Running");
+            await platform.ExpectAsync("Succeeded", "Succeeded");
+
+            var users = await platform
+                .Platform.Environment.Kafka.For(OperatedCluster.Key)
+                .DescribeUsersAsync(null, default);
+            Assert.Single(users, user =>
+                user.Key.StartsWith("checkout", StringComparison.Ordinal) && user.Value.Iterations is not null
+            );
+        });
+    }
+
+    [Theory]
+    [InlineData("cluster")]
+    [InlineData("clients")]
+    public void Rotation_of_a_CA_runs_until_the_new_one_issues(string kind) =>
+        RecordedPlatform.Run("ca-rotation", Secured, async platform =>
+        {
+            await RotateAsync(platform, OperatedCluster.Key, MetadataKeys.RotateCa, kind);
+            await platform.ExpectAsync("Running");
+            Assert.Equal("1", GenerationOf(platform, kind));
+            Assert.Equal("kubectl", platform.Records[0].Text("spec", "cause"));
+
+            await platform.ExpectAsync("Succeeded");
+
+            Assert.Equal("2", GenerationOf(platform, kind));
+        });
+
+    private static string? GenerationOf(RecordedPlatform platform, string kind) =>
+        platform
+            .Platform.Environment.Kubernetes.Store.Find(
+                new(ResourceType.Secrets, "streaming", $"orders-{kind}-ca-key")
+            )!
+            .Object.Annotation("gitopskafka.io/ca-generation");
+
+    private static Task RotateAsync(RecordedPlatform platform, ResourceKey key, string annotation, string value) =>
+        platform.Platform.CauseAsync(new Incident.ResourceAnnotated(key, annotation, value));
+}
