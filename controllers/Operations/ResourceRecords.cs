@@ -62,7 +62,9 @@ internal sealed class ResourceRecords(
     /// <exception cref="KubernetesApiException">A conflict shows that the record may have been canceled just now.</exception>
     public async Task<bool> TryStartAsync(OperationType type, KubeObject resource, CancellationToken cancellationToken)
     {
-        await caches.WaitForSyncAsync(cancellationToken);
+        // Only the cache can lead to a record that has a cancellation.
+        if (type.IsCancelable)
+            await caches.WaitForSyncAsync(cancellationToken);
         var records = await RefreshAsync(type, resource, Cached, cancellationToken);
         if (!resource.IsTerminating && records.Exists(record => record.IsCancelRequested))
             return false;

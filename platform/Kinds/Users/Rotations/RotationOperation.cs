@@ -53,7 +53,7 @@ public sealed class RotationOperation : OperationType
         if (CredentialsStatus.Read(live)?.Previous is not { Expired: not true, ValidUntil: { } end })
             return base.ProgressOf(record, live);
         var gracePeriod = $"the previous credential works until {DeletionDelays.Format(end)}";
-        return ("GracePeriod", IsIssued(record) ? gracePeriod : $"it follows the last rotation; {gracePeriod}");
+        return ("Progressing", IsIssued(record) ? gracePeriod : $"it follows the last rotation; {gracePeriod}");
     }
 
     private static bool IsIssued(KafkaOperation record) => record.Status.ReadState<Stage>() is { IsIssued: true };
