@@ -129,7 +129,7 @@ internal sealed class GroupController(
     )
     {
         // A lagging broker described the group.
-        if (run.CompletedSteps.Contains(effect.Describe()))
+        if (run.Written<GroupEffect.ConfigureGroup>().Any(written => written.Changes.SequenceEqual(effect.Changes)))
             return WaitForReport;
 
         // The keys are recorded first, so that they can be removed even if the worker stops after the write.

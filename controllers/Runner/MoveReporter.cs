@@ -36,8 +36,7 @@ internal sealed class MoveReporter(OutcomeReporter reporter, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        if (!run.CompletedSteps.Contains(step))
-            run.CompletedSteps.Add(step);
+        run.RecordOnce(step);
         // A move that copies data has only started. A move that copies nothing is already complete.
         var isCopying = !moves[0].Added.IsEmpty;
         var text = isCopying

@@ -58,7 +58,7 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
     private async Task WriteAsync(ChangeRun run, Effect.ApplyObject effect, CancellationToken cancellationToken)
     {
         run.Resource.Confirm(await writer.ApplyAsync(effect, cancellationToken));
-        run.CompletedSteps.Add(effect.Describe());
+        run.Record(effect);
     }
 
     private static Outcome.Superseded? FindSuperseded(ChangeRun run, ObservedState observed) =>

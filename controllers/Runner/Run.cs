@@ -10,6 +10,8 @@ namespace GitOpsKafka.Controllers.Runner;
 /// </summary>
 internal abstract class Run(RunContext context)
 {
+    private readonly List<Effect> _written = [];
+
     public PlatformEvent.ChangeRequested Request => context.Request;
 
     public TrackedResource Resource => context.Resource;
@@ -17,7 +19,7 @@ internal abstract class Run(RunContext context)
     /// <summary>The wait for the servers of the resource's parent. Calls to those servers go through it.</summary>
     public DependencyWait Dependency => context.Dependency;
 
-    /// <summary>The steps that this run has completed, one line each.</summary>
+    /// <summary>The steps that this run has completed, one line each. No decision may depend on their text.</summary>
     public List<string> CompletedSteps { get; } = [];
 
     /// <summary>The descriptions of the writes that have passed the <see cref="WritePreflight"/>.</summary>
@@ -42,11 +44,30 @@ internal abstract class Run(RunContext context)
     /// <summary>The controller that takes the steps.</summary>
     public IKindController? Controller { get; set; }
 
+    /// <summary>Returns the recorded effects of one type.</summary>
+    public IEnumerable<T> Written<T>()
+        where T : Effect => _written.OfType<T>();
+
+    public void Record(Effect effect)
+    {
+        _written.Add(effect);
+        CompletedSteps.Add(effect.Describe());
+    }
+
     /// <summary>Records an effect that a later step may repeat, unless it is already recorded.</summary>
     public void RecordOnce(Effect effect)
     {
-        var description = effect.Describe();
-        if (!CompletedSteps.Contains(description))
-            CompletedSteps.Add(description);
+        if (RecordOnce(effect.Describe()))
+            _written.Add(effect);
+    }
+
+    /// <summary>Adds a line to the outcome, unless it is already there.</summary>
+    /// <returns>Whether it was added.</returns>
+    public bool RecordOnce(string step)
+    {
+        if (CompletedSteps.Contains(step))
+            return false;
+        CompletedSteps.Add(step);
+        return true;
     }
 }

@@ -123,7 +123,7 @@ internal sealed class SchemaController(
             foreach (var effect in effects)
             {
                 if (await WriteAsync(effect))
-                    run.CompletedSteps.Add(effect.Describe());
+                    run.Record(effect);
             }
         }
         catch (ServerApiException rejection) when (rejection.IsRejection)

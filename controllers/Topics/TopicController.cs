@@ -127,7 +127,13 @@ internal sealed class TopicController(
 
         var resizes = effects.Where(effect => effect is TopicEffect.CreateTopic or TopicEffect.AddPartitions).ToList();
         // A lagging broker described the topic. Kafka would reject a repeated request.
-        if (resizes.Exists(resize => run.CompletedSteps.Contains(resize.Describe())))
+        if (
+            resizes.Exists(resize =>
+                resize is TopicEffect.CreateTopic
+                    ? run.Written<TopicEffect.CreateTopic>().Any()
+                    : run.Written<Effect>().Contains(resize)
+            )
+        )
             return TopicWriter.WaitForReport;
         if (
             policy.AllowsReplicaMoves
@@ -241,7 +247,7 @@ internal sealed class TopicController(
         foreach (var effect in effects)
         {
             if (await topics.WriteAsync(cluster, effect, cancellationToken))
-                run.CompletedSteps.Add(effect.Describe());
+                run.Record(effect);
         }
     }
 

@@ -26,7 +26,10 @@ internal sealed class AclRevoker(UserWriter users, TenantGuard tenants)
             .Intersect(RotationNames.Recorded(user.UserName, recorded).Append(active));
         var restrictions = change
             .Effects.OfType<UserEffect.AlterAcls>()
-            .Where(alter => names.Contains(alter.User) && !run.CompletedSteps.Contains(alter.Describe()))
+            .Where(alter =>
+                names.Contains(alter.User)
+                && !run.Written<UserEffect.AlterAcls>().Any(written => AreEqual(written, alter))
+            )
             .Select(alter => alter.WithoutGrants())
             .Where(alter => !alter.Added.IsEmpty || !alter.Removed.IsEmpty)
             .ToList();
@@ -38,4 +41,9 @@ internal sealed class AclRevoker(UserWriter users, TenantGuard tenants)
             run.RecordOnce(restriction);
         }
     }
+
+    private static bool AreEqual(UserEffect.AlterAcls first, UserEffect.AlterAcls second) =>
+        first.User == second.User
+        && first.Added.SequenceEqual(second.Added)
+        && first.Removed.SequenceEqual(second.Removed);
 }

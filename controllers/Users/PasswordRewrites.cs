@@ -10,10 +10,6 @@ namespace GitOpsKafka.Controllers.Users;
 internal static class PasswordRewrites
 {
     /// <summary>Adds the write to the outcome.</summary>
-    public static void Record(ChangeRun run, KafkaUser user)
-    {
-        var step = $"set the password of user {user.UserName} to the one in its Secret";
-        if (!run.CompletedSteps.Contains(step))
-            run.CompletedSteps.Add(step);
-    }
+    public static void Record(ChangeRun run, KafkaUser user) =>
+        run.RecordOnce($"set the password of user {user.UserName} to the one in its Secret");
 }

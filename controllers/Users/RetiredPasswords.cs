@@ -16,7 +16,7 @@ internal static class RetiredPasswords
     {
         if (view.Iterations is not null || !IsRetired(name, run))
             return view;
-        var isRemoved = run.CompletedSteps.Contains(new UserEffect.TakePassword(name).Describe());
+        var isRemoved = run.Written<UserEffect.TakePassword>().Any(written => written.User == name);
         return isRemoved ? view : view with { Iterations = UserAuthentication.DefaultIterations };
     }
 

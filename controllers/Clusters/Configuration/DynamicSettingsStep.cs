@@ -175,9 +175,8 @@ internal sealed class DynamicSettingsStep(
         }
 
         run.LastSentSettings = description;
-        if (!run.CompletedSteps.Contains(description))
+        if (run.RecordOnce(description))
         {
-            run.CompletedSteps.Add(description);
             // The outcome lists the write too, but it may follow days later, or come from another worker.
             if (!run.Request.Effects.Any(requested => requested.Describes(effect)))
                 await publisher.PublishAsync(

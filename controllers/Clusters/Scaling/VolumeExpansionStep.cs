@@ -91,7 +91,7 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeRepo
     {
         run.IsRecreatingStatefulSet = true;
         await kubernetes.DeleteAndOrphanAsync(effect.Desired.Key, effect.Uid, cancellationToken);
-        run.CompletedSteps.Add(effect.Describe());
+        run.Record(effect);
         return new ClusterStepResult.Replan();
     }
 

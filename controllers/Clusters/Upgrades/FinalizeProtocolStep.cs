@@ -44,7 +44,7 @@ internal sealed class FinalizeProtocolStep(
             await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
             metadataCache.Set(snapshot.Observed.Find(run.Desired.Manifest.Key)!.Uid, effect.To);
             run.IsFinalizing = true;
-            run.CompletedSteps.Add(effect.Describe());
+            run.Record(effect);
         }
 
         return new ClusterStepResult.Wait($"the status to report protocol version {effect.To}");

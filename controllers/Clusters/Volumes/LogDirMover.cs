@@ -30,8 +30,7 @@ internal sealed class LogDirMover(IKafkaAdminProvider kafka, OutcomeReporter rep
         var (admin, progress) = (kafka.For(run.Cluster.Key), run.LogDirs);
         var remaining = plans.Values.Sum(plan => plan.Remaining.Count());
         progress.Total = Math.Max(progress.Total, remaining);
-        if (!run.CompletedSteps.Contains(step))
-            run.CompletedSteps.Add(step);
+        run.RecordOnce(step);
         // ThrottleLoop removes a throttle that is idle for minutes.
         if (!progress.IsThrottled || plans.Values.Any(plan => plan.Copying.IsEmpty))
             await LogDirThrottle.SetAsync(admin, MoveThrottle.RateLimit(run.Cluster.Spec.Rebalance), cancellationToken);

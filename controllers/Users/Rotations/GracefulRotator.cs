@@ -69,7 +69,7 @@ internal sealed class GracefulRotator(
             return pending;
         var issue = new UserEffect.GiveCredential(state.UserName, user.Spec.Authentication.Type);
         if (step.NextName is not null || start.Stored is null || start.Kept is null)
-            run.CompletedSteps.Add(issue.Describe());
+            run.Record(issue);
         return new(secret.Describe(state, time.GetUtcNow()));
     }
 

@@ -94,7 +94,7 @@ internal sealed class RotationAccessWriter(
             foreach (var effect in access.Plan(name, view))
             {
                 await users.WriteAsync(user.ClusterKey, effect, cancellationToken);
-                run.CompletedSteps.Add(effect.Describe());
+                run.Record(effect);
             }
         }
     }
