@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Credentials;
@@ -23,6 +24,7 @@ internal sealed class UserHistories(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     OperationStore store,
+    WatchCaches caches,
     ILogger<UserHistories> logger
 ) : OperationHandler
 {
@@ -75,6 +77,11 @@ internal sealed class UserHistories(
             .Prepend(current)
             .ToDictionary(record => record.Key, HistoryOf);
     }
+
+    /// <summary>Returns false if the watch cache shows that a principal has no history.</summary>
+    public async Task<bool> MayExistAsync(KafkaUser user, string principal, CancellationToken cancellationToken) =>
+        caches.Find(ResourceType.KafkaOperations) is not { IsListed: true, IsStale: false } cache
+        || cache.Snapshot.ContainsKey((await CreateEmptyAsync(user, principal, cancellationToken)).Key);
 
     /// <summary>Returns the exception for a credential that the history lists.</summary>
     /// <param name="problem">What is revoked, and the remedy.</param>
@@ -202,27 +209,7 @@ internal sealed class UserHistories(
         CancellationToken cancellationToken
     )
     {
-        var cluster = await _clusters.ReadAsync(
-            user.ClusterKey,
-            () => kafka.For(user.ClusterKey).DescribeClusterAsync(cancellationToken),
-            cancellationToken
-        );
-        var empty = new KafkaOperation
-        {
-            Spec = new KafkaOperationSpec
-            {
-                Type = Type,
-                Server = cluster.ClusterId,
-                Target = principal,
-                Request = "credentials",
-                Description = $"list the revoked credentials of user {principal}",
-                Resource = $"{user.Key}",
-                Parent = $"{user.ClusterKey}",
-                Cause = "automatic",
-                Remembered = true,
-            },
-            Status = new KafkaOperationStatus { Phase = OperationPhase.Succeeded, Since = store.Now },
-        };
+        var empty = await CreateEmptyAsync(user, principal, cancellationToken);
         KubeObject? live;
         try
         {
@@ -240,5 +227,34 @@ internal sealed class UserHistories(
                 $"{empty.Key} is not a valid record; restore or delete it"
             );
         return (record, true);
+    }
+
+    private async Task<KafkaOperation> CreateEmptyAsync(
+        KafkaUser user,
+        string principal,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = await _clusters.ReadAsync(
+            user.ClusterKey,
+            () => kafka.For(user.ClusterKey).DescribeClusterAsync(cancellationToken),
+            cancellationToken
+        );
+        return new KafkaOperation
+        {
+            Spec = new KafkaOperationSpec
+            {
+                Type = Type,
+                Server = cluster.ClusterId,
+                Target = principal,
+                Request = "credentials",
+                Description = $"list the revoked credentials of user {principal}",
+                Resource = $"{user.Key}",
+                Parent = $"{user.ClusterKey}",
+                Cause = "automatic",
+                Remembered = true,
+            },
+            Status = new KafkaOperationStatus { Phase = OperationPhase.Succeeded, Since = store.Now },
+        };
     }
 }

@@ -66,7 +66,6 @@ internal sealed class CertificateNames(
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         var active = RotationNames.Active(user, user.Status?.Credentials);
         var hasOwnName = active == user.UserName || active == RotationNames.AlternateOf(user.UserName);
-        // An mTLS listener can be added later, and the clients CA outlasts the removal of one.
         if (
             access.SuperUsers.Contains(user.UserName, StringComparer.Ordinal)
             || (live.Status.UserName is not null && hasOwnName)
@@ -92,6 +91,12 @@ internal sealed class CertificateNames(
 
         async Task RequireUnlistedAsync(string principal)
         {
+            // An mTLS listener can return with the same CA. Until then, the cache is recent enough and saves a request.
+            if (
+                access is { AcceptsCertificates: false, MayTrustEarlierCa: false }
+                && !await histories.MayExistAsync(user, principal, cancellationToken)
+            )
+                return;
             var records = (await ReadRevokedAsync(user, principal, access, cancellationToken))[user.UserName];
             if (records.Any())
                 throw UserHistories.Reject(

@@ -31,6 +31,9 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
 
     public IReadOnlyList<string> SuperUsers { get; init; } = [];
 
+    /// <summary>Whether the cluster has an mTLS listener, even one without an address.</summary>
+    public bool AcceptsCertificates { get; init; }
+
     /// <summary>
     /// Whether the nodes may trust a clients CA that has issued certificates for an earlier cluster. Such a CA is
     /// user-provided or restored, and it stays trusted for a while after another one has replaced it.
@@ -87,6 +90,9 @@ public sealed record ClientAccess(ImmutableArray<ClientListener> Listeners, stri
             MayTrustEarlierCa =
                 cluster.Metadata.Annotations.ContainsKey(ClusterCertificates.ClientsSecretAnnotation)
                 || (clientsCaSecret is not null && !HasFirstGeneratedCa(cluster, clientsCaSecret)),
+            AcceptsCertificates = listeners.Exists(listener =>
+                listener.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
+            ),
         };
     }
 

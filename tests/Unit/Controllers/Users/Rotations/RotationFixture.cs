@@ -57,7 +57,7 @@ internal sealed class RotationFixture
                     """
                 )
             );
-            var ca = CertificateAuthority.Create("orders clients CA", TimeSpan.FromDays(1000), Users.Now);
+            var ca = CertificateAuthority.Create("orders clients CA v1", TimeSpan.FromDays(1000), Users.Now);
             await WriteSecretAsync(
                 "orders-clients-ca-key",
                 ("ca.crt", ca.CertificatesPem),
