@@ -43,7 +43,7 @@ public sealed record MissingPodAnnotations(
             let missing = new MissingPodAnnotations(
                 observed.Find(brokers.Identity.Key(ResourceType.Pods, pod.Name))!,
                 pod.NodeName!,
-                pod.Rack is null ? cluster.Spec.Rack?.TopologyKey : null,
+                pod is { Rack: null, UsesRack: true } ? cluster.Spec.Rack?.TopologyKey : null,
                 areAllAddressesKnown
                 && pod.Advertised is null
                 && AdvertisedAddresses.Of(cluster, pod, observed) is { Length: > 0 } addresses

@@ -65,6 +65,9 @@ public sealed record PodView(
     /// </summary>
     internal bool UsesAdvertised { get; private init; }
 
+    /// <summary>Whether the node reads <see cref="Rack"/>. A pod from before the cluster had racks does not.</summary>
+    internal bool UsesRack { get; private init; }
+
     /// <inheritdoc cref="NodeAnnotations.RestartReason"/>
     public string? RestartFor { get; init; }
 
@@ -234,6 +237,8 @@ public sealed record PodView(
             AnnotatedHostAddresses = pod.Annotation(NodeRuntimeAnnotations.HostAddresses),
             Rack = pod.Annotation(NodeRuntimeAnnotations.Rack),
             Advertised = pod.Annotation(NodeRuntimeAnnotations.Advertised),
+            UsesRack =
+                VariableOf(pod, "FACTS")?.Contains(NodeRuntimeAnnotations.RackFile, StringComparison.Ordinal) == true,
             UsesAdvertised =
                 VariableOf(pod, "FACTS")?.Contains(NodeRuntimeAnnotations.AdvertisedFile, StringComparison.Ordinal)
                 == true,

@@ -279,21 +279,6 @@ internal static partial class LegitimateDifferences
                     .Items("metadata", "ownerReferences")
                     .Exists(owner => owner.Text("kind") == "StatefulSet" && owner.Text("controller") == "true"),
         },
-        new(
-            "Pod|KafkaCluster",
-            @"metadata\.annotations\.gitopskafka\.io/rack|status\.nodes\[\d+\]\.rack",
-            "A pod that an unfinished rollout of racks did not restart keeps the zone of its machine."
-        )
-        {
-            When = (difference, step) =>
-                difference.Left is null
-                && step.History.Any(earlier =>
-                    earlier.Active.Keys.Any(key =>
-                        earlier.Active[key].Field("spec", "rack").Exists()
-                        && !earlier.After.Get(ObjectName.Of(key)).HasCondition("Ready")
-                    )
-                ),
-        },
         new("PersistentVolumeClaim", "", "A retained PVC is deleted with its namespace.")
         {
             When = (difference, step) =>
