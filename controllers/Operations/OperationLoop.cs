@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -15,7 +16,8 @@ internal sealed class OperationLoop(
     IEnumerable<OperationHandler> handlers,
     IKubernetesApi kubernetes,
     OperationStore store,
-    ResourceRecords records
+    ResourceRecords records,
+    WorkTracker work
 ) : ControlLoop
 {
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(10);
@@ -68,7 +70,15 @@ internal sealed class OperationLoop(
             return;
 
         var key = ResourceKinds.ObjectOf(record.Resource);
-        if (IsRequestedBy(cached.Find(key)) || IsRequestedBy(await kubernetes.GetAsync(key, cancellationToken)))
+        if (cached.Find(key) is { } resource && IsRequestedBy(resource))
+        {
+            // No change advances the operation, so its record would keep the reason of an earlier wait.
+            if (record is { IsWaiting: true, MissingApproval: null } && !work.IsRunning(record.Resource))
+                await operation.ReportProgressAsync(resource, cancellationToken);
+            return;
+        }
+
+        if (IsRequestedBy(await kubernetes.GetAsync(key, cancellationToken)))
             return;
 
         if (record.IsWaiting)

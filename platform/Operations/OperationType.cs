@@ -32,7 +32,11 @@ public abstract class OperationType(string name)
         new(record.IsWaiting ? OperationPhase.Withdrawn : OperationPhase.Unconfirmed, $"{record.Resource} was deleted");
 
     /// <summary>Returns the reason and the message of an unfinished record. By default, they are those of the resource.</summary>
-    public virtual (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live)
+    public virtual (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live) =>
+        ProgressOf(live);
+
+    /// <summary>Returns why a resource is blocked, has failed or is changing, or null.</summary>
+    public static (string Reason, string Message)? ProgressOf(KubeObject live)
     {
         if (ReportedBlock.Of(live)?.Reason is { } block)
             return (block.Code, block.Explanation);
