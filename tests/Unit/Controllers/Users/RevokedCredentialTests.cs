@@ -586,14 +586,27 @@ public sealed class RevokedCredentialTests
         });
 
     [Fact]
-    public void Ready_user_keeps_the_name_of_a_revoked_certificate() => _fixture.Run(User(Mtls), async () =>
+    public void Password_cannot_take_a_revoked_name_while_the_cluster_has_no_mTLS_listener() =>
+        _fixture.Run(User(Mtls), async () =>
         {
             await DeleteUserAsync();
             var cluster = ResourceKinds.ObjectOf(((KafkaUser)_fixture.Desired.Value).ClusterKey);
             var listeners = (await Users.FindAsync(cluster))!.At("spec", "listeners")!.Value;
             await Users.PatchAsync(cluster, $$"""{"spec": {"listeners": [{{listeners[0].GetRawText()}}]} }""");
+
+            OutcomeAssert.Rejected("CredentialRevoked", await Users.ApplyAsync(User(Scram, gracePeriod: null)));
+        });
+
+    [Fact]
+    public void Ready_user_keeps_the_name_of_a_revoked_certificate() => _fixture.Run(User(Mtls), async () =>
+        {
+            await DeleteUserAsync();
+            var record = Assert.Single(await ListRecordsAsync());
+            await DeleteRecordsAsync();
             await _fixture.ApplyAsync(User(Scram, gracePeriod: null));
-            await Users.PatchAsync(cluster, $$"""{"spec": {"listeners": {{listeners.GetRawText()}} } }""");
+            var json = record.ToNode();
+            json["metadata"] = new JsonObject { ["name"] = record.Key.Name, ["namespace"] = record.Key.Namespace };
+            await Users.Api.ApplyAsync(KubeObject.Of(ResourceType.KafkaOperations, json), new("velero"), default);
 
             await _fixture.ApplyAsync(User(Scram, gracePeriod: null, "payments"));
 
