@@ -117,6 +117,19 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
 
     public string[] UidsOf(ResourceType type) => [.. All(type).Select(live => live.Uid).Order(StringComparer.Ordinal)];
 
+    public static ImmutableSortedDictionary<string, string> FilesOf(string spec) =>
+        ImmutableSortedDictionary
+            .Create<string, string>(StringComparer.Ordinal)
+            .Add(
+                "orders.yaml",
+                $$"""
+                apiVersion: gitopskafka.io/v1alpha1
+                kind: KafkaCluster
+                metadata: {name: orders, namespace: streaming}
+                spec: { {{VersionOf(spec)}} {{spec.ReplaceLineEndings(" ")}} }
+                """
+            );
+
     private string Describe()
     {
         var events = platform.Events.TakeLast(12).Select(data => $"{data.EventType} {EventText.Describe(data)}");
@@ -135,17 +148,4 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
 
     private static string VersionOf(string spec) =>
         spec.Contains("version:") ? "" : $"version: {(spec.Contains("zookeeper") ? "3.9.2" : "4.3.1")},";
-
-    private static ImmutableSortedDictionary<string, string> FilesOf(string spec) =>
-        ImmutableSortedDictionary
-            .Create<string, string>(StringComparer.Ordinal)
-            .Add(
-                "orders.yaml",
-                $$"""
-                apiVersion: gitopskafka.io/v1alpha1
-                kind: KafkaCluster
-                metadata: {name: orders, namespace: streaming}
-                spec: { {{VersionOf(spec)}} {{spec.ReplaceLineEndings(" ")}} }
-                """
-            );
 }

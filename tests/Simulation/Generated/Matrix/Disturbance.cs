@@ -6,8 +6,12 @@ internal enum Disturbance
     Crash,
     Cancellation,
     Revert,
+
+    /// <summary>The source is suspended, and then gets the revert.</summary>
+    SuspendedRevert,
     ResourceSuspension,
     SourceSuspension,
+    Rename,
     Recreation,
     SecondOperation,
 }

@@ -1,13 +1,18 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 using GitOpsKafka.Tests.Simulation.Operations;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
@@ -24,9 +29,18 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     /// <summary>Shorter than the hour after which the worker repeats a canceled action.</summary>
     private static readonly TimeSpan QuietTime = TimeSpan.FromMinutes(2);
 
+    /// <summary>By then, the reconciler has fetched a commit.</summary>
+    private static readonly TimeSpan FetchTime = TimeSpan.FromSeconds(90);
+
+    private static readonly QuotaEntity DefaultUser = new() { User = QuotaName.Default };
+    private static readonly QuotaLimits ManualQuota = new() { RequestPercentage = 5 };
+
+    private readonly List<Failure> _failures = [];
     private readonly TargetedFaults _faults = new(cluster.Platform.Environment);
     private Task? _disturbing;
+    private TimeSpan _startedAt;
     private TimeSpan? _resumeAt;
+    private TimeSpan? _revertedAt;
     private bool _wasAchieved;
     private bool _hasUndoneRevert;
     private bool _wasCanceledInTime;
@@ -34,43 +48,69 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
     public IReadOnlyList<RecordedWrite> Writes => _faults.Writes;
 
-    private IEnumerable<KubeObject> Records => cluster.All(ResourceType.KafkaOperations);
+    private IEnumerable<KubeObject> Records =>
+        cluster.All(ResourceType.KafkaOperations).Where(record => record.Text("spec", "type") != "user-history");
 
-    private int EffectCount => Writes.Count(recorded => recorded.HadEffect && recorded.Write.Kind == operation.Effect);
+    /// <summary>The times of the effects. Only Kafka knows whether a request that it has accepted has changed anything.</summary>
+    private IEnumerable<TimeSpan> Effects =>
+        operation.Effect.EndsWith("KafkaCluster", StringComparison.Ordinal)
+            ? from write in cluster.Platform.Writes
+            where
+                write.HadEffect
+                && write.Time >= _startedAt
+                && write.Detail.Split(' ')[0] == operation.Effect.Split(' ')[0]
+            where !BackgroundWrites.IsCanaryTopic(write.Target)
+            select write.Time
+            : from recorded in Writes
+            where recorded.HadEffect && recorded.Write.Kind == operation.Effect
+            select recorded.Time;
+
+    private int EffectCount => Effects.Count();
 
     /// <param name="point">The write after which the disturbance happens; null for none.</param>
     public async Task<List<Failure>> RunAsync(ProcessWrite? point)
     {
+        await cluster.Platform.CreateAsync(Prerequisites.For([new HistoryStep("", operation.Before)]));
+        await PushAsync(operation.Before);
+        Assert.True(await cluster.Platform.SettleAsync());
+        await operation.PrepareAsync(cluster);
         cluster.Platform.DecoratePorts = _faults.Decorate;
         cluster.Platform.Kill(ControlledProcess.Worker);
         cluster.Platform.Kill(ControlledProcess.Reconciler);
         await cluster.WaitAsync(minutes: 1);
+        _startedAt = _faults.Now;
         _faults.Arm(point is null ? null : new Callback(point, () => _disturbing = DisturbAsync()));
 
         operation.Provoke?.Invoke(cluster);
         if (operation.Request is var (name, value))
-            await cluster.AnnotateAsync(name, value);
-        if (operation.After is { } spec)
-            await cluster.PushAsync(spec);
+            await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(operation.Resource, name, value));
+        if (operation.After is { } files)
+            await PushAsync(files);
         await WaitForResultsAsync();
 
         if (point is not null && _disturbing is null)
             return [new Failure("the write of the disturbance did not occur", $"{point}")];
         await (_disturbing ?? Task.CompletedTask);
-        return [.. CheckAuditLog(), .. CheckResult()];
+        return [.. _failures, .. CheckAuditLog(), .. CheckResult()];
     }
 
     private static string PhaseOf(KubeObject record) => record.At("status", "phase")!.Value.GetString()!;
 
     private static bool IsFinished(KubeObject record) => PhaseOf(record) is not ("Waiting" or "Running");
 
+    private Task PushAsync(ImmutableSortedDictionary<string, string> files) =>
+        cluster.Platform.PushAsync(new HistoryStep("Edit", files));
+
     private async Task WaitForResultsAsync()
     {
-        var (start, quietSince) = (_faults.Now, _faults.Now);
-        while (_faults.Now - quietSince < QuietTime && _faults.Now - start < TimeLimit)
+        var quietSince = _startedAt;
+        while (_faults.Now - quietSince < QuietTime && _faults.Now - _startedAt < TimeLimit)
         {
             await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(2));
             _wasAchieved |= operation.IsAchieved(cluster);
+            var isHeld = operation.Release is not null && _faults.Now - _startedAt < SuspensionTime - FetchTime / 3;
+            if (!isHeld)
+                operation.Release?.Invoke(cluster);
             if (_resumeAt < _faults.Now)
                 await SuspendAsync(isSuspended: false);
             foreach (var record in Records.Where(AwaitsApproval))
@@ -79,10 +119,10 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             if (!_hasUndoneRevert && Records.Any(record => record.At("status")?.Text("reason") == "ModeChange"))
             {
                 _hasUndoneRevert = true;
-                await cluster.PushAsync(operation.After!);
+                await PushAsync(operation.After!);
             }
 
-            if (_resumeAt is not null || !Records.Any() || !Records.All(IsFinished))
+            if (isHeld || _resumeAt is not null || !Records.Any() || !Records.All(IsFinished))
                 quietSince = _faults.Now;
         }
     }
@@ -105,7 +145,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             case Disturbance.Cancellation:
                 foreach (var record in Records.Where(record => !IsFinished(record)))
                 {
-                    _wasCanceledInTime |= PhaseOf(record) == "Waiting" && operation.After is null;
+                    _wasCanceledInTime |= PhaseOf(record) == "Waiting" && operation.IsCancelable;
                     await AnnotateAsync(record, "cancel", "true");
                 }
 
@@ -113,16 +153,23 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             case Disturbance.Revert when operation.Request is var (name, _):
                 _wasWithdrawnInTime =
                     operation.IsAtomic && EffectCount == 0 && NodeReplacement.RecordedIn(cluster.Live) is null;
-                await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(OperatedCluster.Key, name, null));
+                await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(operation.Resource, name, null));
                 break;
-            case Disturbance.Revert:
-                await cluster.PushAsync(operation.Before);
+            case Disturbance.Revert or Disturbance.SuspendedRevert:
+                _revertedAt = _faults.Now;
+                if (disturbance is Disturbance.SuspendedRevert)
+                    await SuspendAsync(isSuspended: true);
+                await PushAsync(operation.Before);
+                break;
+            case Disturbance.Rename:
+                await PushAsync(operation.Renamed!);
                 break;
             case Disturbance.ResourceSuspension or Disturbance.SourceSuspension:
                 await SuspendAsync(isSuspended: true);
                 break;
             case Disturbance.Recreation:
-                await cluster.Platform.CauseAsync(new Incident.ResourceDeleted(OperatedCluster.Key));
+                if (Exists(operation.Resource))
+                    await cluster.Platform.CauseAsync(new Incident.ResourceDeleted(operation.Resource));
                 break;
             default:
                 var (request, value) =
@@ -134,16 +181,25 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
         }
     }
 
-    private Task SuspendAsync(bool isSuspended)
+    private bool Exists(ResourceKey key) => cluster.Kubernetes.Store.Find(ResourceKinds.ObjectOf(key)) is not null;
+
+    /// <summary>A suspension must also keep a quota that is changed by hand, whatever the running operation does.</summary>
+    private async Task SuspendAsync(bool isSuspended)
     {
         _resumeAt = isSuspended ? _faults.Now + SuspensionTime : null;
+        if (operation.DeclaresQuota && !isSuspended && cluster.Kafka.Quotas.All[DefaultUser] != ManualQuota)
+            _failures.Add(new Failure("drift was reverted during a suspension", $"{DefaultUser}"));
+
         var key =
-            disturbance == Disturbance.SourceSuspension
-                ? cluster.Platform.Events.OfType<PlatformEvent.RevisionObserved>().Last().About
-                : OperatedCluster.Key;
-        return cluster.Platform.CauseAsync(
-            new Incident.ResourceAnnotated(key, MetadataKeys.Suspend, isSuspended ? "true" : null)
-        );
+            disturbance == Disturbance.ResourceSuspension
+                ? operation.Resource
+                : cluster.Platform.Events.OfType<PlatformEvent.RevisionObserved>().Last().About;
+        if (key != operation.Resource || Exists(key))
+            await cluster.Platform.CauseAsync(
+                new Incident.ResourceAnnotated(key, MetadataKeys.Suspend, isSuspended ? "true" : null)
+            );
+        if (operation.DeclaresQuota && isSuspended)
+            await cluster.Admin.SetQuotaAsync(DefaultUser, ManualQuota, default);
     }
 
     private Task<KubeObject> AnnotateAsync(KubeObject record, string name, string value)
@@ -159,10 +215,10 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             .Platform.Events.OfType<PlatformEvent.OperationDecided>()
             .Where(decided => decided.Decision != "Approved")
             .DistinctBy(decided => decided.EventId)
-            .ToLookup(decided => decided.Operation, decided => decided.Decision);
+            .ToLookup(decided => $"{decided.Operation} {decided.Attempt}", decided => decided.Decision);
         foreach (var record in Records)
         {
-            var logged = results[$"{record.Key.Namespace}/{record.Key.Name}"];
+            var logged = results[$"{record.Key.Namespace}/{record.Key.Name} {record.At("status", "attempt")}"];
             if (!IsFinished(record))
                 yield return new Failure("an operation has no result", $"{record.At("spec")} {record.At("status")}");
             else if (!logged.SequenceEqual([PhaseOf(record)]))
@@ -173,11 +229,12 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
         }
 
         if (
-            ClusterRequest.All.FirstOrDefault(request =>
+            Exists(OperatedCluster.Key)
+            && ClusterRequest.All.FirstOrDefault(request =>
                 (cluster.Live.Annotation(request.Annotation) ?? cluster.Live.Annotation(request.ReasonAnnotation))
                     is not null
-            ) is
-            { } left
+            )
+                is { } left
         )
             yield return new Failure("an annotation remains", left.Annotation);
     }
@@ -193,8 +250,12 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
         var detail =
             $"{string.Join(", ", own.Select(record => $"{PhaseOf(record)} ({record.At("status")?.Text("message")})"))} after {EffectCount} effects";
         var mayStop =
-            disturbance is Disturbance.Revert or Disturbance.Recreation
-            || (disturbance is Disturbance.Cancellation && operation.After is null);
+            disturbance
+                is Disturbance.Revert
+                    or Disturbance.SuspendedRevert
+                    or Disturbance.Recreation
+                    or Disturbance.Rename
+            || (disturbance is Disturbance.Cancellation && operation.IsCancelable);
         if (!mayStop && !phases.SequenceEqual(["Succeeded"]))
             yield return new Failure("the operation has not succeeded exactly once", detail);
         if (phases is ["Succeeded", ..] && !_wasAchieved)
@@ -205,7 +266,10 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             yield return new Failure("the result denies an effect", detail);
         if (_wasCanceledInTime && (EffectCount > 0 || !phases.SequenceEqual(["Canceled"])))
             yield return new Failure("a canceled operation has started", detail);
-        if (_wasWithdrawnInTime && EffectCount > 0)
+        if (
+            (_wasWithdrawnInTime && EffectCount > 0)
+            || (operation.IsAtomic && Effects.Any(time => time > _revertedAt + FetchTime))
+        )
             yield return new Failure("a withdrawn operation has started", detail);
         if (disturbance is Disturbance.SecondOperation && Records.Count(record => PhaseOf(record) == "Succeeded") < 2)
             yield return new Failure("the second operation was lost", detail);

@@ -1,12 +1,13 @@
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
 using GitOpsKafka.Tests.Simulation.Operations;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
 
 /// <summary>
-/// Disturbs each operation of a cluster in each way, after each write that marks a phase. A case is named
+/// Disturbs each operation in each way, after each write that marks a phase. A case is named
 /// <c>TYPE DISTURBANCE WRITE</c>.
 /// </summary>
 public sealed class OperationMatrixTests(ITestOutputHelper output)
@@ -14,12 +15,7 @@ public sealed class OperationMatrixTests(ITestOutputHelper output)
     /// <summary>It is coprime to the number of disturbances, so that the sample has each of them.</summary>
     private const int SampleStride = 29;
 
-    private static readonly string[] PhaseWrites =
-    [
-        "apply KafkaOperation",
-        "apply KafkaCluster",
-        "operation.decided KafkaCluster",
-    ];
+    private static readonly string[] PhaseWrites = ["apply KafkaOperation", "apply KafkaCluster"];
 
     public static TheoryData<string> Parts => CampaignRunner.Parts(2);
 
@@ -44,7 +40,7 @@ public sealed class OperationMatrixTests(ITestOutputHelper output)
     private static IEnumerable<CampaignCase> CasesOf(MatrixOperation operation)
     {
         var (failures, writes) = Run(operation, disturbance: null, point: null);
-        Assert.Empty(failures);
+        Assert.True(failures.Count == 0, $"{operation.Type}: {string.Join("; ", failures)}");
         var byKind = writes
             .Where(recorded => recorded is { HadEffect: true, Write.Process: ControlledProcess.Worker })
             .Select(recorded => recorded.Write)
@@ -55,9 +51,9 @@ public sealed class OperationMatrixTests(ITestOutputHelper output)
         );
 
         // The writes between these only report progress or repeat a step.
-        return from kind in PhaseWrites.Append(operation.Effect)
+        return from kind in PhaseWrites.Append($"operation.decided {operation.Resource.Kind}").Append(operation.Effect)
             from point in byKind[kind].Take(2).Union(byKind[kind].TakeLast(2))
-            from disturbance in Enum.GetValues<Disturbance>()
+            from disturbance in operation.Disturbances
             select new CampaignCase($"{operation.Type} {disturbance} {point}", () =>
                 Run(operation, disturbance, point).Failures
             );
@@ -67,14 +63,13 @@ public sealed class OperationMatrixTests(ITestOutputHelper output)
         MatrixOperation operation,
         Disturbance? disturbance,
         ProcessWrite? point
-    )
-    {
-        (List<Failure>, List<RecordedWrite>) outcome = default;
-        OperatedCluster.Run(operation.Before, async cluster =>
+    ) => SimulatedPlatform.Run(1, async platform =>
         {
-            var run = new MatrixRun(cluster, operation, disturbance);
-            outcome = (await run.RunAsync(point), [.. run.Writes]);
+            var run = new MatrixRun(new OperatedCluster(platform), operation, disturbance);
+            var failures = await run.RunAsync(point);
+            failures.AddRange(
+                platform.Violations.Select(violation => new Failure("an invariant is violated", violation))
+            );
+            return (failures, run.Writes.ToList());
         });
-        return outcome;
-    }
 }

@@ -1,0 +1,101 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Simulation.Operations;
+using static GitOpsKafka.Tests.Simulation.Generated.Crashes.WrittenWorkloads;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
+
+/// <summary>The operations on the groups, topics and credentials that clients use.</summary>
+internal static class ClientOperations
+{
+    private static readonly ResourceKey Group = ResourceKey.Of("KafkaGroup", "streaming", "reader.legacy.orders");
+    private static readonly ResourceKey Topic = ResourceKey.Of("KafkaTopic", "streaming", "orders.v1");
+    private static readonly ResourceKey User = ResourceKey.Of("KafkaUser", "streaming", "checkout");
+
+    public static IEnumerable<MatrixOperation> All => [Reset(), DelayedDeletion(), Rotation(), CaRotation()];
+
+    private static MatrixOperation Reset()
+    {
+        const string Request = """
+            {"spec": {"offsetReset": {"id": "replay", "until": "2026-01-31", "topics": [{"name": "legacy.orders", "to": "earliest"}]}}}
+            """;
+        var before = Baselines.Get("external-group").Manifests;
+        var after = Patch(before, Group, Request);
+        var renamed = ManifestSet.Empty;
+        foreach (var key in after.Keys)
+        {
+            var manifest = after.Get(key);
+            manifest["metadata"]!["name"] = $"{key.Name}-renamed";
+            if (manifest["spec"]!["clusterRef"] is { } cluster)
+            {
+                cluster["name"] = $"{cluster["name"]}-renamed";
+                manifest["spec"]![key == Group ? "groupId" : "topicName"] ??= key.Name;
+            }
+
+            renamed = renamed.With(manifest);
+        }
+
+        return new("group-reset", Group, before.ToFiles(), "set-group-offsets ExternalKafkaCluster", cluster =>
+            ExternalKafka(cluster)
+                .Topics.Find("legacy.orders")!
+                .Partitions.All(partition => partition.Records.Committed[Group.Name] == 0)
+        )
+        {
+            After = after.ToFiles(),
+            Renamed = renamed.ToFiles(),
+            Provoke = cluster => ExternalKafka(cluster).SetGroup(new SimulatedGroup(Group.Name, [])),
+            Release = cluster => ExternalKafka(cluster).DeleteGroup(Group.Name),
+            IsAtomic = true,
+        };
+    }
+
+    private static MatrixOperation DelayedDeletion()
+    {
+        var before = Patch(
+            Baselines.Get("single-node").Manifests,
+            OperatedCluster.Key,
+            """{"spec": {"deletionDelay": "5m"}}"""
+        );
+        var successor = before.Get(Topic);
+        (successor["metadata"]!["name"], successor["spec"]!["topicName"]) = ("renamed", Topic.Name);
+        return new("delayed-deletion", Topic, before.ToFiles(), "delete-topic KafkaCluster", cluster =>
+            cluster.Platform.Writes.Any(write => write is { Detail: "delete-topic", HadEffect: true })
+        )
+        {
+            After = before.Without(Topic).ToFiles(),
+            Renamed = before.Without(Topic).With(successor).ToFiles(),
+            IsAtomic = true,
+        };
+    }
+
+    private static MatrixOperation Rotation()
+    {
+        var before = Patch(
+            Baselines.Get("secured").Manifests,
+            User,
+            """{"spec": {"authentication": {"rotation": {"gracePeriod": "2m"}}}}"""
+        );
+        return new("credential-rotation", User, before.ToFiles(), "set-password KafkaCluster", cluster =>
+            cluster.Platform.Writes.Any(write => write is { Detail: "remove-password", HadEffect: true })
+        )
+        {
+            Request = (MetadataKeys.Rotate, "first"),
+        };
+    }
+
+    private static MatrixOperation CaRotation() =>
+        new("ca-rotation", OperatedCluster.Key, Baselines.Get("secured").Manifests.ToFiles(), "apply Secret", cluster =>
+            cluster.Find(ResourceType.Secrets, "orders-cluster-ca-key")?.Annotation("gitopskafka.io/ca-generation")
+            == "2"
+        )
+        {
+            Request = (MetadataKeys.RotateCa, "cluster"),
+        };
+
+    private static SimulatedKafkaCluster ExternalKafka(OperatedCluster cluster) =>
+        cluster.Platform.Environment.Kafka.Cluster(SimulatedServers.KeyOfKafkaAt(ExternalHosts.Kafka));
+}

@@ -1,0 +1,114 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Tests.Simulation.Operations;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
+
+/// <summary>The operations on the nodes and volumes of a cluster.</summary>
+internal static class NodeOperations
+{
+    private const long GiB = 1L << 30;
+    private const string Pvc = "data-0-orders-brokers-1";
+    private const string Storage = "storage: {reclaimPolicy: Retain, volumes: [{id: 0, size: 10Gi}]}";
+    private const string Controllers = $"controllers: {{replicas: 1, {Storage}}}";
+    private const string Three = $"brokers: {{replicas: 3, {Storage}}}";
+    private const string Four = $"{Controllers}, brokers: {{replicas: 4, {Storage}}}";
+    private const string Manual = $"{Controllers}, {Three}, upgrade: {{finalize: Manual}}";
+
+    public static IEnumerable<MatrixOperation> All =>
+        [
+            Of(
+                "rebalance",
+                $"{Four}, quotas: [{{user: <default>, producerByteRate: 1Mi}}]",
+                "reassign KafkaCluster",
+                cluster => !cluster.Kafka.TopicsOn(1).Any()
+            ) with
+            {
+                Request = (ClusterRequest.Rebalance.Annotation, "drain=1"),
+                DeclaresQuota = true,
+            },
+            Of("replacement", Four, "delete PersistentVolumeClaim", cluster =>
+                CreationOf(cluster, Pvc) > CreationOf(cluster, "data-0-orders-brokers-0")
+            ) with
+            {
+                Request = (ClusterRequest.Replace.Annotation, "1"),
+                IsAtomic = true,
+            },
+            Of(
+                "volume-growth",
+                $"{Controllers}, {Three.Replace("10Gi", "10Gi, growth: {maxSize: 15Gi}")}",
+                "apply PersistentVolumeClaim",
+                cluster => RequestOf(cluster) == "15Gi"
+            ) with
+            {
+                Provoke = Fill,
+            },
+            Of("scaling", Four, "reassign KafkaCluster", cluster =>
+                cluster.Pod("brokers-3") is null && !cluster.Kafka.TopicsOn(3).Any()
+            ) with
+            {
+                After = OperatedCluster.FilesOf($"{Controllers}, {Three}"),
+            },
+            Of("volume-removal", $"{Controllers}, {Three}", "move-to-log-dirs KafkaCluster", cluster =>
+                !cluster.All(ResourceType.Pods).Any(MountsFirstBrokerVolume)
+            ) with
+            {
+                After = OperatedCluster.FilesOf($"{Controllers}, {Three.Replace("id: 0", "id: 1")}"),
+            },
+            Of(
+                "migration",
+                $"version: 3.9.2, zookeeper: {{replicas: 1, {Storage}}}, {Three}",
+                "delete StatefulSet",
+                cluster => cluster.Pod("zookeeper-0") is null
+            ) with
+            {
+                After = OperatedCluster.FilesOf($"version: 3.9.2, {Controllers}, {Three}"),
+            },
+            Of("finalization", $"version: 4.2.1, {Manual}", "raise-features KafkaCluster", cluster =>
+                cluster.Platform.Writes.Any(write => write.Detail == "raise-features")
+            ) with
+            {
+                After = OperatedCluster.FilesOf($"version: 4.3.1, {Manual}"),
+                IsAtomic = true,
+            },
+        ];
+
+    private static MatrixOperation Of(
+        string type,
+        string spec,
+        string effect,
+        Func<OperatedCluster, bool> isAchieved
+    ) =>
+        new(type, OperatedCluster.Key, OperatedCluster.FilesOf(spec), effect, isAchieved)
+        {
+            PrepareAsync = async cluster =>
+            {
+                await cluster.CreateTopicAsync("orders.v1", partitions: 12, replicas: 3);
+                await cluster.CreateTopicAsync("clicks", partitions: 7, replicas: 2);
+            },
+        };
+
+    private static DateTimeOffset? CreationOf(OperatedCluster cluster, string pvc) =>
+        cluster
+            .Find(ResourceType.PersistentVolumeClaims, pvc)
+            ?.At("metadata", "creationTimestamp")
+            ?.GetDateTimeOffset();
+
+    private static string? RequestOf(OperatedCluster cluster) =>
+        cluster
+            .Find(ResourceType.PersistentVolumeClaims, Pvc)
+            ?.At("spec", "resources", "requests", "storage")
+            ?.GetString();
+
+    private static bool MountsFirstBrokerVolume(KubeObject pod) =>
+        pod.At("spec", "volumes").ToString()!.Contains("data-0-orders-brokers", StringComparison.Ordinal);
+
+    private static void Fill(OperatedCluster cluster) =>
+        cluster.Kafka.MeasureDisksWith(
+            (uid, path, _) =>
+                uid == cluster.Find(ResourceType.PersistentVolumeClaims, Pvc)?.Uid && RequestOf(cluster) == "10Gi"
+                    ? new LogDirView(path, 10 * GiB, GiB / 2, IsOffline: false)
+                    : new LogDirView(path, 15 * GiB, 10 * GiB, IsOffline: false)
+        );
+}
