@@ -41,8 +41,8 @@ public sealed class DemoTests(ITestOutputHelper output)
         string[] expected =
         [
             $"{Push} requested( (?!observed)[a-z]+)+ ✔",
-            $"{Push} {Change} ✔",
-            $"{Push} {Change} requested started( confirmed)+ applied ✔ ✔ ✔",
+            $"{Push} requested started( progressed)* decided applied ✔",
+            $"{Push} {Change} requested started( confirmed)+ decided applied ✔ ✔ ✔",
             "✔",
             $"push rejected ✔ {Push} {Change} ✔",
             $"edit detected {Change} ✔ ✔",

@@ -18,7 +18,7 @@ using GitOpsKafka.Tests.Simulation.Operations;
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
 
 /// <summary>
-/// Runs one operation with at most one disturbance. It reads the records as JSON, and judges them by the simulated
+/// Runs one operation with at most one disturbance. It reads the records as JSON, and checks them against the simulated
 /// servers and the audit log.
 /// </summary>
 internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operation, Disturbance? disturbance)
