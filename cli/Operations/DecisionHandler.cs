@@ -49,11 +49,19 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
         Print(operation);
         if (operation is { IsFinished: false, IsCancelable: false })
         {
+            if (OperationType.Of(operation)?.WayOut is not null)
+                return Fail("cannot be canceled; see its remedy");
             var change = operation.Spec.Commit is { } commit
                 ? $"commit {commit}"
                 : $"the change of {operation.Resource}";
             return Fail($"follows from the spec, so it cannot be canceled; to end it, revert {change}");
         }
+
+        if (
+            operation is { IsFinished: false, ResourceUid: not null }
+            && await IsBeingDeletedAsync(operation, cancellationToken)
+        )
+            return Fail($"belongs to {operation.Resource}, whose deletion has started and cannot be canceled");
 
         return operation.Status.Phase switch
         {
@@ -85,6 +93,21 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
 
     private static KubeObject PatchOf(KubeObject live, string annotation, string value) =>
         live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } });
+
+    /// <summary>A worker may not have recorded yet that someone has deleted the resource with kubectl.</summary>
+    private async Task<bool> IsBeingDeletedAsync(KafkaOperation operation, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var live = await api.GetAsync(ResourceKinds.ObjectOf(operation.Resource), cancellationToken);
+            return live is { IsTerminating: true } && live.Uid == operation.ResourceUid;
+        }
+        catch (KubernetesApiException denied) when (denied.IsRejection)
+        {
+            services.Console.Note($"could not check whether {operation.Resource} is being deleted: {denied.Message}");
+            return false;
+        }
+    }
 
     private void Print(KafkaOperation operation)
     {

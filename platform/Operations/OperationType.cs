@@ -14,8 +14,11 @@ public abstract class OperationType(string name)
 {
     public string Name => name;
 
-    /// <summary>Whether a person can cancel the operation. Otherwise only another spec ends it.</summary>
+    /// <summary>Whether a person can cancel the operation. Otherwise see <see cref="WayOut"/>.</summary>
     public virtual bool IsCancelable => false;
+
+    /// <summary>What a person must know instead of the advice to revert; null if a revert ends the operation.</summary>
+    public virtual string? WayOut => null;
 
     /// <returns>Null for a type that an <see cref="OperationRequest"/> describes, or that a later release has added.</returns>
     public static OperationType? Of(KafkaOperation record) =>

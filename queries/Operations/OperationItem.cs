@@ -69,6 +69,7 @@ public sealed class OperationItem(KafkaOperation operation)
         operation.Status.Phase switch
         {
             OperationPhase.Succeeded or OperationPhase.Withdrawn => null,
+            _ when !Finished && OperationType.Of(operation)?.WayOut is { } wayOut => wayOut,
             OperationPhase.Unconfirmed => "Check the state of the server before you make a new request.",
             OperationPhase.Rejected when operation.ResourceUid is not null => "Make a corrected request.",
             OperationPhase.Rejected => "Correct or remove the request.",

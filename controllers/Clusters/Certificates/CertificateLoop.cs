@@ -56,6 +56,12 @@ internal sealed class CertificateLoop(
         // and restart annotations have none, so only the owner writes them.
         if (!assignment.Owns(cluster.Key))
             return LoopResult.Done;
+        await reloader.ReloadAsync(
+            cluster.Key,
+            [.. nodes.Where(node => presented.ContainsKey(node.Pod) && result.Plan.NodesToReload.Contains(node.Pod))],
+            cancellationToken
+        );
+        await restartAnnotator.AnnotateAsync(cluster.Key, result.Plan.NodesToRestart, observed, cancellationToken);
         if (records is not null)
         {
             var view = records.Cached.WithView(
@@ -65,12 +71,6 @@ internal sealed class CertificateLoop(
             await records.UpdateAsync(CaRotationOperation.Instance, result.Cluster, view, cancellationToken);
         }
 
-        await reloader.ReloadAsync(
-            cluster.Key,
-            [.. nodes.Where(node => presented.ContainsKey(node.Pod) && result.Plan.NodesToReload.Contains(node.Pod))],
-            cancellationToken
-        );
-        await restartAnnotator.AnnotateAsync(cluster.Key, result.Plan.NodesToRestart, observed, cancellationToken);
         return result.Plan.NodesToReload.IsEmpty ? LoopResult.Done : LoopResult.After(options.Value.PendingInterval);
     }
 

@@ -81,15 +81,31 @@ public sealed class OperationsCommandTests : IDisposable
         Assert.Null((await _api.GetAsync(key, default))!.At("metadata", "annotations"));
     }
 
-    private async Task<ObjectKey> AddAsync(OperationPhase phase)
+    [Fact]
+    public async Task Cancellation_of_a_rotation_does_not_advise_the_revert_that_would_repeat_it()
+    {
+        var key = await AddAsync(OperationPhase.Running, "ca-rotation", "KafkaCluster/streaming/main");
+
+        var result = await RunAsync($"operations cancel {key.Name}");
+
+        Assert.Equal(1, result.Code);
+        Assert.Contains("requests another rotation", result.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("revert commit", result.Output + result.Error, StringComparison.Ordinal);
+    }
+
+    private async Task<ObjectKey> AddAsync(
+        OperationPhase phase,
+        string type = "flash",
+        string resource = "KafkaTopic/payments/invoices"
+    )
     {
         var operation = new KafkaOperation
         {
             Spec = new()
             {
-                Type = "flash",
+                Type = type,
                 Request = $"{phase}",
-                Resource = "KafkaTopic/payments/invoices",
+                Resource = resource,
                 Parent = "KafkaCluster/streaming/main",
                 Cause = "commit",
                 Commit = "4f2a91c0",

@@ -17,6 +17,10 @@ public sealed class CaRotationOperation : OperationType
 
     public static CaRotationOperation Instance { get; } = new();
 
+    public override string WayOut =>
+        $"A rotation completes once it has started. Before that, remove the annotation {RotationRequests.Annotation}; "
+        + "restoring an earlier value requests another rotation.";
+
     public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed) =>
         ViewOf(live, observed) is { } view
             ? Enum.GetValues<CaKind>().SelectMany(kind => FindDue(kind, view, live, observed))

@@ -16,6 +16,10 @@ public sealed class RotationOperation : OperationType
 
     public static RotationOperation Instance { get; } = new();
 
+    public override string WayOut =>
+        $"A rotation completes once it has started. Before that, remove the annotation {MetadataKeys.Rotate}; "
+        + "restoring an earlier value requests another rotation.";
+
     /// <summary>Returns the request that the user's credential does not satisfy. A first credential is no rotation.</summary>
     public static string? FindRequest(KubeObject live) =>
         live.Status is { Secret: not null, UserName: not null }
@@ -29,7 +33,16 @@ public sealed class RotationOperation : OperationType
     {
         var description = $"rotate the credential of user {live.Status.UserName}";
         if (CredentialsStatus.Read(live)?.Previous is not null && FindIssued(live, observed) is { } issued)
-            yield return new DueOperation(issued, description) { HasStarted = true, State = new Stage(IsIssued: true) };
+        {
+            // The reason counts only for a new record, which no request has opened.
+            yield return new DueOperation(issued, description)
+            {
+                HasStarted = true,
+                State = new Stage(IsIssued: true),
+                AutomaticReason = "the credential was replaced, as after a change of a provided password",
+            };
+        }
+
         if (FindRequest(live) is { } request)
         {
             yield return new DueOperation(TargetOf(live, request), description)
@@ -72,6 +85,10 @@ public sealed class RotationOperation : OperationType
         var (requested, unrequested) = (TargetOf(live, live.Status.Rotation), TargetOf(live, request: null));
         if (running.Contains(requested))
             return requested;
+
+        // The status loses the request if the Secret is deleted.
+        if (live.Status.Secret is null)
+            return running.FirstOrDefault();
         return running.Count == 0 || running.Contains(unrequested) ? unrequested : null;
     }
 
