@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
@@ -19,8 +20,9 @@ internal sealed class ConnectorRemover(
     TenantGuard tenants,
     IdentityGuard identities,
     PolicyReader policies,
-    RecentRejections rejections
-) : ResourceRemover(kubernetes, observer)
+    RecentRejections rejections,
+    DelayRecorder delays
+) : ResourceRemover(kubernetes, observer, delays)
 {
     /// <summary>Returns the name of the connector, even if the rest of the resource cannot be parsed.</summary>
     public static string NameOf(KubeObject live) => live.At("spec", "connectorName")?.GetString() ?? live.Key.Name;

@@ -38,7 +38,7 @@ internal sealed class DelayRecorder(ResourceRecords records, IKubernetesApi kube
             await kubernetes.SetDeadlineAsync(live, DelayedDeletionOperation.Never, cancellationToken);
     }
 
-    /// <summary>Precedes the deletion of the resource itself, after which no worker could store a result.</summary>
+    /// <summary>Follows the deletion in the server, because no worker could find the result once the resource is gone.</summary>
     public Task CompleteAsync(KubeObject live, CancellationToken cancellationToken) =>
         DeletionDelays.HasStarted(live)
             ? records.SaveStateAsync(Type, live, DelayedDeletionOperation.LastStep, cancellationToken)

@@ -23,10 +23,13 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
         CancellationToken cancellationToken
     )
     {
+        // A canceled deletion must not get a new deadline if the other resource turns out to be on another server.
+        var isCanceled = live.Annotation(MetadataKeys.DeleteAt) == DelayedDeletionOperation.Never;
         var isBackInGit =
             blocked.Operation != ChangeOperation.Delete
             || blocked.IsHandover == true
-            || blocked.Reason.Code is OrderingBlocks.HandoverPending or Handovers.StillWanted;
+            || blocked.Reason.Code == OrderingBlocks.HandoverPending
+            || (blocked.Reason.Code == Handovers.StillWanted && !isCanceled);
         var hasStarted = DeletionDelays.HasStarted(live);
         if (blocked.Reason.Code != DeletionDelays.Reason)
         {

@@ -62,11 +62,12 @@ internal sealed class DeletionGate(
     {
         if (WriteScope.Current?.Run is not DeleteRun run || run.Resource.Key != key)
             throw new DeletionDeniedException($"{key}", "no change requests its deletion");
-        var startsTeardown = ResourceKinds.Get(key.Type.Kind).Deletion.NeedsTeardown && !run.Live.IsTerminating;
-        if (startsTeardown && !KeptObjects.IsKept(run.Change))
-            await RequireDeletionAsync(run, $"{key}", cancellationToken);
-        if (!KeptObjects.IsKept(run.Change))
+        if (KeptObjects.IsKept(run.Change))
+            return;
+        if (!ResourceKinds.Get(key.Type.Kind).Deletion.NeedsTeardown)
             await delays.CompleteAsync(run.Live, cancellationToken);
+        else if (!run.Live.IsTerminating)
+            await RequireDeletionAsync(run, $"{key}", cancellationToken);
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
@@ -16,8 +17,9 @@ internal sealed class MirrorRemover(
     UncachedObserver observer,
     IConnectApiProvider connects,
     MirrorSecretWriter secrets,
-    StatusWriter status
-) : ResourceRemover(kubernetes, observer)
+    StatusWriter status,
+    DelayRecorder delays
+) : ResourceRemover(kubernetes, observer, delays)
 {
     protected override async Task RemoveFromClusterAsync(
         KubeObject live,

@@ -28,7 +28,7 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
             var selector = ResourceOperations.SelectorOf(resource);
             var list = await api.ListAsync(
                 ResourceType.KafkaOperations,
-                resource.Key.Namespace,
+                ResourceOperations.ServerOf(resource).Namespace,
                 selector,
                 cancellationToken
             );

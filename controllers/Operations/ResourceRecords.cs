@@ -40,7 +40,10 @@ internal sealed class ResourceRecords(
         var unfinished = type.RecordsOf(resource, observed).Where(record => !record.IsFinished).ToList();
         try
         {
-            if (ResourceOperations.PlanUpdates(resource, observed, mayOpenStarted: true, type).Count > 0)
+            if (
+                AreAvailable
+                && ResourceOperations.PlanUpdates(resource, observed, mayOpenStarted: true, type).Count > 0
+            )
                 unfinished = await RefreshAsync(type, resource, observed, cancellationToken);
             foreach (var record in unfinished)
                 await new TrackedOperation(store, record).ReportProgressAsync(resource, cancellationToken);
@@ -49,9 +52,9 @@ internal sealed class ResourceRecords(
         {
             // Another writer is ahead of the cache, and the loop of the record repeats this update.
         }
-        catch (KubernetesApiException rejection) when (rejection.IsRejection)
+        catch (KubernetesApiException failure) when (MayContinueAfter(failure, type))
         {
-            logger.OperationNotRecorded(rejection, resource.Key);
+            logger.OperationNotRecorded(failure, resource.Key);
         }
 
         return unfinished;
@@ -62,10 +65,7 @@ internal sealed class ResourceRecords(
     /// <exception cref="KubernetesApiException">A conflict shows that the record may have been canceled just now.</exception>
     public async Task<bool> TryStartAsync(OperationType type, KubeObject resource, CancellationToken cancellationToken)
     {
-        // Only the cache can lead to a record that has a cancellation.
-        if (type.IsCancelable)
-            await caches.WaitForSyncAsync(cancellationToken);
-        var records = await RefreshAsync(type, resource, Cached, cancellationToken);
+        var records = await FindUnfinishedAsync(type, resource, cancellationToken);
         if (!resource.IsTerminating && records.Exists(record => record.IsCancelRequested))
             return false;
         await MarkRunningAsync(type, records.Where(record => record.IsWaiting), state: null, cancellationToken);
@@ -80,13 +80,34 @@ internal sealed class ResourceRecords(
         CancellationToken cancellationToken
     )
     {
-        var records = await RefreshAsync(type, resource, Cached, cancellationToken);
+        var records = await FindUnfinishedAsync(type, resource, cancellationToken);
         await MarkRunningAsync(type, records.Where(record => record.IsRunning), state, cancellationToken);
     }
 
-    /// <summary>A conflict may be a cancellation, which must prevent the write that would follow.</summary>
+    /// <summary>Any failure but a rejection may hide a cancellation, which must prevent the write that would follow.</summary>
     private static bool MayContinueAfter(KubernetesApiException failure, OperationType type) =>
-        failure.IsConflict ? !type.IsCancelable : failure.IsRejection;
+        !type.IsCancelable || failure.IsRejection;
+
+    /// <summary>The cache may be unavailable for another reason than the CRD or the roles of this namespace.</summary>
+    private async Task<List<KafkaOperation>> FindUnfinishedAsync(
+        OperationType type,
+        KubeObject resource,
+        CancellationToken cancellationToken
+    )
+    {
+        var observed = Cached;
+        if (!AreAvailable)
+        {
+            if (
+                !type.IsCancelable
+                || await OperationStore.ListAsync(kubernetes, resource, cancellationToken) is not { } listed
+            )
+                return [];
+            observed = observed with { Objects = observed.Objects.SetItem(ResourceType.KafkaOperations, listed) };
+        }
+
+        return await RefreshAsync(type, resource, observed, cancellationToken);
+    }
 
     private async Task MarkRunningAsync(
         OperationType type,
@@ -116,9 +137,6 @@ internal sealed class ResourceRecords(
         CancellationToken cancellationToken
     )
     {
-        if (!AreAvailable)
-            return [];
-
         var cached = ResourceOperations.Of(resource, observed).ToList();
         var records = cached.ToDictionary(record => record.Key, record => record.Live!);
         var uncertain = cached.Where(record => !record.IsFinished).Select(record => record.Key).ToHashSet();

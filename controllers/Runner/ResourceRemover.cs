@@ -11,7 +11,12 @@ namespace GitOpsKafka.Controllers.Runner;
 /// Removes the user or connector of a terminating resource from its cluster, and then removes the finalizer.
 /// Thread-safe.
 /// </summary>
-internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObserver observer) : IResourceRemover
+/// <param name="delays">Null for a kind whose deletion has no delay.</param>
+internal abstract class ResourceRemover(
+    IKubernetesApi kubernetes,
+    UncachedObserver observer,
+    DelayRecorder? delays = null
+) : IResourceRemover
 {
     private const string UnprotectHint =
         "to allow the deletion, run kubectl patch --type=merge -p '{\"spec\":{\"deletionProtection\":false}}'";
@@ -90,8 +95,11 @@ internal abstract class ResourceRemover(IKubernetesApi kubernetes, UncachedObser
     {
         try
         {
-            if (await MustRemoveAsync(live, cluster, cancellationToken))
-                await RemoveFromClusterAsync(live, cluster, cancellationToken);
+            if (!await MustRemoveAsync(live, cluster, cancellationToken))
+                return null;
+            await RemoveFromClusterAsync(live, cluster, cancellationToken);
+            if (delays is not null)
+                await delays.CompleteAsync(live, cancellationToken);
             return null;
         }
         catch (ServerApiException failure)

@@ -20,6 +20,10 @@ public static class ResourceOperations
     /// <summary>Returns the label selector for the records of a resource.</summary>
     public static string SelectorOf(KubeObject live) => $"{KafkaOperation.ResourceUidLabel}={live.Uid}";
 
+    /// <summary>Returns the resource in whose namespace the records of a resource are.</summary>
+    public static ResourceKey ServerOf(KubeObject live) =>
+        ResourceKinds.ParentOf(live) ?? ResourceKinds.ResourceOf(live.Key);
+
     /// <summary>Returns the observed records of a resource, oldest first.</summary>
     public static IEnumerable<KafkaOperation> Of(KubeObject live, ObservedState observed) =>
         observed.Objects.TryGetValue(ResourceType.KafkaOperations, out var records)
@@ -126,9 +130,6 @@ public static class ResourceOperations
             },
         };
     }
-
-    private static ResourceKey ServerOf(KubeObject live) =>
-        ResourceKinds.ParentOf(live) ?? ResourceKinds.ResourceOf(live.Key);
 
     private static int NumberOf(KafkaOperation record) =>
         int.TryParse(record.Spec.Request.Split('-')[^1], CultureInfo.InvariantCulture, out var number) ? number : 0;

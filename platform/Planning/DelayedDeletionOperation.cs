@@ -31,7 +31,11 @@ public sealed class DelayedDeletionOperation : OperationType
         var kind = ResourceKinds.Get(live.Key.Type.Kind);
         var name = (LiveRelatedResources.Read(live) is { } resource ? kind.GuardedNameOf(resource) : null)
             ?? live.Key.Name;
-        yield return new DueOperation(name, $"delete {kind.Deletion.Destroys!.Noun} {name} after its delay");
+        yield return new DueOperation(name, $"delete {kind.Deletion.Destroys!.Noun} {name} after its delay")
+        {
+            // A deletion with kubectl overtakes the delay.
+            HasStarted = live.IsTerminating,
+        };
     }
 
     public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed)

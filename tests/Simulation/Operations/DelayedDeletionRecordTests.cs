@@ -66,6 +66,27 @@ public sealed class DelayedDeletionRecordTests
             Assert.False(HasTopic(platform));
         });
 
+    [Fact]
+    public void Deletion_of_a_connector_succeeds_with_its_finalizer()
+    {
+        var manifests = WrittenWorkloads.Patch(
+            Baselines.Get("connect").Manifests,
+            OperatedCluster.Key,
+            """{"spec": {"deletionDelay": "5m"}}"""
+        );
+        RecordedPlatform.Run("delayed-deletion", manifests, async platform =>
+        {
+            await platform.PushAsync(manifests.Without(manifests.Keys.First(key => key.Kind == "KafkaConnector")));
+
+            await platform.ExpectAsync("Waiting");
+            await platform.ExpectAsync("Succeeded");
+
+            Assert.Contains(platform.Platform.Writes, write =>
+                write.Verb == "delete" && write.Target.Contains("/connector/")
+            );
+        });
+    }
+
     private static KubeObject LiveOf(RecordedPlatform platform) =>
         platform.Platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(Topic))!.Object;
 
