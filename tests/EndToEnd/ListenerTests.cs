@@ -237,6 +237,7 @@ public sealed class ListenerTests(BakeryCluster bakery, ITestOutputHelper output
         );
         Assert.True(clients.Errors.IsEmpty, string.Join('\n', clients.Errors));
         Assert.NotEqual(oldCaBundle, await bakery.GetCaBundleAsync());
+        await bakery.Platform.WaitForOperationsAsync(BakeryCluster.Namespace, "ca-rotation", "Succeeded", "Succeeded");
         Assert.Equal(before, await bakery.Pods.GetUidsAsync("bakery"));
     }
 }

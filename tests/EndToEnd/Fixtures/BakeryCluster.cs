@@ -18,7 +18,7 @@ public sealed class BakeryCluster(RealPlatform platform) : IAsyncLifetime
 {
     private const string ManifestFile = "bakery.yaml";
 
-    private const string Namespace = "shops";
+    public const string Namespace = "shops";
 
     private const string Name = "bakery";
 

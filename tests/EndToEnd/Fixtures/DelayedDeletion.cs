@@ -58,6 +58,7 @@ internal sealed class DelayedDeletion(RealPlatform platform, VaultClients client
             .OfType<PlatformEvent.ChangeApplied>()
             .Last(change => change.Resource.Name == VaultManifests.TopicName);
         Assert.StartsWith("take a final checkpoint", applied.Effects[0], StringComparison.Ordinal);
+        await platform.WaitForOperationsAsync(VaultManifests.Namespace, "delayed-deletion", "Withdrawn", "Succeeded");
     }
 
     /// <returns>The deadline.</returns>
