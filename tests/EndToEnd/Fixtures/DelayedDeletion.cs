@@ -21,6 +21,7 @@ internal sealed class DelayedDeletion(RealPlatform platform, VaultClients client
     {
         var (errors, firstRecord) = (clients.WriteErrors.Count, clients.Acknowledged.Count);
         var deadline = await RemoveAsync();
+        await platform.WaitForOperationsAsync(VaultManifests.Namespace, "delayed-deletion", "Waiting");
 
         await platform.Worker.KillAndRestartAsync();
         await platform.PushAsync(topicFile, VaultManifests.Topic);

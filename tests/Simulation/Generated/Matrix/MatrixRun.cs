@@ -98,7 +98,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
     private static bool IsFinished(KubeObject record) => PhaseOf(record) is not ("Waiting" or "Running");
 
-    private Task PushAsync(ImmutableSortedDictionary<string, string> files) =>
+    private Task<string> PushAsync(ImmutableSortedDictionary<string, string> files) =>
         cluster.Platform.PushAsync(new HistoryStep("Edit", files));
 
     private async Task WaitForResultsAsync()
