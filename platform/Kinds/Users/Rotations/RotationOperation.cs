@@ -78,18 +78,17 @@ public sealed class RotationOperation : OperationType
     /// <returns>Null if the status shows that period before it shows the request as handled.</returns>
     private string? FindIssued(KubeObject live, ObservedState observed)
     {
-        var running = RecordsOf(live, observed)
-            .Where(record => record.IsRunning)
-            .Select(record => record.Spec.Target)
-            .ToList();
+        // A record is still waiting if its start could not be stored.
+        var unfinished = RecordsOf(live, observed).Where(record => !record.IsFinished).ToList();
+        var targets = unfinished.ConvertAll(record => record.Spec.Target);
         var (requested, unrequested) = (TargetOf(live, live.Status.Rotation), TargetOf(live, request: null));
-        if (running.Contains(requested))
+        if (targets.Contains(requested))
             return requested;
 
         // The status loses the request if the Secret is deleted.
         if (live.Status.Secret is null)
-            return running.FirstOrDefault();
-        return running.Count == 0 || running.Contains(unrequested) ? unrequested : null;
+            return unfinished.Find(IsIssued)?.Spec.Target;
+        return targets.Count == 0 || targets.Contains(unrequested) ? unrequested : null;
     }
 
     private sealed record Stage(bool IsIssued);
