@@ -31,8 +31,15 @@ public abstract class OperationType(string name)
     public abstract OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed);
 
     /// <summary>Returns the result of an operation whose resource no longer exists.</summary>
-    public virtual OperationResult ConcludeWithoutResource(KafkaOperation record) =>
-        new(record.IsWaiting ? OperationPhase.Withdrawn : OperationPhase.Unconfirmed, $"{record.Resource} was deleted");
+    public virtual OperationResult ConcludeWithoutResource(KafkaOperation record)
+    {
+        // Only a type that can be canceled always stores its start before its first write.
+        var hasNoEffect = record.IsWaiting && (IsCancelable || record.MissingApproval is not null);
+        return new(
+            hasNoEffect ? OperationPhase.Withdrawn : OperationPhase.Unconfirmed,
+            $"{record.Resource} was deleted"
+        );
+    }
 
     /// <summary>Returns the reason and the message of an unfinished record. By default, they are those of the resource.</summary>
     public virtual (string Reason, string Message)? ProgressOf(KafkaOperation record, KubeObject live) =>
