@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
@@ -190,22 +191,27 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
         if (operation.DeclaresQuota && !isSuspended && cluster.Kafka.Quotas.All[DefaultUser] != ManualQuota)
             _failures.Add(new Failure("drift was reverted during a suspension", $"{DefaultUser}"));
 
-        var key =
-            disturbance == Disturbance.ResourceSuspension
-                ? operation.Resource
-                : cluster.Platform.Events.OfType<PlatformEvent.RevisionObserved>().Last().About;
-        if (key != operation.Resource || Exists(key))
+        var value = isSuspended ? "true" : "false";
+        if (disturbance == Disturbance.ResourceSuspension)
+        {
             await cluster.Platform.CauseAsync(
-                new Incident.ResourceAnnotated(key, MetadataKeys.Suspend, isSuspended ? "true" : null)
+                new Incident.ResourceAnnotated(operation.Resource, MetadataKeys.Suspend, isSuspended ? value : null)
             );
+        }
+        else
+        {
+            var source = cluster.Kubernetes.Store.Find(RepositoryConfigMap.KeyIn("gitopskafka"))!.Object;
+            await AnnotateAsync(source, "suspend", value);
+        }
+
         if (operation.DeclaresQuota && isSuspended)
             await cluster.Admin.SetQuotaAsync(DefaultUser, ManualQuota, default);
     }
 
-    private Task<KubeObject> AnnotateAsync(KubeObject record, string name, string value)
+    private Task<KubeObject> AnnotateAsync(KubeObject live, string name, string value)
     {
         var annotations = new JsonObject { [$"gitopskafka.io/{name}"] = value };
-        var patch = record.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations });
+        var patch = live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations });
         return cluster.Kubernetes.ApplyAsync(patch, new ApplyOptions($"kubectl-{name}"), default);
     }
 
