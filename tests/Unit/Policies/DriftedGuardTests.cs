@@ -37,7 +37,11 @@ public sealed class DriftedGuardTests
         var old = FromGit(Cluster("acknowledgeDataLoss: true"), "");
 
         var result = RuleSet.Validate(
-            new RuleInput(old, FromGit(Cluster(policy: null), annotation), new RelatedResourceSet([], isComplete: false))
+            new RuleInput(
+                old,
+                FromGit(Cluster(policy: null), annotation),
+                new RelatedResourceSet([], isComplete: false)
+            )
         );
 
         Assert.Equal(isAllowed, !result.Denials.Any(denial => denial.RuleId == "PO-14"));
