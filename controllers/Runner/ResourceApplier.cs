@@ -12,6 +12,28 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
     /// <inheritdoc cref="AcceptanceGuard.AcceptIfApplied"/>
     public void AcceptIfApplied(ChangeRun run) => acceptance.AcceptIfApplied(run);
 
+    /// <summary>Returns whether the last known state of the resource needs a write.</summary>
+    public static bool MustApply(ChangeRun run) =>
+        run.Resource.ToObservedState() is var observed
+        && FindSuperseded(run, observed) is null
+        && PlanWrite(run, observed) is not null;
+
+    /// <summary>Blocks the manifest as the reconciler would have with this observation of the servers.</summary>
+    /// <returns>The result of the step; null if the resource may be applied.</returns>
+    public async Task<StepResult?> CheckAsync(
+        ChangeRun run,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (Planner.PlanOne(run.Desired, run.Request.Cause.ActiveCommit, observed)?.Blocked is not { } blocked)
+            return null;
+        if (!run.Resource.IsAssumed)
+            return new StepResult.Failed(blocked, isRetried: blocked.Code == TerminatingResources.Code);
+        run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
+        return new StepResult.Replan();
+    }
+
     /// <returns>The result if the request no longer represents the desired state; otherwise null.</returns>
     public async Task<StepResult?> ApplyAsync(ChangeRun run, CancellationToken cancellationToken)
     {
@@ -57,8 +79,15 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
 
     private async Task WriteAsync(ChangeRun run, Effect.ApplyObject effect, CancellationToken cancellationToken)
     {
+        var isOnlyMoved = ResourceWrite.IsOnlyMoved(
+            run.Desired,
+            run.Request.Cause.ActiveCommit,
+            run.Resource.ToObservedState()
+        );
         run.Resource.Confirm(await writer.ApplyAsync(effect, cancellationToken));
-        run.Record(effect);
+        // A move must not count as progress, because the change would then revert drift that is only reported.
+        if (!isOnlyMoved)
+            run.Record(effect);
     }
 
     private static Outcome.Superseded? FindSuperseded(ChangeRun run, ObservedState observed) =>

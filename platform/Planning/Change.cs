@@ -38,6 +38,9 @@ public sealed record Change(
     /// </summary>
     public bool HasFixedId { get; init; }
 
+    /// <summary>Whether only the file of the manifest has changed. Such a change waits instead of being blocked.</summary>
+    public bool IsOnlyMove { get; init; }
+
     /// <summary>Whether the change makes an upgrade or a migration final.</summary>
     public bool IsFinalization { get; init; }
 

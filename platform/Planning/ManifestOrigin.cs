@@ -27,6 +27,17 @@ public sealed partial record ManifestOrigin(string Repository, string Branch, st
             ? desired.Location[..colon]
             : null;
 
+    /// <summary>Returns whether the resource records another file. Earlier releases recorded none.</summary>
+    internal static bool IsOutdated(KubeObject live, string file) => Of(live) is { } origin && origin.Path != file;
+
+    /// <summary>Returns whether the manifest has moved since it was applied. The first test allocates nothing.</summary>
+    internal static bool HasMoved(DesiredResource desired, Commit commit, KubeObject live) =>
+        live.Annotation(MetadataKeys.File).AsSpan() is { IsEmpty: false } recorded
+        && desired.Location.LastIndexOf(':') is > 0 and var colon
+        && !(recorded.EndsWith(desired.Location.AsSpan(0, colon)) && recorded[..^colon].EndsWith(' '))
+        && FileOf(desired, commit) is { } file
+        && IsOutdated(live, file);
+
     /// <summary>
     /// Returns the page of the file at a commit. GitLab and Gitea redirect the path that GitHub uses.
     /// </summary>

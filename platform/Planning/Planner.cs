@@ -87,6 +87,7 @@ public static class Planner
             .Select(change => PolicyGate.Apply(change, policy))
             .Select(change => UnknownHeads.BlockRetry(change, observed))
             .Select(parents.Apply)
+            .Where(change => change is not { IsOnlyMove: true, Blocked: not null })
             .Select(change => DeletionDelays.MentionDeadline(change, observed))
             .Select(change => IsBlockUnreported(change, observed) ? change with { IsBlockUnreported = true } : change)
             .Select(change => includeInProgress ? WithRetryState(change, observed) : change)
@@ -175,9 +176,19 @@ public static class Planner
         if (Hold.ReportedBy(difference.Live) is not null)
             return PlanRelease(difference, observed);
         if (!difference.IsInProgress)
-            return PlanOne(difference, observed);
+            return PlanOne(difference, observed) ?? PlanMove(difference);
         return includeInProgress ? PlanInProgress(difference, observed) : null;
     }
+
+    /// <summary>Requests only the record of a new file, to which the console links. It has no effects.</summary>
+    private static Change? PlanMove(ResourceDifference difference) =>
+        difference is { Live: { IsTerminating: false } live, MustApply: false, Desired.IsUnmanaged: false }
+        && ManifestOrigin.HasMoved(difference.Desired, difference.Commit, live)
+            ? difference.ToChange([], ExternalDifferences.None, blocked: null) with
+            {
+                IsOnlyMove = true,
+            }
+            : null;
 
     /// <summary>This is a separate method, so that its closure is not allocated for every resource.</summary>
     private static Change? PlanRelease(ResourceDifference difference, ObservedState observed) =>

@@ -26,7 +26,7 @@ public sealed record RemovalEvidence(
 
     internal bool ShowsRemovalOf(KubeObject live)
     {
-        // Earlier releases recorded no file, and a move does not update it, so another path proves nothing.
+        // Earlier releases recorded no file, and the record of a move can be late, so another path proves nothing.
         var origin = ManifestOrigin.Of(live);
         if (origin is not null && $"{origin.Path}/".StartsWith($"{Path}/", StringComparison.Ordinal))
             return false;

@@ -48,7 +48,12 @@ internal sealed record ResourceDifference(
             ? ObservedDeletion is { } deletion && deletion.SourceLabel == Commit.SourceLabel && deletion.Had(Desired)
             : Live.Annotation(MetadataKeys.DesiredHash) == Desired.Hash;
 
-    public bool MustApply =>
+    /// <summary>Whether a worker's request names another file than the live resource records.</summary>
+    public bool IsMoved => Desired.File is { } file && Live is not null && ManifestOrigin.IsOutdated(Live, file);
+
+    public bool MustApply => IsMoved || HasOtherContent;
+
+    public bool HasOtherContent =>
         Live is null
         || !IsManifestApplied
         || (

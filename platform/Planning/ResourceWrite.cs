@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -10,7 +11,12 @@ public static class ResourceWrite
 {
     /// <summary>Returns whether the live resource has a manifest, without any drift.</summary>
     public static bool IsApplied(DesiredResource desired, Commit commit, ObservedState observed) =>
-        !ResourceDifference.Of(desired, commit, observed).MustApply;
+        !ResourceDifference.Of(desired, commit, observed).HasOtherContent;
+
+    /// <summary>Returns whether a write would only record the new file of the manifest.</summary>
+    public static bool IsOnlyMoved(DesiredResource desired, Commit commit, ObservedState observed) =>
+        observed.Find(desired.Manifest.Key)?.Annotation(MetadataKeys.DesiredHash) == desired.Hash
+        && ResourceDifference.Of(desired, commit, observed) is { IsMoved: true, HasOtherContent: false };
 
     /// <param name="changeId">The id of the change that is being continued.</param>
     /// <returns>Null if the live resource is up to date or must not be written.</returns>
