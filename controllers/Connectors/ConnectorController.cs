@@ -53,6 +53,9 @@ internal sealed class ConnectorController(
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         ConnectorStatus.WithoutConnect(live, observed, now);
 
+    protected override bool MayBeBlockedByServer(DesiredResource desired) =>
+        base.MayBeBlockedByServer(desired) || ((KafkaConnector)desired.Value).Spec.PreservedConfig is { Count: > 0 };
+
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var connect = ParentOf(run.Desired);

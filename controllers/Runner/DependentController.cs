@@ -1,13 +1,15 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Runner;
 
 /// <summary>
 /// The base of the controllers whose resources need the servers of a parent, as a topic needs Kafka. It applies the
-/// Kubernetes resource first, so that the resource has a status while those servers are unreachable.
+/// Kubernetes resource unless those servers block it, so that the resource has a status while they are unreachable.
 /// </summary>
 internal abstract class DependentController(ResourceApplier resources, CachedReader cache) : IKindController
 {
@@ -33,13 +35,18 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
         run.IsAwaitingServers = false;
         if (await CheckAsync(run, cancellationToken) is { } denied)
             return denied;
+        var earlier = await TryObserveFirstAsync(run, cancellationToken);
+        if (earlier is not null && await resources.CheckAsync(run, earlier, cancellationToken) is { } blocked)
+            return blocked;
         if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
             return obsolete;
         resources.AcceptIfApplied(run);
         run.IsAwaitingServers = true;
         return await run.Dependency.CallAsync(async () =>
         {
-            var observed = await ObserveAsync(run, cancellationToken);
+            var observed = earlier is null
+                ? await ObserveAsync(run, cancellationToken)
+                : await ObserveAgainAsync(run, earlier, cancellationToken);
             run.IsAwaitingServers = false;
             if (run.FindsOnlyDrift(observed))
                 return run.Complete(observed);
@@ -74,10 +81,44 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
     /// <summary>Returns the resource together with what the servers of its parent report. It writes nothing.</summary>
     protected abstract Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken);
 
+    /// <summary>Repeats an observation that has directly preceded the write of the resource.</summary>
+    protected virtual Task<ObservedState> ObserveAgainAsync(
+        ChangeRun run,
+        ObservedState earlier,
+        CancellationToken cancellationToken
+    ) => ObserveAsync(run, cancellationToken);
+
+    /// <summary>Returns whether the state of the servers can block a change. By default, only external ones can.</summary>
+    protected virtual bool MayBeBlockedByServer(DesiredResource desired) =>
+        Dependencies.IsAppliedInParent(Kind) && ServerPolicy.ForKindOf(ParentOf(desired)).HasOtherOwners;
+
     /// <summary>Applies the remaining effects and updates the status.</summary>
     protected abstract Task<StepResult> ReconcileAsync(
         ChangeRun run,
         ObservedState observed,
         CancellationToken cancellationToken
     );
+
+    /// <summary>Observes the servers before a manifest is applied, because the reconciler may not have done so.</summary>
+    /// <returns>Null if they cannot block the manifest, or if they are unavailable.</returns>
+    private async Task<ObservedState?> TryObserveFirstAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        if (
+            run.Desired.IsUnmanaged
+            || !MayBeBlockedByServer(run.Desired)
+            || !ResourceApplier.MustApply(run)
+            || !cache.TryGet(ResourceKinds.ObjectOf(ParentOf(run.Desired)!), out var parent)
+            || parent?.IsConditionTrue("Ready") != true
+        )
+            return null;
+        try
+        {
+            return await run.Dependency.ProbeAsync(() => ObserveAsync(run, cancellationToken));
+        }
+        catch (ServerApiException)
+        {
+            // The observation after the write fails too, and the status of the resource then reports the cause.
+            return null;
+        }
+    }
 }

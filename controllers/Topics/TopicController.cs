@@ -83,6 +83,21 @@ internal sealed class TopicController(
         );
     }
 
+    /// <summary>Reuses the topic's description, so that a change needs no further request to Kafka.</summary>
+    protected override async Task<ObservedState> ObserveAgainAsync(
+        ChangeRun run,
+        ObservedState earlier,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = ParentOf(run.Desired);
+        var observed = await policies.ObserveAsync(run, cluster, cancellationToken);
+        return observed.WithView(cluster, earlier.Topics[cluster]);
+    }
+
+    /// <summary>A topic in any cluster can have more partitions than its manifest.</summary>
+    protected override bool MayBeBlockedByServer(DesiredResource desired) => true;
+
     protected override Task<StepResult?> CheckObservedAsync(
         ChangeRun run,
         ObservedState observed,
