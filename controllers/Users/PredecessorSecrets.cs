@@ -29,6 +29,14 @@ internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuar
         return null;
     }
 
+    /// <summary>Deletes a Secret that a user had before, unless another resource has taken it over.</summary>
+    /// <returns>Whether it was deleted.</returns>
+    public async Task<bool> DeleteFormerAsync(KafkaUser user, string name, CancellationToken cancellationToken) =>
+        await kubernetes.GetAsync(UserSecrets.KeyOf(user, name), cancellationToken) is { } secret
+        && UserSecrets.IsOwnedBy(user, secret)
+        && !await MayShareAsync(user, secret, cancellationToken)
+        && await kubernetes.DeleteAsync(secret.Key, secret.Uid, cancellationToken);
+
     /// <summary>Returns whether the Secret belongs to another resource for the same user.</summary>
     public async Task<bool> MayShareAsync(KafkaUser user, KubeObject? secret, CancellationToken cancellationToken)
     {

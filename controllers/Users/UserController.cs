@@ -27,6 +27,7 @@ internal sealed class UserController(
     StatusWriter status,
     ClientAccessReader accessReader,
     CredentialReconciler credentials,
+    PredecessorSecrets predecessors,
     GracefulRotator rotator,
     CertificateNames certificateNames,
     UserOwnership ownership,
@@ -159,6 +160,13 @@ internal sealed class UserController(
             && await propagation.WaitForRevisionAsync(active, revision, cancellationToken) is { } behind
         )
             return behind;
+        // Only the status names the former Secret, so the deletion must precede its update.
+        foreach (var former in change.Effects.OfType<UserEffect.DeleteSecret>())
+        {
+            if (await predecessors.DeleteFormerAsync(user, former.Secret, cancellationToken))
+                run.RecordOnce(former);
+        }
+
         await status.WriteAsync(
             run.Resource,
             current =>

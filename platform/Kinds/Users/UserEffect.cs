@@ -46,6 +46,14 @@ public abstract record UserEffect : Effect
         public override RiskClass Risk => RiskClass.AccessLoss;
     }
 
+    /// <summary>Deletes a generated Secret after the user has got another one, or no longer has a credential.</summary>
+    public sealed record DeleteSecret(string User, string Secret) : UserEffect
+    {
+        public override string Describe() => $"delete Secret {Secret}, which user {User} no longer uses";
+
+        public override RiskClass Risk => RiskClass.AccessLoss;
+    }
+
     /// <summary>Adds and removes ACLs of a user.</summary>
     /// <param name="Added">Sorted by their text, like the removed ACLs.</param>
     public sealed record AlterAcls(string User, ImmutableArray<AclBinding> Added, ImmutableArray<AclBinding> Removed)

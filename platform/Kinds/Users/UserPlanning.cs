@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -46,6 +47,7 @@ internal static class UserPlanning
             Exclusion = rename ?? policy.CheckOwnership(user) ?? UserGuards.CheckProvider(policy.Provider, user),
             Unreadable = Comparison.ReasonOf(listing.FindFailure(hasPassword, user.Spec.Quotas is not null)),
             Block = lockout ?? comparison.Block,
+            Effects = comparison.Effects.AddRange(PlanFormerSecret(difference, user)),
             IsStatusOutdated = difference.HasOutdatedStatus,
         };
 
@@ -137,6 +139,11 @@ internal static class UserPlanning
                 : null,
         };
     }
+
+    private static IEnumerable<Effect> PlanFormerSecret(ResourceDifference difference, KafkaUser user) =>
+        difference.Live?.Status.Secret is { } name && UserSecrets.IsUnused(user, name)
+            ? [new UserEffect.DeleteSecret(user.UserName, name)]
+            : [];
 
     private static KafkaUser WithIterationsOf(UserView view, KafkaUser user) =>
         user.Spec.Authentication is { Iterations: null } authentication

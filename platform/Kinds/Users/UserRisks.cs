@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -24,6 +25,11 @@ internal static class UserRisks
             yield return hazard;
         if (FindLostCredential(previous, user) is { } cause)
             yield return new Hazard(RiskClass.AccessLoss, cause);
+        else if (
+            previous.Spec.Authentication is not null
+            && UserSecrets.IsUnused(user, UserSecrets.KeyOf(previous).Name)
+        )
+            yield return new Hazard(RiskClass.AccessLoss, $"the deletion of Secret {UserSecrets.KeyOf(previous).Name}");
         if (QuotaRisks.IsStricter(UserPlanning.ToLimits(previous.Spec.Quotas), UserPlanning.ToLimits(user.Spec.Quotas)))
             yield return QuotaRisks.LowerQuota;
     }

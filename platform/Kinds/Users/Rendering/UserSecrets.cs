@@ -37,6 +37,11 @@ public static class UserSecrets
     public static bool IsOwnedBy(KafkaUser user, KubeObject secret) =>
         OwnersOf(secret).Any(owner => owner.Name == user.Metadata.Name);
 
+    /// <summary>Returns whether a user neither stores its credential in a Secret nor reads its password there.</summary>
+    public static bool IsUnused(KafkaUser user, string name) =>
+        user.Spec.Authentication is not { } authentication
+        || (name != KeyOf(user).Name && name != authentication.Password?.SecretKeyRef.Name);
+
     /// <summary>Returns the KafkaUsers that own a Secret. There are two while one takes over from the other.</summary>
     public static IEnumerable<V1OwnerReference> OwnersOf(KubeObject? secret) =>
         (
