@@ -20,6 +20,7 @@ internal sealed class ApplyObjectsStep(
     ObjectWriter writer,
     PodOwnerWriter podOwners,
     CertificateReconciler certificates,
+    CertificateCleanupStep formerCertificates,
     WriteGate gate,
     KubernetesEventRecorder events
 ) : IClusterStep
@@ -46,6 +47,13 @@ internal sealed class ApplyObjectsStep(
             await ConfirmCleanupAsync(run, snapshot, writes, cancellationToken);
             if (!await podOwners.TryDetachAsync(writes, snapshot.Observed, cancellationToken))
                 return new ClusterStepResult.Wait("a deleted StatefulSet to release its pods");
+            // Only its StatefulSet shows that a removed pool had certificates.
+            foreach (var removed in writes.OfType<Effect.DeleteObject>().Select(deletion => deletion.Key))
+            {
+                if (removed.Type == ResourceType.StatefulSets)
+                    await formerCertificates.DeleteAsync(run, snapshot, removed.Name, cancellationToken);
+            }
+
             await WriteAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), writes, cancellationToken);
             return run.DetectRevertedWrites(writes) is { } wait
                 ? new ClusterStepResult.Wait(wait)

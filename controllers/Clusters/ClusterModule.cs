@@ -46,6 +46,7 @@ internal static class ClusterModule
             .AddSingleton<RouteApiStep>()
             .AddSingleton<PreflightStep>()
             .AddSingleton<AddressStep>()
+            .AddSingleton<CertificateCleanupStep>()
             .AddSingleton<AdmissionCheckStep>()
             .AddSingleton<ScalingAnnotationStep>()
             .AddSingleton<BootstrapRestartStep>()

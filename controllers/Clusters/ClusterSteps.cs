@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Growth;
 using GitOpsKafka.Controllers.Clusters.Healing;
@@ -40,6 +41,7 @@ internal sealed class ClusterSteps(
     AddressStep awaitAddresses,
     RollingRestartStep restartNodes,
     LeaderElectionStep electLeaders,
+    CertificateCleanupStep deleteCertificates,
     RebalanceStep rebalance,
     MigrationStep migrate,
     FinalizeUpgradeStep finalizeUpgrade,
@@ -88,6 +90,8 @@ internal sealed class ClusterSteps(
         restartNodes,
         // Restarts move the partition leaders.
         electLeaders,
+        // No pod mounts them after the restarts.
+        deleteCertificates,
         // Partitions move to new brokers only when all nodes are ready, so that no restart interrupts a copy.
         rebalance,
         // A migration enters its next phase when all other work is done.

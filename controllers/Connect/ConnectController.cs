@@ -2,6 +2,8 @@ using GitOpsKafka.Controllers.LogLevels;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
+using GitOpsKafka.Platform.Kinds.Mirrors;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -14,6 +16,7 @@ namespace GitOpsKafka.Controllers.Connect;
 /// workers. Each step observes the live state again, so the change can be killed and restarted at any point.
 /// </summary>
 internal sealed class ConnectController(
+    IKubernetesApi kubernetes,
     ConnectObjectReader observer,
     ObjectWriter writer,
     IConnectApiProvider connects,
@@ -41,7 +44,7 @@ internal sealed class ConnectController(
         {
             await writer.Preflight.CheckAsync(run, writes, cancellationToken);
             await logLevels.BeginAsync(change, cancellationToken);
-            await WriteAsync(run, writes, cancellationToken);
+            await WriteAsync(run, writes, observed, cancellationToken);
             return run.DetectRevertedWrites(writes) is { } reverted ? WaitFor(reverted) : new StepResult.Replan();
         }
 
@@ -101,14 +104,36 @@ internal sealed class ConnectController(
         return null;
     }
 
+    /// <summary>Deletes the Secrets of mirrors that a write unmounts. Afterward, no object would name them.</summary>
+    private async Task DeleteMirrorSecretsAsync(
+        ChangeRun run,
+        KubeObject? live,
+        KubeObject desired,
+        CancellationToken cancellationToken
+    )
+    {
+        foreach (var key in MirrorSecret.MountedBy(live).Except(MirrorSecret.MountedBy(desired)))
+        {
+            if (
+                await kubernetes.GetAsync(key, cancellationToken) is { } secret
+                && MirrorSecret.IsGenerated(secret)
+                && OwnerReference.AllOf(secret).Any(owner => owner.Name == run.Desired.Key.Name)
+                && await kubernetes.DeleteAsync(key, secret.Uid, cancellationToken)
+            )
+                run.RecordOnce($"delete {key}");
+        }
+    }
+
     private async Task WriteAsync(
         ChangeRun run,
         IEnumerable<Effect.ApplyObject> writes,
+        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
         foreach (var effect in writes)
         {
+            await DeleteMirrorSecretsAsync(run, observed.Find(effect.Desired.Key), effect.Desired, cancellationToken);
             var isPlanCurrent = await writer.WriteAndContinueAsync(effect, cancellationToken);
             run.RecordOnce(effect);
             if (!isPlanCurrent)

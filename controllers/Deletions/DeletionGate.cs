@@ -189,7 +189,8 @@ internal sealed class DeletionGate(
     )
     {
         var kind = ResourceKinds.Get(owner.Key.Type.Kind);
-        if (kind.Deletion.Destroys != target.Type)
+        var isSecret = target.Type == DestructibleType.Credential && target.Server is null;
+        if (kind.Deletion.Destroys != target.Type && !(isSecret && kind.Deletion.DeletesGeneratedSecrets))
             return $"a {kind.Name} manages no {target.Type.Noun}";
         if (target.Server is null)
             return null;

@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -59,14 +60,25 @@ internal sealed class MirrorSecretWriter(IKubernetesApi kubernetes, MirrorConnec
         return new Observed<MirrorConnection>.Known(MirrorSecret.Describe(mirror, connect, revision, endpoints));
     }
 
-    /// <summary>Removes the credentials. The empty Secret remains, because the KafkaConnect may still list it.</summary>
+    /// <summary>Removes the credentials. The empty Secret remains while the Connect workers need it to start.</summary>
     public async Task ClearAsync(string mirror, ResourceKey connect, CancellationToken cancellationToken)
     {
-        var secret = await kubernetes.GetAsync(MirrorSecret.KeyOf(connect.Namespace, mirror), cancellationToken);
-        if (secret is not null && !MirrorSecret.IsGenerated(secret))
+        var key = MirrorSecret.KeyOf(connect.Namespace, mirror);
+        var secret = await kubernetes.GetAsync(key, cancellationToken);
+        if (
+            (secret is not null && !MirrorSecret.IsGenerated(secret))
+            || await kubernetes.GetAsync(ResourceKinds.ObjectOf(connect), cancellationToken) is not { } owner
+        )
             return;
-        if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(connect), cancellationToken) is { } owner)
-            await kubernetes.ApplyAsync(MirrorSecret.Render(mirror, owner, [], null), Options, cancellationToken);
+        var workers = await kubernetes.GetAsync(ConnectRenderer.StatefulSetKeyOf(connect), cancellationToken);
+        var listed = ResourceJson.TryRead<KafkaConnect>(owner.Json)?.Spec.Secrets;
+        if (listed?.Any(entry => entry.Name == key.Name) != false || MirrorSecret.MountedBy(workers).Contains(key))
+        {
+            var empty = MirrorSecret.Render(mirror, owner, [], secret?.ResourceVersion);
+            await kubernetes.ApplyAsync(empty, Options, cancellationToken);
+        }
+        else if (secret is not null)
+            await kubernetes.DeleteAsync(key, secret.Uid, cancellationToken);
     }
 
     private static ApplyOptions Options => ObjectWriter.Options;

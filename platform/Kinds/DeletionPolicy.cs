@@ -21,6 +21,9 @@ public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, b
     /// </summary>
     public DestructibleType? Destroys { get; init; }
 
+    /// <summary>Whether its changes may also delete Secrets that a worker can generate again. Default false.</summary>
+    public bool DeletesGeneratedSecrets { get; init; }
+
     /// <summary>
     /// Whether a deletion with kubectl is planned as a change, so that the audit log records it. Default false.
     /// </summary>

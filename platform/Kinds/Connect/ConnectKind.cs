@@ -35,6 +35,8 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
         ),
     ];
 
+    public override DeletionPolicy Deletion => base.Deletion with { DeletesGeneratedSecrets = true };
+
     public override ImmutableArray<ResourceType> GeneratedTypes => ConnectRenderer.Types;
 
     public bool StaysReadyWhileHeld => true;

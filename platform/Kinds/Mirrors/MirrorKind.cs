@@ -54,6 +54,7 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
         new(RiskClass.Availability, ProtectionRule.General, NeedsTeardown: true)
         {
             Destroys = DestructibleType.Connector,
+            DeletesGeneratedSecrets = true,
         };
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];

@@ -28,6 +28,13 @@ public static class MirrorSecret
     /// <summary>Returns the key that exists only in this revision of the Secret. Its value is <c>true</c>.</summary>
     public static string RevisionKeyOf(string revision) => RevisionPrefix + revision;
 
+    /// <summary>Returns the Secrets with the name of a mirror's that a StatefulSet mounts; none for null.</summary>
+    public static IEnumerable<ObjectKey> MountedBy(KubeObject? workers) =>
+        from volume in workers?.At("spec", "template", "spec", "volumes")?.EnumerateArray().ToList() ?? []
+        let name = volume.TryGetProperty("secret", out var secret) ? secret.GetProperty("secretName").GetString() : null
+        where name?.EndsWith(NameOf(""), StringComparison.Ordinal) == true
+        select new ObjectKey(ResourceType.Secrets, workers!.Key.Namespace, name!);
+
     /// <summary>Returns whether GitOpsKafka generated the Secret for a mirror.</summary>
     public static bool IsGenerated(KubeObject secret) =>
         secret.Label(ComponentLabel) == Component

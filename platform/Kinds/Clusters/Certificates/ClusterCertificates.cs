@@ -68,6 +68,10 @@ public static class ClusterCertificates
             ),
         ];
 
+    /// <summary>Returns the names of the StatefulSets whose nodes need no certificates.</summary>
+    public static IEnumerable<string> GroupsWithoutTls(KafkaCluster cluster) =>
+        new ClusterIdentity(cluster, "").Roles.Where(role => !role.HasCertificates).Select(role => role.Name);
+
     /// <summary>Returns the value for <see cref="CertificateState.StartTimes"/>.</summary>
     /// <param name="observed">The live state, including pods.</param>
     public static ImmutableDictionary<string, DateTimeOffset> StartTimes(

@@ -1,0 +1,51 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Certificates;
+
+/// <summary>
+/// Deletes the Secrets with node certificates that no pod mounts anymore. The CAs stay, because clients trust them and
+/// a revert needs them.
+/// </summary>
+internal sealed class CertificateCleanupStep(IKubernetesApi kubernetes) : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.FindEffect<ClusterEffect.RestartNodes>() is null)
+        {
+            var cluster = ClusterLayout.AddTo(run.Cluster, snapshot.Observed);
+            foreach (var group in ClusterCertificates.GroupsWithoutTls(cluster))
+                await DeleteAsync(run, snapshot, group, cancellationToken);
+        }
+
+        return new ClusterStepResult.Continue(snapshot);
+    }
+
+    /// <summary>Deletes the certificates of a StatefulSet, unless their Secret has other owners or other data.</summary>
+    public async Task DeleteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        string statefulSet,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = CertificateSecrets.LeafSecretName(statefulSet);
+        var key = new ObjectKey(ResourceType.Secrets, run.Desired.Key.Namespace, name);
+        if (
+            snapshot.Observed.Find(run.Desired.Manifest.Key) is { } live
+            && await kubernetes.GetAsync(key, cancellationToken) is { } secret
+            && OwnerReference.AllOf(secret).Count() == 1
+            && secret.IsOwnedBy(live.Uid)
+            && !new SecretOwnership(run.Cluster, live.Uid).IsAdopted(secret)
+            && await kubernetes.DeleteAsync(key, secret.Uid, cancellationToken)
+        )
+            run.RecordOnce($"delete {key}");
+    }
+}
