@@ -251,7 +251,7 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     internal virtual KubeObject PredictStatus(KubeObject live, ObservedState before, ObservedState after) => live;
 
     /// <summary>Makes a change more precise for a reviewer. By default, it is unchanged.</summary>
-    internal virtual Change RefinePreview(Change change, ObservedState observed) => change;
+    internal virtual Change RefinePreview(Change change, Plan plan, ObservedState observed) => change;
 
     /// <summary>
     /// Returns what this kind must do before the object of another resource is deleted. Default none.

@@ -20,7 +20,7 @@ public static class ExternalPreview
             [
                 .. plan.Changes.Select(change =>
                     RateSwitch(
-                        ResourceKinds.Get(change.Key.Kind).RefinePreview(change, observed),
+                        ResourceKinds.Get(change.Key.Kind).RefinePreview(change, plan, observed),
                         plan,
                         revision,
                         observed

@@ -149,6 +149,10 @@ public abstract record ClusterEffect : Effect
         /// </summary>
         public ImmutableSortedSet<int> UnavailableBrokers { get; init; } = [];
 
+        /// <summary>The racks that the moves assume for those brokers. The scheduler may choose others.</summary>
+        public ImmutableSortedDictionary<int, string> AssumedRacks { get; init; } =
+            ImmutableSortedDictionary<int, string>.Empty;
+
         /// <summary>
         /// Whether Kafka has confirmed that the brokers to be removed have no replicas, and that none are being moved
         /// to them.

@@ -36,7 +36,9 @@ internal static class ClusterEffectText
             isDrain ? $" to {DescribeBrokers(plan.Moves.SelectMany(move => move.Added))}"
             : request.IsRebalance ? ""
             : $" from {DescribeBrokers(plan.Moves.SelectMany(move => move.Removed))}";
-        return $"{moves} {DescribeDirection(request)}{counterparts}{DescribeSize(plan)}";
+        var racks = effect.AssumedRacks.Select(broker => $"broker {broker.Key} starts in rack {broker.Value}");
+        var condition = effect.AssumedRacks.IsEmpty ? "" : $", if {string.Join(" and ", racks)}";
+        return $"{moves} {DescribeDirection(request)}{counterparts}{DescribeSize(plan)}{condition}";
     }
 
     /// <summary>Names the bytes, the time and the restarts. The brokers copy concurrently.</summary>

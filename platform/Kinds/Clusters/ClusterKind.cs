@@ -62,11 +62,15 @@ public sealed class ClusterKind
         new(RiskClass.DataLoss, ProtectionRule.General, NeedsTeardown: true)
         {
             Destroys = DestructibleType.Volume,
+            DeletesGeneratedSecrets = true,
             PlansUnmanagedDeletion = true,
             ForegroundWarning =
                 "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "
                 + "them in order; use --cascade=background (Argo CD: PrunePropagationPolicy=background)",
         };
+
+    internal override Change RefinePreview(Change change, Plan plan, ObservedState observed) =>
+        PartitionMovePlanning.WithoutDeletedTopics(change, plan);
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 

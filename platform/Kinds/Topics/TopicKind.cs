@@ -176,7 +176,7 @@ public sealed class TopicKind
         TopicPlanning.AsInKafka((KafkaTopic)resource, observed);
 
     /// <summary>Corrects the effect that keeps a topic that does not exist.</summary>
-    internal override Change RefinePreview(Change change, ObservedState observed)
+    internal override Change RefinePreview(Change change, Plan plan, ObservedState observed)
     {
         if (
             change.Effects is not [ExternalEffect.KeepTopic, ..]

@@ -1,6 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -87,6 +90,9 @@ internal static class PartitionMovePlanning
         return effect with
         {
             Plan = plan,
+            AssumedRacks = withAllBrokers
+                .Brokers.Where(broker => broker.Rack is not null && unavailable.Contains(broker.Id))
+                .ToImmutableSortedDictionary(broker => broker.Id, broker => broker.Rack!),
             // The directories of a removed volume must stay empty.
             VolumePlans =
                 policy is null || view is null || !cluster.Layout.Volumes.IsEmpty
@@ -104,6 +110,30 @@ internal static class PartitionMovePlanning
     public static bool HasStrandedPartitions(BrokerScaling scaling, KafkaPlacementView view) =>
         scaling.Leaving.Except(scaling.Existing) is { IsEmpty: false } removed
         && view.Partitions.Any(partition => !partition.Replicas.IsEmpty && partition.Replicas.All(removed.Contains));
+
+    /// <summary>Removes the moves of the topics that the same plan deletes, which includes a disabled canary.</summary>
+    public static Change WithoutDeletedTopics(Change change, Plan plan)
+    {
+        if (change.Desired?.Value is not KafkaCluster cluster)
+            return change;
+        var deleted = plan
+            .Changes.Where(other => other is { Operation: ChangeOperation.Delete, Blocked: null })
+            .Where(other => other.Key.Kind == KafkaTopic.KindName)
+            .Where(other => ResourceJson.TryRead<KafkaTopic>(other.Manifest)?.ClusterKey == cluster.Key)
+            .SelectMany(other => other.Effects.OfType<TopicEffect.DeleteTopic>())
+            .Select(deletion => deletion.Topic)
+            .Concat(cluster.Canary() is null ? [CanaryTopic.Name] : [])
+            .ToHashSet(StringComparer.Ordinal);
+        return change with { Effects = [.. change.Effects.Select(Filter)] };
+
+        Effect Filter(Effect effect) =>
+            effect is ClusterEffect.MovePartitions { Plan: { } moves } planned
+                ? planned with
+                {
+                    Plan = moves with { Moves = moves.Moves.RemoveAll(move => deleted.Contains(move.Topic)) },
+                }
+                : effect;
+    }
 
     /// <summary>Blocks all moves while any topic prevents a broker from being drained.</summary>
     public static BlockReason? CheckDrainable(ClusterEffect.MovePartitions moves)
