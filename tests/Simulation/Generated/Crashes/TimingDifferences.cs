@@ -1,8 +1,6 @@
-using System.Text.Json;
 using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
@@ -48,14 +46,7 @@ internal static partial class TimingDifferences
         if (difference.Category == "KafkaBackup status.firstRecoverablePoint.commit")
             return difference.Left is null || difference.Right is null;
 
-        // A change that the reconciler blocks fails in the worker instead if it was requested from an earlier state.
-        // The worker may have written the resource by then, but nothing else. It is blocked afterward in both runs.
-        if (reference.Get(difference.Name).HasCondition("Blocked") && difference.Path.Length > 0)
-            return !BlockOrLifecycle().IsMatch(difference.Path);
-
-        // Whether a refused resource exists, and which commit was the last to be complete, depend on the same race.
-        return IsDuplicate(difference.Name, reference)
-            || (ReportingWrites.IsReport(difference.Name) && reference.Objects.Values.Any(IsRefused));
+        return IsDuplicate(difference.Name, reference);
     }
 
     /// <summary>Returns whether a removal belongs to a server that the run deletes too.</summary>
@@ -104,17 +95,11 @@ internal static partial class TimingDifferences
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
         reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";
 
-    private static bool IsRefused(JsonElement resource) =>
-        resource.HasCondition("Blocked") || resource.Condition("Ready").Text("reason") is "Invalid" or "UpdateRejected";
-
     [GeneratedRegex(@"^(topic replicas|subject versions|Schema status\.(version|id|conditions\[\]\.message))")]
     private static partial Regex PartialResult();
 
     [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled|Reconciling|RetryPending)\]")]
     private static partial Regex ProgressCondition();
-
-    [GeneratedRegex(@"^(status\.conditions\[Blocked\]\.(status|reason)|metadata\.(finalizers|deletionTimestamp))")]
-    private static partial Regex BlockOrLifecycle();
 
     [GeneratedRegex(@"^(status\.passwordRevision|metadata\.annotations\.gitopskafka\.io/password-revision)$")]
     private static partial Regex PasswordRevision();

@@ -50,6 +50,9 @@ internal static class ServerObjects
                 {
                     id = cluster.Id,
                     brokers = cluster.Brokers.Live.Select(broker => broker.Id),
+                    racks = cluster
+                        .Brokers.Live.Where(broker => broker.Rack is not null)
+                        .ToDictionary(broker => broker.Id, broker => broker.Rack),
                     voters = cluster.Quorum.Voters,
                     features = cluster.Features.Levels,
                 }

@@ -155,15 +155,9 @@ internal static class EffectResults
                 )
                 .FirstOrDefault(found => found is not null),
             ClusterEffect.MovePartitions { Plan: { } plan } moves
-                when moves.Scaling is null || !HasUnexpectedRack(step) => FindUnmoved(
-                name => step.After.Get($"{server}/topic/{name}"),
-                plan with
-                {
-                    Moves = plan.Moves.RemoveAll(move =>
-                        IsDeletedAsPlanned(step, move.Topic) || IsRemovedCanary(step, $"{server}/topic/{move.Topic}")
-                    ),
-                }
-            ),
+                when moves.AssumedRacks.All(broker =>
+                    step.After.Get($"{server}/cluster").Text("racks", $"{broker.Key}") == broker.Value
+                ) => FindUnmoved(name => step.After.Get($"{server}/topic/{name}"), plan),
             _ => null,
         };
     }
@@ -274,49 +268,6 @@ internal static class EffectResults
             earlier.Active.Keys.Any(key =>
                 earlier.Active[key].Items("spec", "references").Exists(other => other.Text("subject") == subject)
             )
-        );
-
-    /// <summary>The plan of a cluster also moves the topics that the same commit deletes.</summary>
-    private static bool IsDeletedAsPlanned(StepRecord step, string topic) =>
-        step.Preview!.Plan.Changes.SelectMany(change => change.Effects)
-            .OfType<TopicEffect.DeleteTopic>()
-            .Any(delete => delete.Topic == topic);
-
-    /// <summary>A plan assumes that each new broker joins the smallest rack, but the scheduler decides.</summary>
-    private static bool HasUnexpectedRack(StepRecord step)
-    {
-        var before = RacksIn(step.Before);
-        var racks = before.Values.ToList();
-        foreach (var (_, rack) in RacksIn(step.After).Where(pod => racks.Count > 0 && !before.ContainsKey(pod.Key)))
-        {
-            var sizes = racks.CountBy(name => name).OrderBy(size => size.Key, StringComparer.Ordinal);
-            if (rack != sizes.MinBy(size => size.Value).Key)
-                return true;
-            racks.Add(rack);
-        }
-
-        return false;
-    }
-
-    private static SortedDictionary<string, string> RacksIn(PlatformSnapshot snapshot)
-    {
-        var racks = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, pod) in snapshot.Under("kubernetes/Pod/"))
-        {
-            if (pod.Text("metadata", "annotations", "gitopskafka.io/rack") is { } rack)
-                racks[name] = rack;
-        }
-
-        return racks;
-    }
-
-    /// <summary>A commit that disables the canary deletes its topic too.</summary>
-    private static bool IsRemovedCanary(StepRecord step, string topic) =>
-        BackgroundWrites.IsCanaryTopic(topic)
-        && !step.After.Get(topic).Exists()
-        && !step.Active.Keys.Any(key =>
-            step.Active[key].Text("spec", "monitoring", "canary", "enabled") == "true"
-            && topic.StartsWith($"{step.Active.ServerOf(key)}/", StringComparison.Ordinal)
         );
 
     private static string? FindUnmoved(Func<string, JsonElement> topic, MovePlan plan) =>

@@ -121,10 +121,6 @@ internal static partial class LegitimateDifferences
                 WorkerRecords.IsBudgetLock(difference.Name)
                 && step.After.Get(difference.Name).Text("data", "holder") is null or "",
         },
-        new(@"\w+", @"metadata\.annotations\.gitopskafka\.io/file", "A manifest that only moves is not applied again.")
-        {
-            When = NamesEarlierFiles,
-        },
         new(
             "topic|KafkaMirror",
             @"records|status\.position",
@@ -179,14 +175,6 @@ internal static partial class LegitimateDifferences
         new("broker", @"config\..*", "A new broker reads from its file what a running broker was given dynamically.")
         {
             When = IsDesiredBrokerValue,
-        },
-        new("Secret", "", "The previous Secret of a user stays until the user is deleted, as the manual says.")
-        {
-            When = (difference, step) =>
-                difference.Left is null
-                    ? IsPreviousSecret(difference.Name, step)
-                    : step.History.Any(earlier => IsPreviousSecret(difference.Name, earlier))
-                        && step.AllIncidents.Any(),
         },
         new("Schema", @"status\.conditions\[\w+\]\.message", "The message has the numbers of the versions.")
         {
@@ -251,18 +239,11 @@ internal static partial class LegitimateDifferences
                         )
                     ),
         },
-        new("Secret", "", "The CAs and certificates stay until their cluster is deleted, even without TLS.")
+        new("Secret", "", "A CA cannot be generated again, so it stays with its cluster, as a PVC does.")
         {
             When = (difference, step) =>
                 difference.Left is null
-                && difference.Name.Split('-') is [.., "certs" or "ca"] or [.., "ca", "key"]
-                && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
-        },
-        new("Secret", "", "The Secret of a removed mirror stays with the Connect cluster, whose pods mount it.")
-        {
-            When = (difference, step) =>
-                difference.Left is null
-                && difference.Name.EndsWith("-mirror", StringComparison.Ordinal)
+                && difference.Name.Split('-') is [.., "ca"] or [.., "ca", "key"]
                 && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
         },
         new("Pod", @"metadata\.generateName", "Only a StatefulSet sets it, and a detached or adopted pod keeps it."),
@@ -323,15 +304,6 @@ internal static partial class LegitimateDifferences
     public static string? Explain(SnapshotDifference difference, StepRecord step) =>
         Array.Find(Entries, entry => entry.Matches(difference, step))?.Reason;
 
-    private static bool NamesEarlierFiles(SnapshotDifference difference, StepRecord step) =>
-        ObjectName.Parse(difference.Name).Resource is { } key
-        && new[] { difference.Left, difference.Right }.All(origin =>
-            step.History.Any(earlier =>
-                earlier.Active.Paths.TryGetValue(key, out var path)
-                && origin?.EndsWith($" {path}", StringComparison.Ordinal) == true
-            )
-        );
-
     private static bool IsUnmounted(string pvc, StepRecord step) =>
         step.After.Get(pvc).Exists()
         && !step
@@ -347,12 +319,6 @@ internal static partial class LegitimateDifferences
                 && earlier.Active[key].Text("spec", "config") != step.Active[key].Text("spec", "config")
             )
         );
-
-    private static bool IsPreviousSecret(string secret, StepRecord step) =>
-        WriteMatching
-            .OwnersInKubernetes(step.After, secret)
-            .Where(owner => owner.Kind == "KafkaUser" && step.Active.Contains(owner))
-            .Any(user => step.After.Get(ObjectName.Of(user)).Text("status", "secret") != ObjectName.Parse(secret).Name);
 
     /// <summary>Returns whether the only dynamic value is that of the manifest, or else Kafka's default.</summary>
     private static bool IsDesiredBrokerValue(SnapshotDifference difference, StepRecord step)

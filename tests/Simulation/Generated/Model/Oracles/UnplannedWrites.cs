@@ -8,22 +8,6 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 /// <summary>The writes that a plan does not list one by one, each with the reason.</summary>
 internal static class UnplannedWrites
 {
-    /// <summary>The blocks that only the state of a server reveals.</summary>
-    private static readonly string?[] ServerBlocks =
-    [
-        "DriftReportOnly",
-        "NotOwned",
-        "PartitionsCannotDecrease",
-        "PasswordExists",
-        "PreservedConfigMasked",
-        "PreservedConfigMissing",
-        "ReplicationFactorFixed",
-        "SelfLockout",
-        "UndeclaredAcls",
-        "UndeclaredConfig",
-        "UnsupportedByProvider",
-    ];
-
     /// <summary>Returns why the plan of a step need not list a write, or null if it must.</summary>
     /// <param name="owners">The resources that declare or own the written object.</param>
     public static string? Explain(StepRecord step, PlatformWrite write, HashSet<ResourceKey> owners)
@@ -44,11 +28,6 @@ internal static class UnplannedWrites
             && changes.Exists(change => ReplacesPassword(step, change))
         )
             return "A plan names a new password only as a risk, and does not read a referenced password.";
-        if (
-            WriteMatching.OperationOf(write) == "set-password"
-            && changes.Exists(change => change.Key.Kind == "KafkaUser" && KeepsSecret(step, change.Key))
-        )
-            return "Kafka does not reveal passwords, so a change sets a provided or lost password again.";
         if (WorkerRecords.IsBudgetLock(write.Target) && changes.Exists(change => change.Key.Kind == "KafkaTopic"))
             return "A worker holds the lock of the storage budgets while it applies a topic.";
         if (write.Verb != "delete" && WriteMatching.OutstandingFor(step, write.Target).Any())
@@ -70,16 +49,8 @@ internal static class UnplannedWrites
             return write.Verb != "delete" && changes.Count > 0 && IsServerUnknown(step, name)
                 ? "The plan cannot query a server whose resource is not applied yet, or that is unavailable."
                 : null;
-        if (
-            write.Verb != "delete"
-            && step.Preview!.Plan.Changes.Any(change =>
-                change.Key == name.Resource && ServerBlocks.Contains(change.Blocked?.Code)
-            )
-        )
-            return "The worker applies a resource before it queries the server, so that the status can show the block.";
-
-        if (write.Verb == "update" && name.Resource is { } dependent && IsBlockedByNewParent(step, dependent))
-            return "The resource is applied together with its parent, whose change blocks it as the plan predicted.";
+        if (write.Verb == "update" && name.Resource is { } moved && IsOnlyMoved(step, moved))
+            return "The resource of a manifest that moves only records its new file.";
         if (
             name.Resource is { } key
             && PlannedWork.IsDenied(step.Preview!, key)
@@ -115,6 +86,12 @@ internal static class UnplannedWrites
         if (write.Verb != "delete" && changes.Exists(change => RefersToNewResource(step, change.Key)))
             return "The generated objects cannot be rendered before the resources that they depend on exist.";
         if (
+            (name.Sort, write.Verb) is ("Secret", "delete")
+            && name.Name.Split('-') is [.., "certs" or "mirror"]
+            && changes.Exists(change => change.Key.Kind is "KafkaCluster" or "KafkaConnect")
+        )
+            return "A plan reads no Secrets, so it names only the change of the pods that mounted this one.";
+        if (
             name.Sort == "Secret"
             && changes.Exists(change =>
                 change.Key.Kind == "KafkaMirror"
@@ -145,20 +122,21 @@ internal static class UnplannedWrites
             || step.Active[change.Key].Field("spec", "authentication", "password").Exists()
         );
 
-    private static bool KeepsSecret(StepRecord step, ResourceKey user) =>
-        step.Before.Get(ObjectName.Of(user)).Text("status", "secret") is { } name
-        && !step.Writes.Any(write => write.HadEffect && write.Target == $"kubernetes/Secret/{user.Namespace}/{name}");
-
     private static bool IsNotChecked(StepRecord step, Change change) =>
         step.Preview!.Unchecked.Any(line =>
             line.Contains(change.Key.Kind, StringComparison.Ordinal)
             && line.Split(' ', '(', ')', ',', '/', ':').Contains(change.Key.Name)
         );
 
-    private static bool IsBlockedByNewParent(StepRecord step, ResourceKey key) =>
-        step.After.Get(ObjectName.Of(key)).Condition("Blocked").Text("reason") == "NoListener"
-        && step.Preview!.Plan.Changes.Any(change => change.Key == key && change.Blocked?.Code == "NoListener")
-        && step.Preview.Plan.Changes.Any(change => change.Key == step.Active.ParentOf(key));
+    private static bool IsOnlyMoved(StepRecord step, ResourceKey key)
+    {
+        var (before, after) = (step.Before.Get(ObjectName.Of(key)), step.After.Get(ObjectName.Of(key)));
+        return Differs("file") && !Differs("desired-hash") && before.Text("spec") == after.Text("spec");
+
+        bool Differs(string annotation) =>
+            before.Text("metadata", "annotations", $"gitopskafka.io/{annotation}")
+            != after.Text("metadata", "annotations", $"gitopskafka.io/{annotation}");
+    }
 
     private static bool HasCompleted(StepRecord step, ResourceKey key) =>
         key.Kind == "KafkaRestore" && step.After.Get(ObjectName.Of(key)).Text("status", "phase") == "Completed";
