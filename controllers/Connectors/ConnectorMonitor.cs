@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Network;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -58,7 +59,13 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
             var view = views.GetValueOrDefault(connector.ConnectorName);
             var awaitsChange = Hold.ReportedBy(live) is not null || (!isObserved && OffsetRequests.IsAwaited(live));
             if (view is not null && ConnectorConfig.IsApplied(connector, view) && !awaitsChange)
-                await ReconcileAsync(live, WithAllowedRestarts(connector, isObserved), view, api, cancellationToken);
+                await ReconcileAsync(
+                    live,
+                    WithAllowedRestarts(live, connector, observed, isObserved),
+                    view,
+                    api,
+                    cancellationToken
+                );
             else if (UnconfirmedStatus.End(live, time.GetUtcNow()) is { } confirmed)
                 await _writer.TryWriteIfUnchangedAsync(live, confirmed, cancellationToken);
             else if (isObserved && ObservedConnectors.Refresh(live, connector, view, time.GetUtcNow()) is { } refreshed)
@@ -190,7 +197,20 @@ internal sealed class ConnectorMonitor(StatusWriter status, TimeProvider time, I
     private TimeSpan TimeSinceTransition(KubeObject live) =>
         time.GetUtcNow() - (live.ConditionSince("Ready") ?? DateTimeOffset.MinValue);
 
-    /// <summary>A restart is a write, which the mode Observe excludes.</summary>
-    private static KafkaConnector WithAllowedRestarts(KafkaConnector connector, bool isObserved) =>
-        isObserved ? connector with { Spec = connector.Spec with { AutoRestart = null } } : connector;
+    /// <summary>A restart is a write, which the mode Observe and a suspension exclude.</summary>
+    public static KafkaConnector WithAllowedRestarts(
+        KubeObject live,
+        KafkaConnector connector,
+        ObservedState observed,
+        bool isObserved = false
+    ) =>
+        connector.Spec.AutoRestart is not null
+        && (
+            isObserved || EffectGate.Decide(EffectClass.AutomaticAction, Suspension.FactsOf(live, observed)) is not null
+        )
+            ? connector with
+            {
+                Spec = connector.Spec with { AutoRestart = null },
+            }
+            : connector;
 }

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -38,9 +39,9 @@ internal sealed class DeletionGate(
         var owner = scope switch
         {
             { Run: DeleteRun run } => await RequireDeletionAsync(run, $"{target}", cancellationToken),
-            { Run: { } run } when target.Type.CanBeRemovedByUpdate => await RequireCurrentAsync(
+            { Run: { } run } when target.Type.CanBeRemovedByUpdate => await RequireRemovalAsync(
                 run,
-                $"{target}",
+                target,
                 cancellationToken
             ),
             { Run: null, Resource: { } resource } => await RequireFinalizationAsync(
@@ -145,6 +146,17 @@ internal sealed class DeletionGate(
         if (await deletions.CheckAsync(run, cancellationToken) is not null || KeptObjects.IsKept(run.Change))
             throw new DeletionDeniedException(target, "the request is no longer valid", new StepResult.Replan());
         return run.Live;
+    }
+
+    private async Task<KubeObject> RequireRemovalAsync(Run run, Destruction target, CancellationToken cancellationToken)
+    {
+        var live = await RequireCurrentAsync(run, $"{target}", cancellationToken);
+        var effect =
+            target.Type != DestructibleType.Volume ? EffectClass.Revocation
+            : live.Annotation(NodeReplacement.Annotation) is null ? EffectClass.VolumeChange
+            : EffectClass.ReplacementCompletion;
+        await writes.RequireAsync(effect, cancellationToken);
+        return live;
     }
 
     /// <summary>Checks that an update is still the newest desired state of its resource.</summary>

@@ -23,7 +23,7 @@ internal sealed class MirrorLoop(
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         metrics.Set(item.Live);
-        await monitor.ReconcileAsync(item.Live, cancellationToken);
+        await monitor.ReconcileAsync(item.Live, item.Observed, cancellationToken);
         return LoopResult.Done;
     }
 

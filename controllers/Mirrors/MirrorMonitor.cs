@@ -30,7 +30,7 @@ internal sealed class MirrorMonitor(
     private readonly MessageDeduplicator _failures = new(time);
     private readonly MessageDeduplicator _unknownFailures = new(time);
 
-    public async Task ReconcileAsync(KubeObject live, CancellationToken cancellationToken)
+    public async Task ReconcileAsync(KubeObject live, ObservedState cached, CancellationToken cancellationToken)
     {
         if (ResourceJson.TryRead<KafkaMirror>(live.Json) is not { } mirror)
             return;
@@ -59,7 +59,7 @@ internal sealed class MirrorMonitor(
             var status = MirrorStatus.Read(latest) with { Connection = connection, ConnectionError = error };
             if (found is not null)
                 status = status.WithGaps(found);
-            status = await SuperviseAsync(latest, mirror with { Status = status }, cancellationToken);
+            status = await SuperviseAsync(latest, mirror with { Status = status }, cached, cancellationToken);
             await writer.WriteIfUnchangedAsync(
                 latest,
                 status.WithProgress(latest, observed, checkedAt, doubt),
@@ -99,6 +99,7 @@ internal sealed class MirrorMonitor(
     private async Task<KafkaMirrorStatus> SuperviseAsync(
         KubeObject live,
         KafkaMirror mirror,
+        ObservedState cached,
         CancellationToken cancellationToken
     )
     {
@@ -116,7 +117,8 @@ internal sealed class MirrorMonitor(
             foreach (var connector in desired)
             {
                 var view = views[connector.ConnectorName];
-                var result = await connectors.RestartIfDueAsync(live, connector, view, api, cancellationToken);
+                var allowed = ConnectorMonitor.WithAllowedRestarts(live, connector, cached);
+                var result = await connectors.RestartIfDueAsync(live, allowed, view, api, cancellationToken);
                 restarts = Math.Max(restarts, result.Restarts);
                 isRestarted |= result.IsRestarted;
             }

@@ -40,6 +40,13 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
             NeedsFetch = true,
         };
 
+    public static EffectClass VolumeChange { get; } = new("Delete or expand a volume in an update", Suspensions);
+
+    /// <summary>It ignores suspensions, because they must not prolong an access.</summary>
+    public static EffectClass Revocation { get; } = new("Revoke a credential in an update", Blocker.NewerRequest);
+
+    public static EffectClass CaRotation { get; } = new("Begin a requested rotation of a CA", Suspensions);
+
     public static EffectClass Deletion { get; } =
         new("Delete what Git has removed", IrreversibleUpdate.StoppedBy | Blocker.UnknownHead);
 
@@ -66,6 +73,9 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
     public static EffectClass RepairRestart { get; } =
         new("Restart a node whose volume has failed or was full", Suspensions | Blocker.Pause | Blocker.Hold);
 
+    public static EffectClass NodeRemoval { get; } =
+        new("Remove a drained broker, or the nodes that a migration leaves behind", Blocker.Hold);
+
     public static EffectClass Replacement { get; } = new("Begin the replacement of a node", Consent | Suspensions);
 
     public static EffectClass ReplacementCompletion { get; } =
@@ -77,13 +87,18 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
     public static EffectClass Move { get; } =
         new("Start the next batch of a rebalance, a drain or a scaling", Consent | Blocker.ErrorBudget);
 
-    public static EffectClass AutomaticAction { get; } = new("Request any automatic action", Suspensions);
+    public static EffectClass AutomaticAction { get; } =
+        new("Request any automatic action, or restart a failed connector", Suspensions);
 
     public static EffectClass SelfHealing { get; } =
         new("Request an automatic drain, or begin an automatic replacement", Suspensions | Blocker.Hold);
 
     public static EffectClass AutomaticRebalance { get; } =
         new("Request an automatic rebalance", Suspensions | Blocker.ErrorBudget | Blocker.Window);
+
+    /// <summary>The documentation lists this class. Its effects prevent outages, so they do not ask.</summary>
+    public static EffectClass Upkeep { get; } =
+        new("Renew a certificate, refresh a user's Secret, restore a voter, or remove an idle throttle", Blocker.None);
 
     public static EffectClass CanaryUpdate { get; } = new("Change the canary's topic", Blocker.ResourceSuspension);
 

@@ -3,6 +3,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Objects;
@@ -128,7 +129,10 @@ internal sealed class CertificateReconciler(
         CancellationToken cancellationToken
     )
     {
-        var desired = ClusterCertificates.Desired(cluster, observed, times)!;
+        var desired = ClusterCertificates.Desired(cluster, observed, times)! with
+        {
+            DefersRotations = EffectGate.Decide(EffectClass.CaRotation, Suspension.FactsOf(live, observed)) is not null,
+        };
         var writeBuilder = new CertificateSecretRenderer(cluster, live.Uid, desired);
         var started = ClusterCertificates.StartTimes(cluster, observed);
         var adopted = new AdoptedSecretReleaser(kubernetes, cluster, live.Uid);

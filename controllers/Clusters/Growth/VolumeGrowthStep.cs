@@ -52,6 +52,7 @@ internal sealed class VolumeGrowthStep(
         }
 
         await operation.StartAsync(cancellationToken);
+        var denial = EffectGate.Decide(EffectClass.VolumeChange, await pods.ReadFactsAsync(run, cancellationToken));
         var (waits, hasWritten) = (new List<string>(), false);
         foreach (var volume in GrowingVolume.Of(ReadableClusters.Read(live), snapshot.Observed))
         {
@@ -60,7 +61,8 @@ internal sealed class VolumeGrowthStep(
             var wait = volume switch
             {
                 { Pvc: null } => $"PVC {volume.Name} to be bound",
-                _ when volume.Requested < size => await ResizeAsync(live, volume, size, cancellationToken),
+                _ when volume.Requested < size => denial?.WaitingFor
+                    ?? await ResizeAsync(live, volume, size, cancellationToken),
                 _ => await RecoverAsync(run, snapshot, volume, cancellationToken),
             };
             hasWritten |= wait is null && volume.Requested < size;

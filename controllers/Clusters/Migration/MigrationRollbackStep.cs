@@ -106,6 +106,11 @@ internal sealed class MigrationRollbackStep(
         CancellationToken cancellationToken
     )
     {
+        if (
+            !IsForced(run, snapshot)
+            && await writer.CheckRemovalAsync(run, snapshot, Role, cancellationToken) is { } held
+        )
+            return held;
         var wait = new ClusterStepResult.Wait("the controllers to terminate");
         var pods = LiveMigration.ObjectsOf(run.Cluster, ResourceType.Pods, Role, snapshot.Observed).Count();
         if (

@@ -116,8 +116,12 @@ internal sealed class MigrationStep(
         ClusterSnapshot snapshot,
         MigrationRecord record,
         CancellationToken cancellationToken
-    ) =>
-        await writer.DeleteAsync(run, snapshot, ResourceType.StatefulSets, "zookeeper", cancellationToken)
+    )
+    {
+        if (await writer.CheckRemovalAsync(run, snapshot, "zookeeper", cancellationToken) is { } held)
+            return held;
+        return await writer.DeleteAsync(run, snapshot, ResourceType.StatefulSets, "zookeeper", cancellationToken)
             ? new ClusterStepResult.Wait("the StatefulSet of the ZooKeeper servers to be deleted")
             : await writer.EnterAsync(run, snapshot, record, Completed, cancellationToken);
+    }
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Objects;
@@ -6,7 +7,7 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Controllers.Clusters.Migration;
 
 /// <summary>Records the phases of a migration, and deletes the nodes that it leaves behind. Thread-safe.</summary>
-internal sealed class MigrationWriter(ObjectWriter writer, OutcomeReporter reporter, TimeProvider time)
+internal sealed class MigrationWriter(ObjectWriter writer, PodGate pods, OutcomeReporter reporter, TimeProvider time)
 {
     /// <summary>Reports the phase before it begins, so that a crash leaves none out of the audit log.</summary>
     public async Task<ClusterStepResult> EnterAsync(
@@ -30,6 +31,21 @@ internal sealed class MigrationWriter(ObjectWriter writer, OutcomeReporter repor
         run.RestartTotal = 0;
         return new ClusterStepResult.Replan();
     }
+
+    /// <inheritdoc cref="PodGate.CheckRemovalAsync"/>
+    public Task<ClusterStepResult.Wait?> CheckRemovalAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        string role,
+        CancellationToken cancellationToken
+    ) =>
+        pods.CheckRemovalAsync(
+            run,
+            from pod in LiveMigration.ObjectsOf(run.Cluster, ResourceType.Pods, role, snapshot.Observed)
+            where !pod.IsTerminating
+            select pod.Key.Name,
+            cancellationToken
+        );
 
     /// <summary>Deletes the StatefulSet or the PVCs of a role.</summary>
     /// <returns>Whether any such object still existed.</returns>

@@ -90,6 +90,17 @@ internal sealed class PodGate(
         return null;
     }
 
+    /// <summary>Decides whether the worker may end nodes for good, by a write to their StatefulSet.</summary>
+    /// <returns>Null if it may; otherwise the wait.</returns>
+    public async Task<ClusterStepResult.Wait?> CheckRemovalAsync(
+        ClusterRun run,
+        IEnumerable<string> pods,
+        CancellationToken cancellationToken
+    ) =>
+        EffectGate.Decide(EffectClass.NodeRemoval, await ReadFactsAsync(run, cancellationToken), pods) is { } denial
+            ? new ClusterStepResult.Wait(denial.WaitingFor) { IsPaused = true }
+            : null;
+
     /// <summary>Reads the cluster again, because a user may have paused it while the step was querying Kafka.</summary>
     public async Task<GateFacts> ReadFactsAsync(ClusterRun run, CancellationToken cancellationToken)
     {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -20,6 +21,7 @@ internal sealed class BrokerDrainStep(
     IKafkaAdminProvider kafka,
     PartitionReassigner reassigner,
     ObjectWriter writer,
+    PodGate pods,
     RemovedBrokerCleaner cleaner,
     ScalingAnnotationWriter annotations,
     TimeProvider time
@@ -76,6 +78,9 @@ internal sealed class BrokerDrainStep(
     {
         if (snapshot.Change!.Effects.OfType<ClusterEffect.EndBrokers>().FirstOrDefault() is { } removal)
         {
+            var leaving = snapshot.Nodes.Nodes.Where(node => node.IsBroker && removal.Brokers.Contains(node.NodeId));
+            if (await pods.CheckRemovalAsync(run, leaving.Select(node => node.Pod.Name), cancellationToken) is { } held)
+                return held;
             await RemoveThrottleAsync(
                 run,
                 snapshot.Observed.Placements[run.Cluster.Key],

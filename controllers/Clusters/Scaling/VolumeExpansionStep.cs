@@ -1,5 +1,7 @@
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Planning;
@@ -12,7 +14,8 @@ namespace GitOpsKafka.Controllers.Clusters.Scaling;
 /// expanded. It then deletes the StatefulSets one at a time without their pods, so that they are recreated with the new
 /// size and adopt the pods.
 /// </summary>
-internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeReporter reporter) : IClusterStep
+internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, WriteGate gate, OutcomeReporter reporter)
+    : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
@@ -59,6 +62,7 @@ internal sealed class VolumeExpansionStep(IKubernetesApi kubernetes, OutcomeRepo
         var toExpand = expansion.Pvcs.Where(pvc => pvc.NeedsResizeRequest).ToList();
         foreach (var pvc in toExpand)
         {
+            await gate.RequireAsync(EffectClass.VolumeChange, cancellationToken);
             var expanded = VolumeClaims.ToResizePatch(observed.Find(pvc.Pvc)!, pvc.Desired);
             await kubernetes.ApplyAsync(expanded, ObjectWriter.Options, cancellationToken);
             run.CompletedSteps.Add($"expand PVC {pvc}");

@@ -109,7 +109,10 @@ internal static class CaPlanning
                 null,
                 $"the previous CA expires at {current.Certificate.NotAfter:yyyy-MM-ddTHH:mm:ssZ}"
             );
-        return desired.Rotations.TryGetValue(kind, out var request) && request != live.HandledRequest
+        return
+            desired.Rotations.TryGetValue(kind, out var request)
+            && request != live.HandledRequest
+            && !desired.DefersRotations
             ? new(kind, null, request, "a rotation was requested")
             : null;
     }

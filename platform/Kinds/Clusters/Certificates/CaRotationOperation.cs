@@ -95,13 +95,18 @@ public sealed class CaRotationOperation : OperationType
         if (
             view.Desired.Rotations.TryGetValue(kind, out var request)
             && request != ca.HandledRequest
-            && ca.Next is not null
+            && (ca.Next is not null || view.Desired.DefersRotations)
             && !view.Desired.UserProvidedCaSecrets.ContainsKey(kind)
         )
-            yield return Describe(kind, ca.Generation + 2, "the previous rotation") with
+        {
+            var waiting = ca.Next is null
+                ? Describe(kind, ca.Generation + 1, "the cluster and its source to be resumed")
+                : Describe(kind, ca.Generation + 2, "the previous rotation");
+            yield return waiting with
             {
                 RequestPath = path,
             };
+        }
     }
 
     private sealed record Stage(CaKind Kind, int Generation, string WaitingFor);

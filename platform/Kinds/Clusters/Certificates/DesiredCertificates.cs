@@ -26,6 +26,9 @@ public sealed record DesiredCertificates(string Cluster, string Namespace, Immut
     /// <summary>The rotation requests in the annotation <see cref="RotationRequests.Annotation"/>.</summary>
     public ImmutableDictionary<CaKind, string> Rotations { get; init; } = ImmutableDictionary<CaKind, string>.Empty;
 
+    /// <summary>Whether a requested rotation must not begin yet. Renewals are not affected.</summary>
+    public bool DefersRotations { get; init; }
+
     /// <summary>
     /// Every group that has a certificate Secret. The operator comes first, because it must trust the certificates that
     /// nodes are about to serve, and its own certificate is from a CA that the nodes already trust.
