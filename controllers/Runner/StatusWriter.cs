@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
@@ -131,6 +132,11 @@ internal sealed class StatusWriter(
         var status = new JsonObject();
         if (removal is not null)
             status[RemovalStatus.Field] = JsonSerializer.SerializeToNode(removal, ResourceJson.Options);
+        else if (block?.Reason == DataLossGuard.DataLossNotAcknowledged)
+            status[Removals.GuardField] = JsonSerializer.SerializeToNode(
+                block.LastTransitionTime,
+                ResourceJson.Options
+            );
         var json = JsonSerializer.SerializeToElement(status);
         if (!HasAtomicConditions(live))
         {
@@ -139,7 +145,8 @@ internal sealed class StatusWriter(
         }
 
         var whole = WithBlock(StatusWithoutBlock(live)!.Value, block);
-        if (removal != Removals.Of(live))
+        var hadGuard = live.Status.Field(Removals.GuardField) is not null;
+        if (removal != Removals.Of(live) || status.ContainsKey(Removals.GuardField) != hadGuard)
             live = await ApplyAsync(live, json, MetadataKeys.BlockManager, live.ResourceVersion, cancellationToken);
         return await ApplyAsync(live, whole, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
     }
@@ -288,8 +295,8 @@ internal sealed class StatusWriter(
     private static string? FindOmittableField(KubeObject patch, KubernetesApiException failure)
     {
         string[] fields = ExternalReasons.ShowObserveMode(Conditions.Of(patch))
-            ? [RemovalStatus.Field, "highestIds", "onlyObserved"]
-            : [RemovalStatus.Field, "highestIds"];
+            ? [RemovalStatus.Field, Removals.GuardField, "highestIds", "onlyObserved"]
+            : [RemovalStatus.Field, Removals.GuardField, "highestIds"];
         return Array.Find(fields, field =>
             patch.Status.Field(field) is not null
             && failure.Message.Contains($".status.{field}: field not declared in schema", StringComparison.Ordinal)
@@ -340,7 +347,8 @@ internal sealed class StatusWriter(
     }
 
     /// <summary>The other writers of a status must not own the record, or it would outlast its block.</summary>
-    private static JsonElement WithoutRemoval(JsonElement status) => Without(status, RemovalStatus.Field);
+    private static JsonElement WithoutRemoval(JsonElement status) =>
+        Without(Without(status, RemovalStatus.Field), Removals.GuardField);
 
     private static JsonElement Without(JsonElement status, string field)
     {

@@ -145,7 +145,9 @@ public static class PolicyChecks
             );
 
     private static bool HasUncheckedSpec(KubeObject live) =>
-        !live.IsStatusCurrent || live.Status.Conditions.Any(condition => condition.Reason == PolicyViolated);
+        !live.IsStatusCurrent
+        || live.FindCondition("Ready") is null
+        || live.Status.Conditions.Any(condition => condition.Reason == PolicyViolated);
 
     private static bool HasReachedServer(KubeObject live) =>
         LiveRelatedResources.Read(live) is IServerObject { AdoptedName: not null };

@@ -20,4 +20,7 @@ public abstract record ResourceStatus
 
     [Description("The state of a deletion that is delayed or blocked.")]
     public RemovalStatus? Removal { get; init; }
+
+    [Description("Time since which an update has been blocked, if its loss of data is not acknowledged.")]
+    public DateTimeOffset? UnacknowledgedSince { get; init; }
 }

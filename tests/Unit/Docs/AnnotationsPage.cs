@@ -369,7 +369,10 @@ internal static class AnnotationsPage
     private static readonly string[][] FieldManagers =
     [
         ["gitopskafka", "Resources from Git, and generated objects."],
-        ["gitopskafka-blocks", "The condition `Blocked` and the field `status.removal`."],
+        [
+            "gitopskafka-blocks",
+            "The condition `Blocked` and the fields `status.removal` and `status.unacknowledgedSince`.",
+        ],
         ["gitopskafka-deletion", "The value `deleting` of `gitopskafka.io/desired-hash`."],
         ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
         ["gitopskafka-growth", "The annotations that request the growth of volumes."],

@@ -54,6 +54,7 @@ internal static class UpgradeWaves
         : !IsFinalized(predecessor, version) ? "its upgrade is not finalized yet"
         : predecessor.Status.Conditions.FirstOrDefault(IsUnhealthy) is { } unhealthy
             ? $"its condition {unhealthy.Type} is {unhealthy.Status} ({unhealthy.Reason})"
+        : !predecessor.Status.Conditions.Any(condition => condition.Type == "Ready") ? "its health is unknown"
         : null;
 
     private static bool IsUnhealthy(Condition condition) =>
