@@ -137,8 +137,8 @@ internal sealed class ReleasedLosses(AssumedPlanner planner, PlanBase applied, R
         if (Acknowledgements.Of(desired.Value) is not { Length: > 0 } value)
             return false;
         // The value for an adoption names a spec, so an edit of the spec can also make it valid.
-        var wasValid = old is not null && Acknowledgements.AllowsAdoption(value, old.Manifest);
-        if (!wasValid && Acknowledgements.AllowsAdoption(value, desired.Manifest))
+        var wasValid = old is not null && Acknowledgements.AllowsAdoption(value, old, live: null);
+        if (!wasValid && Acknowledgements.AllowsAdoption(value, desired, live: null))
             return true;
         return old is null
             ? applied.Revision.Resources.Values.All(other => Acknowledgements.Of(other.Value) != value)

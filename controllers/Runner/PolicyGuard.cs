@@ -48,13 +48,16 @@ internal sealed class PolicyGuard(WatchCaches caches, TenantGuard tenants, TimeP
 
     /// <summary>Checks a manifest against the resource that it replaces. The next plan reports the block.</summary>
     /// <returns>The result of the step; null if the change may proceed.</returns>
-    public StepResult? CheckReplacement(ChangeRun run) =>
-        caches.IsSynced
-        && PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live)
-        && DataLossGuard.CheckReplacement(run.Desired, run.Resource.Live, new ObservedState(caches.Observe()))
-            is { } block
-            ? new StepResult.Failed(block, isRetried: true)
-            : null;
+    public StepResult? CheckReplacement(ChangeRun run)
+    {
+        if (!caches.IsSynced || !PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live))
+            return null;
+        var observed = new ObservedState(caches.Observe());
+        var block = run is { Resource.Live: null, Request.Operation: ChangeOperation.Create, CompletedSteps.Count: 0 }
+            ? DataLossGuard.CheckCreation(run.Desired, observed)
+            : DataLossGuard.CheckReplacement(run.Desired, run.Resource.Live, observed);
+        return block is null ? null : new StepResult.Failed(block, isRetried: true);
+    }
 
     /// <summary>Checks that the server already has each violation that counts as existing.</summary>
     /// <returns>The result of the step; null if the change may proceed.</returns>

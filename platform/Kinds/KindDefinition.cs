@@ -183,6 +183,12 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     internal virtual IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) => [];
 
     /// <summary>
+    /// Returns what a new resource can destroy if it takes over the data of a lost one. No plan can know that, so only
+    /// the guard against data loss counts these risks. Default none.
+    /// </summary>
+    internal virtual IEnumerable<Hazard> RateRecreation(Resource desired, ObservedState observed) => [];
+
+    /// <summary>
     /// Returns the risks of an effect that depend on the state that it replaces, such as drift. Default none.
     /// </summary>
     /// <param name="resource">The desired resource or, for a deletion, the live resource.</param>

@@ -36,7 +36,7 @@ public sealed record DesiredResource(Resource Value, KubeObject Manifest, string
     /// <summary>The file that the request for a worker names; null if it names none.</summary>
     public string? File { get; init; }
 
-    /// <summary>The hashes of the acknowledgements that a new resource inherits; null if there are none.</summary>
+    /// <summary>The hashes of the acknowledgements that may have been used without a record; null if there are none.</summary>
     public string? UsedAcknowledgements { get; init; }
 
     /// <summary>The <see cref="Change.Guard"/> in the request for a worker; null if it has none.</summary>

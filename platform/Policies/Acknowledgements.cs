@@ -24,6 +24,10 @@ internal static class Acknowledgements
     public static bool IsUnused(string? value, KubeObject? live) =>
         !string.IsNullOrEmpty(value) && value != Of(live) && !RecordedIn(live).Contains(HashOf(value));
 
+    /// <summary>Like <see cref="IsUnused(string?, KubeObject?)"/>, with the values that a manifest inherits.</summary>
+    public static bool IsUnused(string? value, KubeObject? live, DesiredResource desired) =>
+        IsUnused(value, live) && !InheritedBy(desired).Contains(HashOf(value!));
+
     /// <summary>Returns whether the value of a resource is not left over from an earlier manifest.</summary>
     public static bool IsCurrent(KubeObject live) =>
         Of(live) is { Length: > 0 } value && !RecordedIn(live).Contains(HashOf(value));
@@ -34,7 +38,9 @@ internal static class Acknowledgements
     {
         if (live is null)
             return desired.UsedAcknowledgements;
-        return Join(PolicyChecks.IsNewManifest(desired, live) ? HashesOf(live) : RecordedIn(live));
+        return Join(
+            PolicyChecks.IsNewManifest(desired, live) ? HashesOf(live).Concat(InheritedBy(desired)) : RecordedIn(live)
+        );
     }
 
     /// <summary>Returns the hashes of the value that a resource has, and of those that it had, oldest first.</summary>
@@ -66,29 +72,34 @@ internal static class Acknowledgements
 
     /// <summary>
     /// Returns how the acknowledgement of an adoption must start. A recreated resource has no earlier values to compare
-    /// with, so the value names the resource and the spec that it allows.
+    /// with, so the value names the resource and the spec that it allows. Outside Git it also names the UID, because
+    /// another tool applies the same manifest again after a rebuild.
     /// </summary>
-    public static string AdoptionPrefixOf(KubeObject manifest)
+    public static string AdoptionPrefixOf(DesiredResource desired, KubeObject? live)
     {
+        var manifest = desired.Manifest;
         var spec = CanonicalJson.Hash(manifest.At("spec") ?? manifest.Json);
-        return $"adopt {HashOf($"{manifest.Key.Namespace}/{manifest.Key.Name}/{spec}")}";
+        var instance = desired.IsUnmanaged ? $"/{live?.Uid}" : "";
+        return $"adopt {HashOf($"{manifest.Key.Namespace}/{manifest.Key.Name}/{spec}{instance}")}";
     }
 
-    public static bool AllowsAdoption(string? value, KubeObject manifest) =>
-        value?.StartsWith(AdoptionPrefixOf(manifest), StringComparison.Ordinal) == true;
+    public static bool AllowsAdoption(string? value, DesiredResource desired, KubeObject? live) =>
+        value?.StartsWith(AdoptionPrefixOf(desired, live), StringComparison.Ordinal) == true;
 
     /// <summary>Returns a value that describes a loss.</summary>
-    /// <param name="adopted">The manifest if the change is an adoption; otherwise null.</param>
-    public static string Suggest(Hazard loss, KubeObject? adopted, Func<string, bool> isUnused)
+    /// <param name="adopted">The <see cref="AdoptionPrefixOf"/> if the change is an adoption; otherwise null.</param>
+    public static string Suggest(Hazard loss, string? adopted, Func<string, bool> isUnused)
     {
         var cause = (loss.Cause ?? "this change").Replace("→", "to", StringComparison.Ordinal);
-        var prefix = adopted is null ? "" : $"{AdoptionPrefixOf(adopted)}: ";
+        var prefix = adopted is null ? "" : $"{adopted}: ";
         var text = prefix + string.Concat(cause.Take(MaxCauseLength));
         return Enumerable.Range(2, int.MaxValue - 1).Select(count => $"{text} ({count})").Prepend(text).First(isUnused);
     }
 
     private static string[] RecordedIn(KubeObject? live) =>
         live?.Annotation(MetadataKeys.Acknowledged)?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
+
+    private static string[] InheritedBy(DesiredResource desired) => desired.UsedAcknowledgements?.Split(' ') ?? [];
 
     private static string ClaimOf(string value) => $"current:{HashOf(value)}";
 

@@ -110,6 +110,33 @@ public static class DataLossGuard
         bool IsUnused(string? value) => Acknowledgements.IsUnused(value, live);
     }
 
+    /// <summary>
+    /// Checks a new resource from Git against the values that it inherits, which only the request contains. After a
+    /// rebuild, its manifest may be one that the guard had blocked.
+    /// </summary>
+    /// <returns>Why the resource must not be created, or null if it may be.</returns>
+    public static BlockReason? CheckCreation(DesiredResource desired, ObservedState observed)
+    {
+        var kind = ResourceKinds.Of(desired.Value);
+        if (
+            desired is not { Guard: { } guard, UsedAcknowledgements: not null }
+            || kind.OverwriteRisk == RiskClass.DataLoss
+            || IsUnused(Acknowledgements.Of(desired.Manifest))
+            || observed.Find(desired.Manifest.Key) is not null
+            || Declarations.FindOthers(desired.Value, observed).Any()
+        )
+            return null;
+
+        var context = new RiskContext(observed, Revision: null);
+        var hazards = kind.RateCreation(desired.Value, context).Concat(kind.RateRecreation(desired.Value, observed));
+        var adopted = desired.Value is IServerObject ? Acknowledgements.AdoptionPrefixOf(desired, live: null) : null;
+        return hazards.LastOrDefault(hazard => hazard.Risk == RiskClass.DataLoss) is { } loss
+            ? Block(guard, ExplainUpdate(loss, adopted, IsUnused))
+            : null;
+
+        bool IsUnused(string? value) => Acknowledgements.IsUnused(value, live: null, desired);
+    }
+
     /// <summary>Returns whether a value of <see cref="MetadataKeys.AppliedSpec"/> contains a guard.</summary>
     public static bool IsRecordedIn(string appliedSpec) =>
         appliedSpec.Contains("\"acknowledgeDataLoss\":true", StringComparison.Ordinal);
@@ -148,13 +175,14 @@ public static class DataLossGuard
         var desired = change.Desired!;
         var previous = change.IsUnmanaged ? null : live ?? predecessor;
         var given = Acknowledgements.Of(change.IsUnmanaged ? live : desired.Manifest);
-        var adopted = (isObserved && !change.IsUnmanaged) || IsAdoption(desired.Value, live) ? desired.Manifest : null;
-        if (IsUnused(given) && (adopted is null || Acknowledgements.AllowsAdoption(given, adopted)))
+        var isAdoption = (isObserved && !change.IsUnmanaged) || IsAdoption(desired.Value, live);
+        var adopted = isAdoption ? Acknowledgements.AdoptionPrefixOf(desired, live) : null;
+        if (IsUnused(given) && (!isAdoption || Acknowledgements.AllowsAdoption(given, desired, live)))
             return null;
 
         return Guard(findGuard(change), live, ExplainUpdate(loss, adopted, IsUnused));
 
-        bool IsUnused(string? value) => Acknowledgements.IsUnused(value, previous);
+        bool IsUnused(string? value) => Acknowledgements.IsUnused(value, previous, desired);
     }
 
     /// <summary>
@@ -190,8 +218,8 @@ public static class DataLossGuard
         if (live is not null && (desired.IsUnmanaged || !PolicyChecks.IsNewManifest(desired, live)))
             return IsAcknowledged(desired, live);
         var given = Acknowledgements.Of(desired.Manifest);
-        return Acknowledgements.IsUnused(given, live)
-            && (!IsAdoption(desired.Value, live) || Acknowledgements.AllowsAdoption(given, desired.Manifest));
+        return Acknowledgements.IsUnused(given, live, desired)
+            && (!IsAdoption(desired.Value, live) || Acknowledgements.AllowsAdoption(given, desired, live));
     }
 
     /// <summary>
@@ -288,11 +316,13 @@ public static class DataLossGuard
         + $"{MetadataKeys.AcknowledgeDataLoss}={AllowsDeletion}";
 
     private static string ExplainPending(Hazard loss, DesiredResource desired, KubeObject live) =>
-        ExplainUpdate(loss, IsAdoption(desired.Value, live) ? desired.Manifest : null, value =>
-            Acknowledgements.IsUnused(value, live)
+        ExplainUpdate(
+            loss,
+            IsAdoption(desired.Value, live) ? Acknowledgements.AdoptionPrefixOf(desired, live) : null,
+            value => Acknowledgements.IsUnused(value, live)
         );
 
-    private static string ExplainUpdate(Hazard loss, KubeObject? adopted, Func<string, bool> isUnused) =>
+    private static string ExplainUpdate(Hazard loss, string? adopted, Func<string, bool> isUnused) =>
         $"the change has the risk {loss}; to acknowledge it, add this line to metadata.annotations: "
         + $"{MetadataKeys.AcknowledgeDataLoss}: {Print.Value(Acknowledgements.Suggest(loss, adopted, isUnused))}";
 
@@ -300,7 +330,7 @@ public static class DataLossGuard
         Acknowledgements.IsCurrent(live)
         && (
             !IsAdoption(desired.Value, live)
-            || Acknowledgements.AllowsAdoption(Acknowledgements.Of(live), desired.Manifest)
+            || Acknowledgements.AllowsAdoption(Acknowledgements.Of(live), desired, live)
         );
 
     private static bool WasWriteDenied(KubeObject live) =>

@@ -95,6 +95,10 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
         var isObserved = new ObserveMode(revision, observed).IsActiveFor(change.Desired!);
         var hazards =
             isObserved || change.Blocked is not null ? change.Hazards.Concat(RateManifest(change)) : change.Hazards;
+        if (live is null && change is { Operation: ChangeOperation.Create, IsUnmanaged: false })
+            hazards = hazards.Concat(
+                ResourceKinds.Get(change.Key.Kind).RateRecreation(change.Desired!.Value, observed)
+            );
         return hazards.LastOrDefault(hazard => hazard.Risk == RiskClass.DataLoss) is { } loss
             ? DataLossGuard.CheckUpdate(change, loss, live, FindPredecessor(change), isObserved, findGuard)
             : null;

@@ -19,6 +19,13 @@ public sealed class UsedAcknowledgements
     private Revision? _revision;
     private bool _hasReadHead;
 
+    /// <summary>Returns a manifest whose acknowledgement allows nothing, because an earlier commit had that value.</summary>
+    public static DesiredResource MarkUsed(DesiredResource desired) =>
+        desired with
+        {
+            UsedAcknowledgements = Acknowledgements.Join(Acknowledgements.HashesOf(desired.Manifest)),
+        };
+
     public void Update(Revision revision, ObservedState observed)
     {
         var related = new LiveRelatedResources(observed);
@@ -58,14 +65,11 @@ public sealed class UsedAcknowledgements
             || !_uses.TryGetValue(NameOf(desired.Value), out var uses)
             || _observed.Find(desired.Manifest.Key) is { IsTerminating: false }
         )
-            return null;
+            return desired?.UsedAcknowledgements;
         var parent = ParentOf(desired.Value);
         var server = Declarations.ServerOf(parent, new LiveRelatedResources(_observed));
-        return Acknowledgements.Join(
-            from use in uses
-            where use.Parent == parent || MayBeSame(use.Server, server)
-            select use.Hash
-        );
+        var inherited = from use in uses where use.Parent == parent || MayBeSame(use.Server, server) select use.Hash;
+        return Acknowledgements.Join(inherited.Concat(desired.UsedAcknowledgements?.Split(' ') ?? []));
     }
 
     /// <summary>A commit that renames a cluster also creates the resources that refer to the new name.</summary>

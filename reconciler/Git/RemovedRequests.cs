@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
@@ -10,9 +11,9 @@ using LibGit2Sharp;
 namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
-/// Finds the one-time requests that a commit removed before this process started. Their records may be lost, but Git
-/// survives a rebuild. It compares text, because rendering the history is too slow, and a false match costs only an
-/// approval. Only a commit that adds a request causes a search. Not thread-safe.
+/// Finds the one-time requests and the acknowledgements that a commit removed before this process started. Their records
+/// may be lost, but Git survives a rebuild. It compares text, because rendering the history is too slow, and a false
+/// match costs only an approval or another value. Only a commit that adds one causes a search. Not thread-safe.
 /// </summary>
 internal sealed class RemovedRequests(GitSourceOptions options)
 {
@@ -35,11 +36,28 @@ internal sealed class RemovedRequests(GitSourceOptions options)
             Search(added, repository);
 
         _known.UnionWith(added);
-        return head with { ReturnedRequests = [.. requests.Where(_removed.Contains).Select(request => request.Key)] };
+        var returned = requests
+            .Where(_removed.Contains)
+            .ToLookup(request => request.IsAcknowledgement, request => request.Key);
+        var marked = returned[true]
+            .Select(key => KeyValuePair.Create(key, UsedAcknowledgements.MarkUsed(head.Resources[key])));
+        return head with { ReturnedRequests = [.. returned[false]], Resources = head.Resources.SetItems(marked) };
     }
 
     private static IEnumerable<Request> RequestsIn(Revision head)
     {
+        foreach (var desired in head.Resources.Values)
+        {
+            if (
+                desired.Value.Metadata.Annotations.GetValueOrDefault(MetadataKeys.AcknowledgeDataLoss) is
+                { Length: > 0 } value
+            )
+                yield return Request.Of(desired, value, desired.Key.Name) with
+                {
+                    IsAcknowledgement = true,
+                };
+        }
+
         foreach (var kind in ResourceKinds.All)
         {
             if (kind is not IOneTimeRequestKind source)
@@ -47,15 +65,8 @@ internal sealed class RemovedRequests(GitSourceOptions options)
 
             foreach (var desired in head.OfKind(kind.Name))
             {
-                if (source.RequestIn(desired.Value) is not { Request.Length: > 0 } request)
-                    continue;
-
-                var file = Path.GetFileName(desired.Location).Split(':')[0];
-                yield return new Request(
-                    desired.Key,
-                    request.Request,
-                    RenderMarker.IsMarkerName(file) ? "" : request.Target
-                );
+                if (source.RequestIn(desired.Value) is { Request.Length: > 0 } request)
+                    yield return Request.Of(desired, request.Request, request.Target);
             }
         }
     }
@@ -114,6 +125,14 @@ internal sealed class RemovedRequests(GitSourceOptions options)
     /// <param name="Target">Empty for a rendered resource, whose name and request can be in different files.</param>
     private sealed record Request(ResourceKey Key, string Id, string Target)
     {
+        public bool IsAcknowledgement { get; init; }
+
+        public static Request Of(DesiredResource desired, string id, string target)
+        {
+            var file = Path.GetFileName(desired.Location).Split(':')[0];
+            return new Request(desired.Key, id, RenderMarker.IsMarkerName(file) ? "" : target);
+        }
+
         public bool IsRemovedBy(string before, string after) =>
             before.Contains(Target, StringComparison.Ordinal) && CountIn(before) > CountIn(after);
 

@@ -277,6 +277,13 @@ public sealed class ClusterKind
     internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
         UpgradeWaves.Apply(change, observed);
 
+    internal override IEnumerable<Hazard> RateRecreation(Resource desired, ObservedState observed) =>
+        observed
+            .InNamespace(ResourceType.PersistentVolumeClaims, desired.Key.Namespace)
+            .Any(pvc => pvc.Label(MetadataKeys.Cluster) == desired.Key.Name && !pvc.IsTerminating)
+            ? [new Hazard(RiskClass.DataLoss, "the retention of this manifest for the records on existing volumes")]
+            : [];
+
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         ClusterRisks.Between((KafkaCluster)previous, (KafkaCluster)desired);
 

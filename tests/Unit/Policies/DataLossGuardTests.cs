@@ -45,12 +45,12 @@ public sealed class DataLossGuardTests
     [Fact]
     public void Acknowledged_adoption_does_not_apply_to_a_copy_of_the_manifest()
     {
-        var carts = Desired(Carts(days: 1)).Manifest;
-        var value = $"{Acknowledgements.AdoptionPrefixOf(carts)}: cleanup";
-        var copy = Desired(Carts(days: 1).Replace("shop.carts", "shop.orders", StringComparison.Ordinal)).Manifest;
+        var carts = Desired(Carts(days: 1));
+        var value = $"{Acknowledgements.AdoptionPrefixOf(carts, live: null)}: cleanup";
+        var copy = Desired(Carts(days: 1).Replace("shop.carts", "shop.orders", StringComparison.Ordinal));
 
-        Assert.True(Acknowledgements.AllowsAdoption(value, carts));
-        Assert.False(Acknowledgements.AllowsAdoption(value, copy));
+        Assert.True(Acknowledgements.AllowsAdoption(value, carts, live: null));
+        Assert.False(Acknowledgements.AllowsAdoption(value, copy, live: null));
     }
 
     [Fact]
