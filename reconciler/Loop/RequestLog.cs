@@ -131,7 +131,8 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// A blocked change keeps its ID, and is due again when the block ends or has another reason. A requested change is
     /// not reported as blocked immediately, because its worker plans again and reports the block itself.
     /// The exceptions are a deletion, which may still be waiting and must stop, and a suspended update, which its
-    /// worker drops and which is due again after the suspension.
+    /// worker drops and which is due again after the suspension. Neither does a worker report the block of a manifest
+    /// that it has not applied.
     /// </summary>
     private bool IsDueAgain(Change change, long requestedAt, string? blockedBy)
     {
@@ -142,6 +143,8 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
         var isSuspended = change.Blocked?.Code == Suspension.BlockCode;
         if (blockedBy is null && isSuspended && AdmissionPreview.IsUpdateFromGit(change))
             return true;
+        if (blockedBy is null && change.Blocked is not null && IsUnappliedInParent(change))
+            return time.GetElapsedTime(requestedAt) >= WorkerGrace;
         if (change.Blocked is not null)
             return change.IsBlockUnreported && time.GetElapsedTime(requestedAt) >= repeatAfter;
         return time.GetElapsedTime(requestedAt) >= repeatAfter || MayNowSucceed(change, requestedAt);
@@ -184,6 +187,10 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
         && last.Count < MaxUrgentRepairs
         && time.GetElapsedTime(last.At) >= UrgentRepairPause
         && change.Effects.Any(effect => effect is IUrgentRepairEffect);
+
+    private static bool IsUnappliedInParent(Change change) =>
+        change is { IsUnmanaged: false, Effects: [Effect.ApplyObject, ..] }
+        && Dependencies.IsAppliedInParent(change.Key.Kind);
 
     private static string IdOf(ReportedBlock ended) => $"{ended.Key} {ended.Since:O}";
 

@@ -1,8 +1,11 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -15,6 +18,10 @@ internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<S
     private readonly Lock _gate = new();
     private readonly ImmutableArray<ViewCache> _caches = [.. observers.Select(observer => new ViewCache(observer))];
     private readonly HashSet<ResourceKey> _unreachable = [];
+
+    /// <summary>A server may block the first resource of a kind, which then does not exist to cause its polls.</summary>
+    private readonly ConcurrentDictionary<(KindObserver Observer, ResourceKey Server), bool> _requested = new();
+
     private List<(KindObserver Observer, ResourceKey Server, object View)> _current = [];
     private ObservedState _views = ObservedState.Unknown;
     private List<(ViewCache Cache, ResourceKey Server, bool IsUnreachable)> _lastQueried = [];
@@ -120,17 +127,26 @@ internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<S
         Volatile.Write(ref _completedRound, _round);
     }
 
-    private static HashSet<ResourceKey> FindServers(KindObserver observer, ObservedState live) =>
+    private HashSet<ResourceKey> FindServers(KindObserver observer, ObservedState live) =>
         [
             .. observer
                 .FindServers(live)
                 .Where(server =>
                     live.Find(ResourceKinds.ObjectOf(server)) is { IsTerminating: false } resource
-                    && observer.ShouldPoll(resource, live)
+                    && ShouldPoll(observer, resource, live)
                 ),
         ];
 
-    private static void DiscardAffected(ViewCache cache, Change change)
+    private bool ShouldPoll(KindObserver observer, KubeObject server, ObservedState live)
+    {
+        var key = (observer, ResourceKinds.ResourceOf(server.Key));
+        if (!observer.ShouldPoll(server, live))
+            return _requested.ContainsKey(key);
+        _requested.TryRemove(key, out _);
+        return true;
+    }
+
+    private void DiscardAffected(ViewCache cache, Change change)
     {
         var observer = cache.Observer;
         if (change.Key.Kind == observer.ServerType.Kind)
@@ -140,8 +156,11 @@ internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<S
         }
         else if (change.Key.Kind == observer.Type.Kind)
         {
-            if (ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest) is { } server)
-                cache.Discard(server);
+            if (ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest) is not { } server)
+                return;
+            cache.Discard(server);
+            if (change.Operation == ChangeOperation.Create && ServerPolicy.IsExternal(server))
+                _requested[(observer, server)] = true;
         }
     }
 

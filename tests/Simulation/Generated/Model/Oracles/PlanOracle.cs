@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
@@ -100,6 +101,7 @@ internal static class PlanOracle
             Effect.ApplyObject apply => write.Verb != "delete" && ObjectName.Of(apply.Desired.Key) == write.Target,
             Effect.ReplaceObject replace => ObjectName.Of(replace.Desired.Key) == write.Target,
             Effect.DeleteObject delete => ObjectName.Of(delete.Key) == write.Target,
+            UserEffect.DeleteSecret former => (name.Sort, name.Name, write.Verb) == ("Secret", former.Secret, "delete"),
             SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("-quotas", StringComparison.Ordinal),
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
             ClusterEffect.EndBrokers end => (

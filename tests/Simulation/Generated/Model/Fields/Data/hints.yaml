@@ -266,6 +266,8 @@
   values: [10.0.0.1, 10.0.0.2]
 - fields: KafkaUser.authentication*
   baselines: [secured]
+- fields: KafkaUser.authentication.password.secretKeyRef.key
+  oneWay: true
 - fields: KafkaUser.authentication.{validityDays,renewalDays}
   with: {.type: mtls, .validityDays: 90, .renewalDays: 30}
 - fields: KafkaUser.secret*
