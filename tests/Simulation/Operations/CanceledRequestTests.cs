@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -38,6 +39,24 @@ public sealed class CanceledRequestTests
             await cluster.AssertConvergesAsync();
 
             var outcome = Assert.IsType<PlatformEvent.ChangeSuperseded>(OutcomeOf(cluster, ClusterRequest.Replace));
+            Assert.True(outcome.IsCanceled);
+        });
+
+    [Fact]
+    public void Request_that_is_withdrawn_before_a_worker_has_seen_it_is_recorded_as_canceled() =>
+        OperatedCluster.Run(Spec, async cluster =>
+        {
+            cluster.Platform.Environment.LateKind = "KafkaCluster";
+            await cluster.AnnotateAsync(ClusterRequest.Rebalance.Annotation, "drain=1");
+            await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(10));
+            await cluster.Platform.CauseAsync(
+                new Incident.ResourceAnnotated(OperatedCluster.Key, ClusterRequest.Rebalance.Annotation, null)
+            );
+
+            cluster.Platform.Environment.LateKind = null;
+            await cluster.WaitAsync(minutes: 2);
+
+            var outcome = Assert.IsType<PlatformEvent.ChangeSuperseded>(OutcomeOf(cluster, ClusterRequest.Rebalance));
             Assert.True(outcome.IsCanceled);
         });
 
