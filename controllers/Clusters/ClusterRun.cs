@@ -148,6 +148,9 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// <summary>Whether a StatefulSet was deleted and has not been recreated yet.</summary>
     public bool IsRecreatingStatefulSet { get; set; }
 
+    /// <summary>The node whose replacement this run has throttled; null if there is none.</summary>
+    public int? ThrottledNode { get; set; }
+
     /// <summary>Whether the metadata version was raised and the status does not show it yet.</summary>
     public bool IsFinalizing { get; set; }
 

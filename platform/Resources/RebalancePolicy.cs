@@ -22,6 +22,12 @@ public sealed record RebalancePolicy
     public Quantity ThrottleBytesPerSecond { get; init; } = Quantity.Parse("50Mi");
 
     [Description(
+        "Limits what each broker sends to a replaced broker until that broker is in sync, in bytes per second. It must "
+            + "exceed the rate of the producers. If omitted, there is no limit."
+    )]
+    public Quantity? ReplacementBytesPerSecond { get; init; }
+
+    [Description(
         "Rebalances the cluster when its disk usage, leaders or traffic are skewed. Disabled if omitted. Reads "
             + "are estimated from committed offsets and attributed to the leader, so share groups and consumers that "
             + "commit no offsets do not count."

@@ -41,6 +41,10 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
         await SetThrottledReplicasAsync(topics, moving, cancellationToken);
     }
 
+    /// <summary>Changes the rate on all brokers, and keeps the throttled replicas.</summary>
+    public Task SetRatesAsync(long bytesPerSecond, CancellationToken cancellationToken) =>
+        SetRatesAsync($"{bytesPerSecond}", _ => true, cancellationToken);
+
     /// <summary>
     /// Sets the throttled replicas of these topics to exactly the replicas that are being reassigned.
     /// </summary>

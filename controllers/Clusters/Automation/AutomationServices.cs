@@ -18,6 +18,7 @@ internal static class AutomationServices
             .AddSingleton<VolumeRetainer>()
             .AddSingleton<RemountStep>()
             .AddSingleton<NodeReplacementStep>()
+            .AddSingleton<ReplacementThrottle>()
             .AddLoop<SelfHealingLoop>()
             .AddLoop<StrandedPodLoop>()
             .AddSingleton<DiskHistory>()

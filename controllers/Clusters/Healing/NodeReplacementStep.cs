@@ -26,6 +26,7 @@ internal sealed class NodeReplacementStep(
     ClusterReader reader,
     FailureObserver observer,
     VolumeRetainer volumes,
+    ReplacementThrottle throttle,
     ClusterOperations operations,
     ClusterRequestWriter requests,
     OutcomeReporter reporter,
@@ -89,7 +90,8 @@ internal sealed class NodeReplacementStep(
         var obstacle = EffectGate.Decide(kind, await pods.ReadFactsAsync(run, cancellationToken), node.Name)?.WaitingFor
             ?? NodeShutdown.Replacing(node, live, snapshot.Observed).FindObstacle(node.Name, health)
             ?? await FindUnmanagedPvcAsync(live, node, snapshot.Observed, cancellationToken)
-            ?? await volumes.PrepareAsync(run, node, cancellationToken);
+            ?? await volumes.PrepareAsync(run, node, cancellationToken)
+            ?? await throttle.SetAsync(run, node.Id, cancellationToken);
         if (obstacle is not null)
             return Postpone(run, snapshot, node, obstacle);
 

@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -24,7 +26,10 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var last = item.State<LastCheck>();
-        last.WasIdle = await CheckThrottleAsync(item.Resource, last.WasIdle, cancellationToken);
+        var limit = ReadableClusters.Contains(item.Live)
+            ? MoveThrottle.ReplacementLimit(ReadableClusters.Read(item.Live).Spec.Rebalance)
+            : null;
+        last.WasIdle = await CheckThrottleAsync(item.Resource, limit, last.WasIdle, cancellationToken);
         return LoopResult.Done;
     }
 
@@ -39,8 +44,14 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
     /// Removes the throttle if it was idle in two consecutive checks. One check is not enough, because nothing moves
     /// for a moment between two batches.
     /// </summary>
+    /// <param name="replacementLimit">The rate while a replaced broker catches up; null if it has no limit.</param>
     /// <returns>Whether a throttle remains set while no reassignment is in progress.</returns>
-    private async Task<bool> CheckThrottleAsync(ResourceKey cluster, bool wasIdle, CancellationToken cancellationToken)
+    private async Task<bool> CheckThrottleAsync(
+        ResourceKey cluster,
+        long? replacementLimit,
+        bool wasIdle,
+        CancellationToken cancellationToken
+    )
     {
         var admin = kafka.For(cluster);
         var throttle = new ReplicaThrottle(admin);
@@ -54,12 +65,22 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
             var view = await admin.DescribePlacementAsync(cancellationToken);
             if (view.IsMoving)
                 return false;
+            ImmutableArray<string> topics =
+            [
+                .. view.Partitions.Select(placement => placement.Partition.Topic).Distinct(StringComparer.Ordinal),
+            ];
+            if (
+                replacementLimit is { } limit
+                && (await admin.DescribeTopicsAsync(topics, cancellationToken)).Values.Any(MoveThrottle.IsCatchingUp)
+            )
+            {
+                await throttle.SetRatesAsync(limit, cancellationToken);
+                return false;
+            }
+
             if (!wasIdle)
                 return true;
-            var topics = view
-                .Partitions.Select(placement => placement.Partition.Topic)
-                .Distinct(StringComparer.Ordinal);
-            await throttle.RemoveAsync([.. topics], cancellationToken);
+            await throttle.RemoveAsync(topics, cancellationToken);
             await LogDirThrottle.SetAsync(admin, bytesPerSecond: null, cancellationToken);
             logger.ThrottleRemoved(cluster);
             return false;

@@ -33,7 +33,13 @@ internal static class MinimumSizeRules
                                 .Of(cluster, role => SizeChecks.IsTooSmall(role.Jvm))
                                 .SelectMany(nodes => SizeChecks.CheckHeap(nodes.Path, nodes.Role.Jvm))
                         )
-                        .Concat(CheckThrottle(cluster.Spec.Rebalance.ThrottleBytesPerSecond))
+                        .Concat(CheckThrottle("throttleBytesPerSecond", cluster.Spec.Rebalance.ThrottleBytesPerSecond))
+                        .Concat(
+                            CheckThrottle(
+                                "replacementBytesPerSecond",
+                                cluster.Spec.Rebalance.ReplacementBytesPerSecond ?? Quantity.Zero
+                            )
+                        )
             )
             .InSchema([.. NodeGroup.RolePaths.SelectMany(role => NodeConstraints(role.Path)), ThrottleConstraint]),
     ];
@@ -57,13 +63,13 @@ internal static class MinimumSizeRules
     private static FieldPath SizePath(NodeGroup group, int volumeIndex) =>
         group.VolumesPath.Index(volumeIndex).Field("size");
 
-    private static IEnumerable<Finding> CheckThrottle(Quantity throttle) =>
+    private static IEnumerable<Finding> CheckThrottle(string field, Quantity throttle) =>
         throttle == Quantity.Zero || throttle >= MinThrottle
             ? []
             :
             [
                 Finding.Invalid(
-                    FieldPath.Spec.Field("rebalance").Field("throttleBytesPerSecond"),
+                    FieldPath.Spec.Field("rebalance").Field(field),
                     Print.Value($"{throttle}"),
                     ThrottleDetail
                 ),
