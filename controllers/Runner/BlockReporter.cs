@@ -93,12 +93,10 @@ internal sealed class BlockReporter(
             blocked.Operation == ChangeOperation.Delete
                 ? await delays.RecordOfAsync(live, condition, isDelayed, stoppingToken)
                 : null;
-        if (!Conditions.Of(live).Contains(condition) || removal != Removals.Of(live))
-        {
-            var written = await status.WriteBlockAsync(live, condition, removal, stoppingToken);
-            await records.UpdateAsync(written, blocked.Cause, stoppingToken);
-        }
-
+        var isReported = Conditions.Of(live).Contains(condition) && removal == Removals.Of(live);
+        var written = isReported ? live : await status.WriteBlockAsync(live, condition, removal, stoppingToken);
+        // A crash may have followed the write of the status, and only this event knows the cause.
+        await records.UpdateAsync(written, blocked.Cause, stoppingToken);
         if (reported?.Reason == block)
             return;
 

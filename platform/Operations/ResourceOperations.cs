@@ -63,7 +63,10 @@ public static class ResourceOperations
                     if (type.Conclude(record, live, observed) is { } result)
                         updates.Add(new RecordUpdate(record, record.Status) { Result = result });
                 }
-                else if (Update(record, operation) is var update && update != new RecordUpdate(record, record.Status))
+                else if (
+                    Update(WithCommit(record, type, operation, live, observed), operation) is var update
+                    && update != new RecordUpdate(record, record.Status)
+                )
                     updates.Add(update);
             }
 
@@ -77,6 +80,21 @@ public static class ResourceOperations
 
         return updates;
     }
+
+    /// <summary>The writer that has opened a record may not have known its commit.</summary>
+    private static KafkaOperation WithCommit(
+        KafkaOperation record,
+        OperationType type,
+        DueOperation operation,
+        KubeObject live,
+        ObservedState observed
+    ) =>
+        record.Spec is { Cause: "commit", Commit: null }
+            ? record with
+            {
+                Spec = record.Spec with { Commit = type.FindCommit(operation, live, observed) },
+            }
+            : record;
 
     private static RecordUpdate Update(KafkaOperation record, DueOperation operation)
     {

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
@@ -105,8 +106,13 @@ internal sealed class WorkloadSweep
 
             HasLateRestart = fault is Fault.Freeze { Write.Kind: "delete Pod" },
         };
-        return fault.NextCommit == NextCommit.DuringFault
-            ? expectation.Or(ReferenceOf(reference with { HasStep = false }).Outcome)
+        if (fault.NextCommit != NextCommit.DuringFault)
+            return expectation;
+        expectation = expectation.Or(ReferenceOf(reference with { HasStep = false }).Outcome);
+
+        // A fault that postpones a delay lets the next commit arrive before its deadline.
+        return _step.Outcome.Snapshot.Objects.Values.Any(json => json.Text("spec", "type") == "delayed-deletion")
+            ? expectation.Or(ReferenceOf(reference with { IsOvertaken = true }).Outcome)
             : expectation;
     }
 
@@ -117,7 +123,12 @@ internal sealed class WorkloadSweep
         WorkloadRun.AfterSetup(_workload, reference.Seed, async run =>
         {
             run.Faults.Arm(fault: null);
-            if (reference.HasStep)
+            if (reference.IsOvertaken)
+            {
+                await run.PushAsync(_workload.Step);
+                await run.WaitAsync(CommitInterval);
+            }
+            else if (reference.HasStep)
                 await run.ApplyAsync(_workload.Step, _workload.Duration);
             if (reference.HasNext)
                 await run.ApplyAsync(_workload.Next!, _workload.Duration);
@@ -131,5 +142,5 @@ internal sealed class WorkloadSweep
             );
         });
 
-    private sealed record ReferenceRun(int Seed, bool HasStep, bool HasNext, bool IsLate);
+    private sealed record ReferenceRun(int Seed, bool HasStep, bool HasNext, bool IsLate, bool IsOvertaken = false);
 }
