@@ -132,7 +132,7 @@ public static class Suspension
     {
         var kind = ResourceKinds.All.First(candidate => IsSource(candidate.Name));
         var configured =
-            from configMap in observed.OfType(ResourceType.ConfigMaps).Values
+            from configMap in observed.Objects.GetValueOrDefault(ResourceType.ConfigMaps, []).Values
             where configMap.Key.Name == RepositoryConfigMap.Name
             select ResourceKey.TryOf(
                 kind.Name,
@@ -141,7 +141,7 @@ public static class Suspension
             );
         return configured
             .OfType<ResourceKey>()
-            .Concat(observed.OfType(kind.Type).Keys.Select(ResourceKinds.ResourceOf));
+            .Concat(observed.Objects.GetValueOrDefault(kind.Type, []).Keys.Select(ResourceKinds.ResourceOf));
     }
 
     private static bool IsSource(string kind) => ResourceKinds.Find(kind)?.Category == KindCategory.Source;

@@ -105,6 +105,28 @@ public sealed class ExternalConnectorTests : ServiceScenario
             Assert.Equal("manual", Assert.Single(await Connect.DescribeConnectorsAsync(default)).Value.Config["table"]);
         });
 
+    [Fact]
+    public void Failed_connector_is_not_restarted_while_it_is_suspended() =>
+        Platform.Run(async () =>
+        {
+            var connector = Connector(Other, "autoRestart: {}");
+            var suspended = connector.Replace(
+                "metadata: {",
+                "metadata: {annotations: {gitopskafka.io/suspend: 'true'}, ",
+                StringComparison.Ordinal
+            );
+            await CommitAsync(Service(Legacy), connector);
+            await CommitAsync(Service(Legacy), suspended);
+
+            Connect.FailTask(Other.Name, "out of disk");
+            await Platform.WaitAsync(minutes: 3);
+            await AssertReasonAsync(Other, "Stalled", "ConnectorFailed");
+
+            await CommitAsync(Service(Legacy), connector);
+            await Platform.WaitAsync(minutes: 3);
+            await AssertReasonAsync(Other, "Ready", "ConnectorReady");
+        });
+
     [Theory]
     [InlineData("Observe", false)]
     [InlineData("Manage", false)]

@@ -60,17 +60,19 @@ public sealed class LoggingTests
             Assert.Equal("WARN", (await LevelsAsync(cluster, 0))[0]);
         });
 
-    [Fact]
-    public void Suspension_keeps_a_manual_level_until_it_is_reverted_as_drift() =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Suspension_keeps_a_manual_level_until_it_is_reverted_as_drift(bool isSource) =>
         OperatedCluster.Run(Verbose, async cluster =>
         {
             var manual = new Dictionary<string, string> { ["kafka.request.logger"] = "TRACE" };
-            await cluster.AnnotateAsync(MetadataKeys.Suspend, "true");
+            await cluster.SuspendAsync(isSource, isSuspended: true);
             await cluster.Admin.SetLoggersAsync(Node(0), manual, default);
             await cluster.WaitAsync(3);
             Assert.Equal("TRACE", (await LevelsAsync(cluster, 0))[0]);
 
-            await cluster.AnnotateAsync(MetadataKeys.Suspend, "false");
+            await cluster.SuspendAsync(isSource, isSuspended: false);
             await cluster.WaitAsync(3);
 
             Assert.Equal("WARN", (await LevelsAsync(cluster, 0))[0]);

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -104,6 +105,15 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
             new ApplyOptions("kubectl-annotate"),
             default
         );
+
+    /// <summary>Suspends or resumes either the cluster or its source.</summary>
+    public Task SuspendAsync(bool isSource, bool isSuspended)
+    {
+        var live = isSource ? Kubernetes.Store.Find(RepositoryConfigMap.KeyIn("gitopskafka"))!.Object : Live;
+        var annotations = new JsonObject { [MetadataKeys.Suspend] = isSuspended ? "true" : "false" };
+        var patch = live.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations });
+        return Kubernetes.ApplyAsync(patch, new ApplyOptions("kubectl-suspend"), default);
+    }
 
     public KubeObject? Find(ResourceType type, string name) =>
         Kubernetes.Store.Find(new ObjectKey(type, Key.Namespace, name))?.Object;

@@ -42,18 +42,20 @@ public sealed class QuotaTests
             }
         );
 
-    [Fact]
-    public void Suspension_keeps_a_manual_quota_and_reports_it() =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Suspension_keeps_a_manual_quota_and_reports_it(bool isSource) =>
         OperatedCluster.Run($"{Brokers}, quotas: [{{user: <default>, producerByteRate: 1Mi}}]", async cluster =>
         {
-            await cluster.AnnotateAsync(MetadataKeys.Suspend, "true");
+            await cluster.SuspendAsync(isSource, isSuspended: true);
             await cluster.Admin.SetQuotaAsync(DefaultUser, Manual, default);
             await cluster.WaitAsync(3);
 
             Assert.Equal(Manual, (await cluster.Admin.DescribeQuotasAsync(default))[DefaultUser]);
             Assert.Equal("Paused", cluster.Live.FindTrueCondition("Blocked")?.Reason);
 
-            await cluster.AnnotateAsync(MetadataKeys.Suspend, "false");
+            await cluster.SuspendAsync(isSource, isSuspended: false);
             await cluster.WaitAsync(3);
 
             Assert.NotEqual(Manual, (await cluster.Admin.DescribeQuotasAsync(default))[DefaultUser]);

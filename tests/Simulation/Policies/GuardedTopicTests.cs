@@ -264,6 +264,24 @@ public sealed class GuardedTopicTests
         });
 
     [Fact]
+    public void Blocked_update_is_remembered_without_its_condition() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(null, Manifest(Week));
+            platform.ClusterSpec = Guard;
+            await platform.CommitAsync(null, Manifest(Week));
+            await platform.CommitAsync(null, Manifest(Hour));
+            var json = Find(platform, Orders)!.ToNode();
+            json["status"]!.AsObject().Remove("conditions");
+
+            var block = Removals.BlockOf(KubeObject.Of(ResourceKinds.ObjectOf(Orders).Type, json));
+
+            Assert.Equal(DataLossGuard.DataLossNotAcknowledged, block?.Reason.Code);
+            await platform.CommitAsync(null, Manifest(Week));
+            Assert.Null(Removals.BlockOf(Find(platform, Orders)!));
+        });
+
+    [Fact]
     public void Recreated_resource_needs_an_acknowledgement_of_the_adoption() =>
         Run(async platform =>
         {

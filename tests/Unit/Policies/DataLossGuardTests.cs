@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
@@ -40,6 +41,32 @@ public sealed class DataLossGuardTests
         Assert.Equal(Blocked, platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, Earlier)).Blocked?.Code);
         Assert.Null(platform.ChangeOf("shop.carts", Guarded + Carts(days: 1, $"{Earlier} again")).Blocked);
         Assert.Null(platform.ChangeOf("shop.carts", Guarded + Carts(days: 9, Earlier)).Blocked);
+    }
+
+    [Fact]
+    public void Acknowledged_adoption_outside_Git_does_not_apply_to_a_recreated_resource()
+    {
+        var carts = Desired(Carts(days: 1)) with { IsUnmanaged = true };
+        var value = $"{Acknowledgements.AdoptionPrefixOf(carts, WithUid("first"))}: cleanup";
+
+        Assert.True(Acknowledgements.AllowsAdoption(value, carts, WithUid("first")));
+        Assert.False(Acknowledgements.AllowsAdoption(value, carts, WithUid("second")));
+
+        KubeObject WithUid(string uid)
+        {
+            var json = carts.Manifest.ToNode();
+            json["metadata"]!["uid"] = uid;
+            return KubeObject.Of(carts.Manifest.Key.Type, json);
+        }
+    }
+
+    [Fact]
+    public void Value_from_an_earlier_commit_allows_nothing()
+    {
+        var carts = UsedAcknowledgements.MarkUsed(Desired(Carts(days: 1, Earlier)));
+
+        Assert.False(Acknowledgements.IsUnused(Earlier, live: null, carts));
+        Assert.True(Acknowledgements.IsUnused($"{Earlier} again", live: null, carts));
     }
 
     [Fact]

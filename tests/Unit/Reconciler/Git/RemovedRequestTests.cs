@@ -25,13 +25,7 @@ public sealed class RemovedRequestTests
         var remainder = isCommentedOut ? old.Replace("offsetReset", "# offsetReset", StringComparison.Ordinal) : null;
         origin.Commit("main", ("groups/app.yaml", old), ("audit.yaml", Group("audit", "first")));
         origin.Commit("main", ("groups/app.yaml", remainder));
-        using var source = new GitDesiredSource<ManifestFile>(
-            Options.Create(new GitSourceOptions { Url = origin.Path, CacheDirectory = folder.Folder("cache") }),
-            ReconcilerServices.CreateReading(),
-            new RevisionSequence(),
-            TimeProvider.System,
-            new MemoryLog<GitDesiredSource<ManifestFile>>()
-        );
+        using var source = SourceOf(origin, folder);
         Assert.Empty((await source.ReadAsync(default)).Errors);
 
         origin.Commit("main", ("groups/app.yaml", Group(group, id)));
@@ -40,6 +34,44 @@ public sealed class RemovedRequestTests
         Assert.Empty(revision.Errors);
         Assert.Equal(hasReturned ? group : null, revision.ReturnedRequests.SingleOrDefault()?.Name);
     }
+
+    [Theory]
+    [InlineData("cleanup", true)]
+    [InlineData("second cleanup", false)]
+    public async Task Acknowledgement_that_was_removed_before_the_start_is_marked_as_used(string value, bool isUsed)
+    {
+        using var folder = new TemporaryFolder();
+        using var origin = new OriginRepository(folder.Folder("platform.git"));
+        origin.Commit("main", ("carts.yaml", Topic("cleanup")));
+        origin.Commit("main", ("carts.yaml", Topic("")));
+        using var source = SourceOf(origin, folder);
+        Assert.Empty((await source.ReadAsync(default)).Errors);
+
+        origin.Commit("main", ("carts.yaml", Topic(value)));
+        var revision = await source.ReadAsync(default);
+
+        Assert.Equal(isUsed, Assert.Single(revision.Resources.Values).UsedAcknowledgements is not null);
+    }
+
+    private static GitDesiredSource<ManifestFile> SourceOf(OriginRepository origin, TemporaryFolder folder) =>
+        new(
+            Options.Create(new GitSourceOptions { Url = origin.Path, CacheDirectory = folder.Folder("cache") }),
+            ReconcilerServices.CreateReading(),
+            new RevisionSequence(),
+            TimeProvider.System,
+            new MemoryLog<GitDesiredSource<ManifestFile>>()
+        );
+
+    private static string Topic(string acknowledgement) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaTopic
+            metadata:
+              name: carts
+              namespace: streaming
+              annotations: {gitopskafka.io/acknowledge-data-loss: '{{acknowledgement}}'}
+            spec: {clusterRef: {name: main}, partitions: 1}
+            """;
 
     private static string Group(string name, string id) =>
         $$"""

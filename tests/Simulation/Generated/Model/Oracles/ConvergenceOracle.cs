@@ -9,7 +9,13 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 internal static class ConvergenceOracle
 {
     /// <summary>The reasons of Ready for which the history refuses what a fresh installation would accept.</summary>
-    private static readonly string?[] Refusals = ["ClusterIdMismatch", "DeletionProtected", "RefusedByRegistry"];
+    private static readonly string?[] Refusals =
+    [
+        "ClusterIdMismatch",
+        "CredentialRevoked",
+        "DeletionProtected",
+        "RefusedByRegistry",
+    ];
 
     /// <summary>Compares a step with the first earlier step that had the same files.</summary>
     public static IEnumerable<Failure> CheckRevert(StepRecord step) =>
