@@ -1,5 +1,8 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Simulation.Connect;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
@@ -16,7 +19,8 @@ internal static class ClientOperations
     private static readonly ResourceKey Topic = ResourceKey.Of("KafkaTopic", "streaming", "orders.v1");
     private static readonly ResourceKey User = ResourceKey.Of("KafkaUser", "streaming", "checkout");
 
-    public static IEnumerable<MatrixOperation> All => [Reset(), DelayedDeletion(), Rotation(), CaRotation()];
+    public static IEnumerable<MatrixOperation> All =>
+        [Reset(), ConnectorOffsets(), DelayedDeletion(), Rotation(), CaRotation()];
 
     private static MatrixOperation Reset()
     {
@@ -50,6 +54,29 @@ internal static class ClientOperations
             Provoke = cluster => ExternalKafka(cluster).SetGroup(new SimulatedGroup(Group.Name, [])),
             Release = cluster => ExternalKafka(cluster).DeleteGroup(Group.Name),
             IsAtomic = true,
+        };
+    }
+
+    private static MatrixOperation ConnectorOffsets()
+    {
+        var key = ResourceKey.Of("KafkaConnector", "streaming", "legacy-export");
+        var before = Baselines.Get("external-connect").Manifests;
+        var after = Patch(before, key, """{"spec": {"offsets": {"id": "replay", "action": "reset"}}}""");
+        var successor = after.Get(key);
+        (successor["metadata"]!["name"], successor["spec"]!["connectorName"]) = ("renamed", key.Name);
+        return new("connector-offsets", key, before.ToFiles(), "change-offsets ExternalKafkaConnect", cluster =>
+            ExternalConnect(cluster).Offsets.GetValueOrDefault(key.Name, []).Length == 0
+        )
+        {
+            Provoke = cluster =>
+                ExternalConnect(cluster).Offsets[key.Name] = [
+                    new ConnectorOffset(
+                        JsonElement.Parse("""{"kafka_topic": "legacy.orders", "kafka_partition": 0}"""),
+                        JsonElement.Parse("""{"kafka_offset": 7}""")
+                    ),
+                ],
+            After = after.ToFiles(),
+            Renamed = after.Without(key).With(successor).ToFiles(),
         };
     }
 
@@ -95,6 +122,11 @@ internal static class ClientOperations
         {
             Request = (MetadataKeys.RotateCa, "cluster"),
         };
+
+    private static SimulatedConnect ExternalConnect(OperatedCluster cluster) =>
+        cluster.Platform.Environment.Connects.Group(
+            SimulatedServers.KeyOf("ExternalKafkaConnect", ExternalHosts.Connect)
+        );
 
     private static SimulatedKafkaCluster ExternalKafka(OperatedCluster cluster) =>
         cluster.Platform.Environment.Kafka.Cluster(SimulatedServers.KeyOfKafkaAt(ExternalHosts.Kafka));

@@ -43,7 +43,14 @@ internal sealed record MatrixOperation(
     public bool DeclaresQuota { get; init; }
 
     public bool IsCancelable =>
-        Type is "rebalance" or "replacement" or "volume-growth" or "group-reset" or "delayed-deletion";
+        Type
+            is "rebalance"
+                or "replacement"
+                or "volume-growth"
+                or "remount"
+                or "group-reset"
+                or "connector-offsets"
+                or "delayed-deletion";
 
     public IEnumerable<Disturbance> Disturbances =>
         Enum.GetValues<Disturbance>()
@@ -52,7 +59,7 @@ internal sealed record MatrixOperation(
                 {
                     Disturbance.Rename => Renamed is not null,
                     Disturbance.SuspendedRevert => After is not null,
-                    Disturbance.SecondOperation => Type != "group-reset",
+                    Disturbance.SecondOperation => Type is not ("group-reset" or "connector-offsets"),
                     _ => true,
                 }
             );

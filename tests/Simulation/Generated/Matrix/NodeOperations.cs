@@ -44,6 +44,15 @@ internal static class NodeOperations
             {
                 Provoke = Fill,
             },
+            Of("remount", $"{Controllers}, {Three}, selfHealing: {{replaceAfter: 2m}}", "delete Pod", cluster =>
+                cluster.Platform.Writes.Any(write =>
+                    write is { Verb: "delete", HadEffect: true }
+                    && write.Target.EndsWith("/orders-brokers-1", StringComparison.Ordinal)
+                )
+            ) with
+            {
+                Provoke = FailMount,
+            },
             Of("scaling", Four, "reassign KafkaCluster", cluster =>
                 cluster.Pod("brokers-3") is null && !cluster.Kafka.TopicsOn(3).Any()
             ) with
@@ -103,6 +112,13 @@ internal static class NodeOperations
 
     private static bool MountsFirstBrokerVolume(KubeObject pod) =>
         pod.At("spec", "volumes").ToString()!.Contains("data-0-orders-brokers", StringComparison.Ordinal);
+
+    private static void FailMount(OperatedCluster cluster)
+    {
+        var (nodes, failed) = (cluster.Platform.Environment.Nodes, cluster.Pod("brokers-1")!);
+        nodes.StartOnly(pod => pod.Uid != failed.Uid, "volume data-0 has failed\n");
+        nodes.Restart(failed.Key);
+    }
 
     private static void Fill(OperatedCluster cluster) =>
         cluster.Kafka.MeasureDisksWith(

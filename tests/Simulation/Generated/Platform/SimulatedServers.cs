@@ -125,7 +125,7 @@ internal sealed class SimulatedServers
         && !topic.IsMirrored
         && topic.Partitions.All(partition => partition.Records.EndOffset == 0);
 
-    private static ResourceKey KeyOf(string kind, string host) => ResourceKey.Of(kind, "external", host);
+    public static ResourceKey KeyOf(string kind, string host) => ResourceKey.Of(kind, "external", host);
 
     private static void CreateTopic(
         SimulatedKafkaCluster cluster,
