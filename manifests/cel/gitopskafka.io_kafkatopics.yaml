@@ -254,6 +254,10 @@ spec:
                 description: Current number of replicas of each partition.
                 type: integer
                 format: int32
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
         required:
         - spec
         x-kubernetes-validations:

@@ -894,6 +894,10 @@ spec:
                   window:
                     description: Period that the figures cover, such as 30d.
                     type: string
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
         required:
         - spec
     subresources:

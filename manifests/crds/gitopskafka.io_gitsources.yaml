@@ -440,6 +440,10 @@ spec:
               tag:
                 description: The tag of the active commit. Absent if the commit was not read from a tag.
                 type: string
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
         required:
         - spec
     subresources:

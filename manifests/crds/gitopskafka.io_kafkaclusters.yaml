@@ -2606,6 +2606,14 @@ spec:
                     enum:
                     - Auto
                     - Manual
+                  replacementBytesPerSecond:
+                    description: Limits what each broker sends to a replaced broker until that broker is in sync, in bytes per second. It must exceed the rate of the producers. If omitted, there is no limit.
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    maxLength: 64
+                    pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                    x-kubernetes-int-or-string: true
                   throttleBytesPerSecond:
                     description: Replication throttle for partition reassignments, in bytes per second that each broker sends and receives, as a Kubernetes quantity such as 50Mi. 0 disables the throttle.
                     default: "50Mi"

@@ -1241,6 +1241,10 @@ spec:
                 description: Number of records to restore.
                 type: integer
                 format: int64
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
               warnings:
                 description: Notes about the result, such as gaps in the backup.
                 type: array

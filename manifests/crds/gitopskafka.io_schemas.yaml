@@ -319,6 +319,10 @@ spec:
               schemaHash:
                 description: Hash of the schema that was registered with the ID in status.id.
                 type: string
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
               version:
                 description: Latest version of the subject.
                 type: integer

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Planning;
 using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json;
@@ -210,7 +211,7 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
                 {
                     if (await _api.GetAsync(Mirror, default) is not { } live)
                         return null;
-                    await _worker.GetRequiredService<MirrorMonitor>().ReconcileAsync(live, default);
+                    await _worker.GetRequiredService<MirrorMonitor>().ReconcileAsync(live, ObservedState.Unknown, default);
                     var status = MirrorStatus.Read(await GetAsync(Mirror));
                     return condition(status) ? status : null;
                 },

@@ -432,6 +432,10 @@ spec:
                     description: Time since which a change of the resource has been blocked.
                     type: string
                     format: date-time
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
         required:
         - spec
     subresources:

@@ -953,6 +953,10 @@ spec:
                 description: Number of topics that are backed up.
                 type: integer
                 format: int32
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
               workerImage:
                 description: The image of the worker, which the pods run unless spec.image is set.
                 type: object

@@ -302,6 +302,10 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - id
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
         required:
         - spec
     subresources:

@@ -451,6 +451,10 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
               waitingSince:
                 description: Since when records have been waiting without a change of the position.
                 type: string

@@ -439,6 +439,10 @@ spec:
               secret:
                 description: Name of the Secret that contains the credentials and client properties.
                 type: string
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
               userName:
                 description: Name of the user in Kafka, without the "User:" prefix.
                 type: string

@@ -817,6 +817,10 @@ spec:
               selector:
                 description: Label selector for the pods. Used by the scale subresource.
                 type: string
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
               url:
                 description: URL of the service inside the Kubernetes cluster.
                 type: string

@@ -774,6 +774,10 @@ spec:
                 description: Number of subjects that are registered by Schema resources.
                 type: integer
                 format: int32
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
               url:
                 description: URL of the service inside the Kubernetes cluster.
                 type: string

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Planning;
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Mirrors;
@@ -118,7 +119,7 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
         live = await _api.ApplyStatusAsync(live.ToApplyPatch("status", caughtUp!.AsObject()), manager, default);
         await using var worker = TestWorkerServices.Create(_api, this, _clock).BuildServiceProvider();
 
-        await worker.GetRequiredService<MirrorMonitor>().ReconcileAsync(live, default);
+        await worker.GetRequiredService<MirrorMonitor>().ReconcileAsync(live, ObservedState.Unknown, default);
 
         var latest = (await _api.GetAsync(live.Key, default))!;
         Assert.True(latest.IsCondition(MirrorChecks.CaughtUp, "Unknown"));
