@@ -10,7 +10,7 @@ namespace GitOpsKafka.Controllers.Users;
 /// <summary>
 /// Finds the credential that a renamed or moved KafkaUser inherits, so that its clients keep their access. Thread-safe.
 /// </summary>
-internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuard identities)
+internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuard identities, UserHistories histories)
 {
     /// <summary>Returns the Secret of another resource for the same user, or null if there is none.</summary>
     public async Task<KubeObject?> FindSecretAsync(KafkaUser user, CancellationToken cancellationToken)
@@ -31,11 +31,27 @@ internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuar
 
     /// <summary>Deletes a Secret that a user had before, unless another resource has taken it over.</summary>
     /// <returns>Whether it was deleted.</returns>
-    public async Task<bool> DeleteFormerAsync(KafkaUser user, string name, CancellationToken cancellationToken) =>
-        await kubernetes.GetAsync(UserSecrets.KeyOf(user, name), cancellationToken) is { } secret
-        && UserSecrets.IsOwnedBy(user, secret)
-        && !await MayShareAsync(user, secret, cancellationToken)
-        && await kubernetes.DeleteAsync(secret.Key, secret.Uid, cancellationToken);
+    public async Task<bool> DeleteFormerAsync(KafkaUser user, string name, CancellationToken cancellationToken)
+    {
+        if (
+            await kubernetes.GetAsync(UserSecrets.KeyOf(user, name), cancellationToken) is not { } secret
+            || !UserSecrets.IsOwnedBy(user, secret)
+            || await MayShareAsync(user, secret, cancellationToken)
+        )
+            return false;
+
+        // The Secret is the last evidence of a revoked password. A revert may provide the same one again.
+        if (
+            user.Spec.Authentication is null
+            && UserCredential.Read(secret, ListenerAuthenticationType.ScramSha512) is UserCredential.WithPassword old
+        )
+            await histories.UpdateAsync(
+                user,
+                history => history.WithoutGenerated().AfterRevision(old.Revision).WithLastProvided(old.Password),
+                cancellationToken
+            );
+        return await kubernetes.DeleteAsync(secret.Key, secret.Uid, cancellationToken);
+    }
 
     /// <summary>Returns whether the Secret belongs to another resource for the same user.</summary>
     public async Task<bool> MayShareAsync(KafkaUser user, KubeObject? secret, CancellationToken cancellationToken)

@@ -140,8 +140,14 @@ internal static class UserPlanning
         };
     }
 
+    /// <summary>The worker writes the Secret from the live spec, to which another manager may have added fields.</summary>
     private static IEnumerable<Effect> PlanFormerSecret(ResourceDifference difference, KafkaUser user) =>
-        difference.Live?.Status.Secret is { } name && UserSecrets.IsUnused(user, name)
+        difference.Live?.Status.Secret is { } name
+        && UserSecrets.IsUnused(user, name)
+        && (
+            !difference.IsManifestApplied
+            || (LiveRelatedResources.Read(difference.Live) is KafkaUser live && UserSecrets.IsUnused(live, name))
+        )
             ? [new UserEffect.DeleteSecret(user.UserName, name)]
             : [];
 

@@ -1,6 +1,11 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Crashes;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 
@@ -22,6 +27,34 @@ public sealed class LeftoverTests
             step.After.Get($"{Secrets}login").Text("data", "password")
         );
     }
+
+    [Fact]
+    public void Secret_that_kubectl_has_named_is_kept() => SimulatedPlatform.Run(seed: 1, async platform =>
+        {
+            var manifests = Baselines.Get("secured").Manifests;
+            var user = ResourceKey.Of("KafkaUser", "streaming", "checkout");
+            var kubernetes = platform.Environment.Kubernetes;
+            await CommitAsync(manifests);
+            var password = (await platform.SnapshotAsync()).Get($"{Secrets}checkout").Text("data", "password");
+            var patch = kubernetes
+                .Store.Find(ResourceKinds.ObjectOf(user))!
+                .Object.ToApplyPatch("spec", JsonNode.Parse("""{"secret": {"name": "login"}}""")!.AsObject());
+
+            await kubernetes.ApplyAsync(patch, new ApplyOptions("kubectl"), default);
+            await CommitAsync(WrittenWorkloads.Touch(manifests, user));
+            await CommitAsync(
+                WrittenWorkloads.Patch(manifests, user, """{"spec": {"quotas": {"requestPercentage": 5}}}""")
+            );
+
+            Assert.Equal(password, (await platform.SnapshotAsync()).Get($"{Secrets}login").Text("data", "password"));
+            return true;
+
+            async Task CommitAsync(ManifestSet next)
+            {
+                await platform.PushAsync(new HistoryStep("Edit", next.ToFiles()));
+                await platform.WaitAsync(TimeSpan.FromMinutes(4));
+            }
+        });
 
     [Fact]
     public void Cluster_without_TLS_keeps_only_its_CAs()

@@ -74,7 +74,7 @@ public sealed class UserPlanningTests
 
         Assert.Equal(
             "ACLs of user checkout: add allow Describe on topic \"orders.\"*; remove allow Read on topic \"orders.\"*",
-            Assert.Single(change.Effects).Describe()
+            Assert.Single(change.Effects.OfType<UserEffect.AlterAcls>()).Describe()
         );
         Assert.Equal((ChangeOperation.Restore, "kafka.acls"), (change.Operation, Assert.Single(change.Deltas).Path));
     }
