@@ -96,12 +96,12 @@ internal static class Acknowledgements
         return Enumerable.Range(2, int.MaxValue - 1).Select(count => $"{text} ({count})").Prepend(text).First(isUnused);
     }
 
+    public static string HashOf(string value) => TextHash.Of(value)[..HashLength];
+
     private static string[] RecordedIn(KubeObject? live) =>
         live?.Annotation(MetadataKeys.Acknowledged)?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
 
     private static string[] InheritedBy(DesiredResource desired) => desired.UsedAcknowledgements?.Split(' ') ?? [];
 
     private static string ClaimOf(string value) => $"current:{HashOf(value)}";
-
-    private static string HashOf(string value) => TextHash.Of(value)[..HashLength];
 }

@@ -137,6 +137,17 @@ public static class DataLossGuard
         bool IsUnused(string? value) => Acknowledgements.IsUnused(value, live: null, desired);
     }
 
+    /// <summary>Checks a new resource from Git for which a worker has found data that no plan could see.</summary>
+    /// <inheritdoc cref="CheckCreation" path="/returns"/>
+    public static BlockReason? CheckTakeover(DesiredResource desired, Hazard loss)
+    {
+        return desired.Guard is { } guard && !IsUnused(Acknowledgements.Of(desired.Manifest))
+            ? Block(guard, ExplainUpdate(loss, adopted: null, IsUnused))
+            : null;
+
+        bool IsUnused(string? value) => Acknowledgements.IsUnused(value, live: null, desired);
+    }
+
     /// <summary>Returns whether a value of <see cref="MetadataKeys.AppliedSpec"/> contains a guard.</summary>
     public static bool IsRecordedIn(string appliedSpec) =>
         appliedSpec.Contains("\"acknowledgeDataLoss\":true", StringComparison.Ordinal);

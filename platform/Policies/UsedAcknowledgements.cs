@@ -19,11 +19,11 @@ public sealed class UsedAcknowledgements
     private Revision? _revision;
     private bool _hasReadHead;
 
-    /// <summary>Returns a manifest whose acknowledgement allows nothing, because an earlier commit had that value.</summary>
-    public static DesiredResource MarkUsed(DesiredResource desired) =>
+    /// <summary>Returns a manifest for which the values of earlier commits allow nothing.</summary>
+    public static DesiredResource MarkUsed(DesiredResource desired, IEnumerable<string> values) =>
         desired with
         {
-            UsedAcknowledgements = Acknowledgements.Join(Acknowledgements.HashesOf(desired.Manifest)),
+            UsedAcknowledgements = Acknowledgements.Join(values.Select(Acknowledgements.HashOf)),
         };
 
     public void Update(Revision revision, ObservedState observed)

@@ -50,6 +50,10 @@ public sealed class ClusterKind
         .. PrinterColumn.Common,
     ];
 
+    /// <summary>The risk of a new cluster whose PVCs already exist.</summary>
+    public static Hazard ExistingVolumes { get; } =
+        new(RiskClass.DataLoss, "the retention of this manifest for the records on existing volumes");
+
     public override ReferenceField? Parent => null;
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
@@ -281,7 +285,7 @@ public sealed class ClusterKind
         observed
             .InNamespace(ResourceType.PersistentVolumeClaims, desired.Key.Namespace)
             .Any(pvc => pvc.Label(MetadataKeys.Cluster) == desired.Key.Name && !pvc.IsTerminating)
-            ? [new Hazard(RiskClass.DataLoss, "the retention of this manifest for the records on existing volumes")]
+            ? [ExistingVolumes]
             : [];
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>

@@ -17,6 +17,30 @@ public sealed class GuardedRebuildTests
     private static readonly ResourceKey Cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
     private static readonly ResourceKey Topic = ResourceKey.Of("KafkaTopic", "streaming", "orders.v1");
 
+    [Fact]
+    public void New_cluster_on_a_restored_PVC_needs_an_acknowledgement() =>
+        SimulatedPlatform.Run(seed: 1, async platform =>
+        {
+            await platform.CreateAsync(
+                """
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: data-0-orders-brokers-0, namespace: streaming}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+                """
+            );
+            var guarded = Patch(Baselines.Get("single-node").Manifests.Without(Topic), Cluster, Guard);
+
+            await platform.PushAsync(new HistoryStep("Install", guarded.ToFiles()));
+            await platform.WaitAsync(TimeSpan.FromMinutes(2));
+
+            Assert.Null(platform.Environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(Cluster)));
+            Assert.Contains(platform.Events, found =>
+                found is PlatformEvent.ChangeFailed { Reason: "DataLossNotAcknowledged" }
+            );
+            return true;
+        });
+
     [Theory]
     [InlineData("backup", "KafkaBackup/streaming/nightly", """{"retention": "1d"}""", false)]
     [InlineData("backup", "KafkaBackup/streaming/nightly", """{"retention": "1d"}""", true)]

@@ -64,7 +64,7 @@ public sealed class DataLossGuardTests
     public void Value_from_an_earlier_commit_allows_nothing()
     {
         const string Earlier = "cleanup";
-        var carts = UsedAcknowledgements.MarkUsed(Desired(Carts(days: 1, Earlier)));
+        var carts = UsedAcknowledgements.MarkUsed(Desired(Carts(days: 1)), [Earlier]);
 
         Assert.False(Acknowledgements.IsUnused(Earlier, live: null, carts));
         Assert.True(Acknowledgements.IsUnused($"{Earlier} again", live: null, carts));

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Manifests;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
 using Microsoft.Extensions.Options;
@@ -36,21 +37,27 @@ public sealed class RemovedRequestTests
     }
 
     [Theory]
+    [InlineData("'cleanup'", false)]
+    [InlineData("\"cleanup\"", false)]
     [InlineData("cleanup", true)]
-    [InlineData("second cleanup", false)]
-    public async Task Acknowledgement_that_was_removed_before_the_start_is_marked_as_used(string value, bool isUsed)
+    public async Task Acknowledgement_that_was_removed_before_the_start_is_marked_as_used(
+        string scalar,
+        bool isFirstHead
+    )
     {
         using var folder = new TemporaryFolder();
         using var origin = new OriginRepository(folder.Folder("platform.git"));
-        origin.Commit("main", ("carts.yaml", Topic("cleanup")));
-        origin.Commit("main", ("carts.yaml", Topic("")));
+        origin.Commit("main", ("carts.yaml", Topic(scalar)));
+        origin.Commit("main", ("carts.yaml", Topic("cleanup (2)")));
         using var source = SourceOf(origin, folder);
-        Assert.Empty((await source.ReadAsync(default)).Errors);
+        if (!isFirstHead)
+            Assert.Empty((await source.ReadAsync(default)).Errors);
 
-        origin.Commit("main", ("carts.yaml", Topic(value)));
-        var revision = await source.ReadAsync(default);
+        origin.Commit("main", ("carts.yaml", Topic(scalar)));
+        var desired = Assert.Single((await source.ReadAsync(default)).Resources.Values);
 
-        Assert.Equal(isUsed, Assert.Single(revision.Resources.Values).UsedAcknowledgements is not null);
+        Assert.False(Acknowledgements.IsUnused("cleanup", live: null, desired));
+        Assert.True(Acknowledgements.IsUnused("cleanup (3)", live: null, desired));
     }
 
     private static GitDesiredSource<ManifestFile> SourceOf(OriginRepository origin, TemporaryFolder folder) =>
@@ -69,7 +76,7 @@ public sealed class RemovedRequestTests
             metadata:
               name: carts
               namespace: streaming
-              annotations: {gitopskafka.io/acknowledge-data-loss: '{{acknowledgement}}'}
+              annotations: {gitopskafka.io/acknowledge-data-loss: {{acknowledgement}} }
             spec: {clusterRef: {name: main}, partitions: 1}
             """;
 
