@@ -23,6 +23,7 @@ internal sealed class ChangeRunner(
     AcceptanceGuard acceptance,
     IdentityGuard identities,
     HoldGuard holds,
+    ResourceApplier resources,
     DeletionSteps deletions,
     OutcomeReporter reporter,
     ImpactMeter impact,
@@ -65,7 +66,7 @@ internal sealed class ChangeRunner(
                     ?? policies.CheckReplacement(run)
                     ?? await identities.CheckAsync(run, stoppingToken)
                     ?? await holds.CheckAsync(controller, run, stoppingToken)
-                    ?? await controller.ApplyAsync(run, stoppingToken),
+                    ?? await ApplyAsync(controller, run, stoppingToken),
                 supersededToken,
                 stoppingToken
             )
@@ -133,6 +134,16 @@ internal sealed class ChangeRunner(
                 return WithPartialEffects(new Outcome.Superseded(0), run);
         }
     }
+
+    /// <summary>A move must not revert drift. A dependent controller leaves drift alone, and updates the status.</summary>
+    private async Task<StepResult> ApplyAsync(
+        IKindController controller,
+        ChangeRun run,
+        CancellationToken cancellationToken
+    ) =>
+        run.Request.IsOnlyMove && controller is not DependentController
+            ? await resources.ApplyAsync(run, cancellationToken) ?? run.Complete(run.Resource.ToObservedState())
+            : await controller.ApplyAsync(run, cancellationToken);
 
     /// <summary>Adds the writes of a run that ended early, because no later outcome lists them.</summary>
     private static Outcome WithPartialEffects(Outcome outcome, Run run) =>

@@ -111,6 +111,10 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool HasNewRequest { get; init; }
 
+        /// <summary>Whether only the file of the manifest has changed. Absent from the JSON when false.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsOnlyMove { get; init; }
+
         /// <summary>
         /// For a resource that does not exist, the hashes of the acknowledgments of data loss that may already have
         /// been used for its object. Absent from the JSON when null.

@@ -78,6 +78,7 @@ internal static class ReconcilerEvents
                 UsedAcknowledgements = attempt.UsedAcknowledgements,
                 Guard = change.Guard,
                 IsParentRemoved = change.IsParentRemoved,
+                IsOnlyMove = change.IsOnlyMove,
                 File = change.Desired is { } desired ? ManifestOrigin.FileOf(desired, cause.Commit) : null,
                 Warnings = MessagesOf(attempt, Severity.Warn),
                 Denials = MessagesOf(attempt, Severity.Deny),

@@ -1,0 +1,29 @@
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Operations;
+
+namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
+
+public sealed class MovedFileTests
+{
+    private const string Spec = "brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}";
+
+    [Fact]
+    public void Move_changes_only_the_link_to_the_file() => OperatedCluster.Run(Spec, async cluster =>
+        {
+            var files = OperatedCluster.FilesOf(Spec);
+            var moved = files.Clear().Add("kafka/orders.yaml", files["orders.yaml"]);
+            var writes = cluster.Platform.Writes.Count;
+            Assert.Empty((await cluster.Platform.PlanAsync(moved)).Plan.Changes);
+
+            await cluster.Platform.PushAsync(new HistoryStep("Move the file", moved));
+            await cluster.AssertConvergesAsync();
+
+            Assert.Equal("kafka/orders.yaml", ManifestOrigin.Of(cluster.Live)?.Path);
+            Assert.True(cluster.Platform.Events.OfType<PlatformEvent.ChangeRequested>().Last().IsOnlyMove);
+            Assert.DoesNotContain(cluster.Platform.Writes.Skip(writes), write =>
+                write.Target.StartsWith("kafka/", StringComparison.Ordinal)
+            );
+        });
+}
