@@ -54,6 +54,9 @@ internal sealed class SchemaController(
     public override object? StatusWithoutParent(KubeObject live, ObservedState observed, DateTimeOffset now) =>
         SubjectStatus.WithoutRegistry(live, observed, now);
 
+    /// <summary>Only a worker checks the IDs for a new Schema, so only its resource can report their loss.</summary>
+    protected override bool MayBeBlockedByServer(DesiredResource desired) => false;
+
     protected override async Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken)
     {
         var schema = (Schema)run.Desired.Value;
