@@ -80,7 +80,7 @@ internal sealed class BrokerDrainStep(
         {
             var leaving = snapshot.Nodes.Nodes.Where(node => node.IsBroker && removal.Brokers.Contains(node.NodeId));
             if (await pods.CheckRemovalAsync(run, leaving.Select(node => node.Pod.Name), cancellationToken) is { } held)
-                return held;
+                return held with { IsIntentional = true };
             await RemoveThrottleAsync(
                 run,
                 snapshot.Observed.Placements[run.Cluster.Key],
