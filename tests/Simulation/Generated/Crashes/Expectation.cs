@@ -32,6 +32,9 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
     /// <summary>Whether a pod is deleted so late that it starts with the files of the next commit.</summary>
     public bool HasLateRestart { get; init; }
 
+    /// <summary>Whether the fault erases conditions. No change restores those of a blocked resource.</summary>
+    public bool HasErasure { get; init; }
+
     /// <summary>Whether the next commit interrupts the operation.</summary>
     private bool IsInterrupted => References.Length > 1;
 
@@ -69,8 +72,14 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
             .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
             .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
+            .Where(difference => !(HasErasure && IsErased(difference, outcome)))
             .Select(difference => new Failure($"the final state differs in {difference.Category}", $"{difference}"));
     }
+
+    private static bool IsErased(SnapshotDifference difference, RunOutcome outcome) =>
+        difference.Right is null
+        && difference.Path.StartsWith("status.conditions[Ready]", StringComparison.Ordinal)
+        && outcome.Snapshot.Get(difference.Name).HasCondition("Blocked");
 
     private IEnumerable<Failure> CompareCounts(RunOutcome outcome)
     {

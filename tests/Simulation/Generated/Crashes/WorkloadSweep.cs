@@ -103,7 +103,7 @@ internal sealed class WorkloadSweep
         {
             HasOutdatedView = fault is Fault.HiddenEvents,
             HasOldMetadata = fault is Fault.KafkaLagsAtNextCommit,
-
+            HasErasure = fault is Fault.ConditionsErased,
             HasLateRestart = fault is Fault.Freeze { Write.Kind: "delete Pod" },
         };
         if (fault.NextCommit != NextCommit.DuringFault)
