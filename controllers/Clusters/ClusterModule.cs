@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Clusters.Canary;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Configuration;
+using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Listeners;
 using GitOpsKafka.Controllers.Clusters.Migration;
@@ -94,6 +95,7 @@ internal static class ClusterModule
             .AddLoop<QuorumLoop>()
             .AddLoop<TeardownLoop>()
             .AddLoop<ThrottleLoop>()
+            .AddLoop<ReplacementThrottleLoop>()
             .AddLoop<PodSupervisionLoop>()
             .AddLoop<RestoredClaimLoop>()
             .AddLoop<NodeFactsLoop>();

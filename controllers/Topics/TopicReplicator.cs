@@ -63,7 +63,7 @@ internal sealed class TopicReplicator(
             case ReplicationStep.Cancel obsolete:
                 return await CancelMovesAsync(run, kafka, obsolete.Partitions, cancellationToken);
             case ReplicationStep.RemoveThrottle:
-                await RemoveThrottleAsync(kafka, topic, placement, cancellationToken);
+                await RemoveThrottleAsync(kafka, topic, cluster, placement, cancellationToken);
                 // A lagging broker keeps reporting the throttle, so only the first removal is checked immediately.
                 return run.ThrottleRemovals++ == 0 ? new StepResult.Replan() : TopicWriter.WaitForReport;
             case ReplicationStep.Unreported:
@@ -222,18 +222,19 @@ internal sealed class TopicReplicator(
     }
 
     /// <summary>
-    /// Removes the throttle of the topic. If other reassignments are in progress, the broker rates stay until those
-    /// finish.
+    /// Removes the throttle of the topic. If other reassignments are in progress, or a replaced broker may be
+    /// throttled, the broker rates stay until those finish.
     /// </summary>
     private static Task RemoveThrottleAsync(
         IKafkaAdmin kafka,
         KafkaTopic topic,
+        KafkaCluster cluster,
         KafkaPlacementView placement,
         CancellationToken cancellationToken
     )
     {
         var throttle = new ReplicaThrottle(kafka);
-        return placement.Reassignments.IsEmpty
+        return placement.Reassignments.IsEmpty && cluster.Spec.Rebalance.ReplacementBytesPerSecond is null
             ? throttle.RemoveAsync(
                 [
                     .. placement

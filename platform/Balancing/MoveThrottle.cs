@@ -45,26 +45,18 @@ public static class MoveThrottle
     public static long? RateLimit(RebalancePolicy policy) =>
         policy.ThrottleBytesPerSecond.Value is > 0 and var rate ? (long)Math.Min(rate, MaxRateLimit) : null;
 
-    /// <returns>The bytes per second that a broker may send to a replaced broker, or null for no limit.</returns>
+    /// <returns>The bytes per second that a replaced broker may replicate, or null for no limit.</returns>
     public static long? ReplacementLimit(RebalancePolicy policy) =>
         policy.ReplacementBytesPerSecond?.Value is > 0 and var rate ? (long)Math.Min(rate, MaxRateLimit) : null;
 
-    /// <summary>Describes the replicas of a replaced broker as if a reassignment were adding them.</summary>
-    public static IEnumerable<ReassignmentView> ToReassignments(int replaced, KafkaPlacementView view) =>
-        from placement in view.Partitions
-        where placement.Replicas.Contains(replaced)
-        where !view.Reassignments.Any(move => move.Partition == placement.Partition)
-        select new ReassignmentView(placement.Partition, placement.Replicas, [replaced], []);
-
-    /// <summary>Returns whether a throttled replica of a topic has not caught up yet.</summary>
-    public static bool IsCatchingUp(TopicView topic)
+    /// <summary>Returns the brokers that have a throttled replica of a topic which is not in sync.</summary>
+    public static IEnumerable<int> FindCatchingUp(TopicView topic)
     {
         var throttled = topic.Config.GetValueOrDefault(FollowerReplicas)?.Split(',') ?? [];
-        return topic.Partitions.Any(partition =>
-            partition
-                .Replicas.Except(partition.InSyncReplicas)
-                .Any(broker => throttled.Contains($"{partition.Id}:{broker}"))
-        );
+        return from partition in topic.Partitions
+            from broker in partition.Replicas.Except(partition.InSyncReplicas)
+            where throttled.Contains($"{partition.Id}:{broker}")
+            select broker;
     }
 
     /// <summary>

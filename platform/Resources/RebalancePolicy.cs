@@ -22,8 +22,8 @@ public sealed record RebalancePolicy
     public Quantity ThrottleBytesPerSecond { get; init; } = Quantity.Parse("50Mi");
 
     [Description(
-        "Limits what each broker sends to a replaced broker until that broker is in sync, in bytes per second. It must "
-            + "exceed the rate of the producers. If omitted, there is no limit."
+        "Limits what a replaced broker replicates until it is in sync, in bytes per second. It must exceed the rate at "
+            + "which producers write to the partitions of that broker. If omitted, there is no limit."
     )]
     public Quantity? ReplacementBytesPerSecond { get; init; }
 

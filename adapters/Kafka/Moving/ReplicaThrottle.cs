@@ -41,9 +41,9 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
         await SetThrottledReplicasAsync(topics, moving, cancellationToken);
     }
 
-    /// <summary>Changes the rate on all brokers, and keeps the throttled replicas.</summary>
-    public Task SetRatesAsync(long bytesPerSecond, CancellationToken cancellationToken) =>
-        SetRatesAsync($"{bytesPerSecond}", _ => true, cancellationToken);
+    /// <summary>Changes the rate of some brokers, and keeps the throttled replicas.</summary>
+    public Task SetRatesAsync(long bytesPerSecond, Func<int, bool> isSelected, CancellationToken cancellationToken) =>
+        SetRatesAsync($"{bytesPerSecond}", isSelected, cancellationToken);
 
     /// <summary>
     /// Sets the throttled replicas of these topics to exactly the replicas that are being reassigned.

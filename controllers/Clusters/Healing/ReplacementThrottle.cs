@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Platform.Balancing;
@@ -6,40 +7,68 @@ using GitOpsKafka.Platform.Ports;
 namespace GitOpsKafka.Controllers.Clusters.Healing;
 
 /// <summary>
-/// Throttles the replicas of a broker before it starts empty. <see cref="ThrottleLoop"/> removes the throttle after they
-/// have caught up. Thread-safe.
+/// Throttles a replaced broker as a follower. A throttle of the leaders would also slow down any other broker that falls
+/// behind. <see cref="ThrottleLoop"/> removes it after the broker has caught up. Thread-safe.
 /// </summary>
 internal sealed class ReplacementThrottle(IKafkaAdminProvider kafka)
 {
-    /// <summary>Sets the throttle once in each run, if the cluster has a limit.</summary>
+    /// <summary>Returns the brokers that have a throttled replica which is not in sync.</summary>
+    public static async Task<HashSet<int>> FindCatchingUpAsync(
+        IKafkaAdmin admin,
+        ImmutableArray<string> topics,
+        CancellationToken cancellationToken
+    ) =>
+        [
+            .. (await admin.DescribeTopicsAsync(topics, cancellationToken)).Values.SelectMany(
+                MoveThrottle.FindCatchingUp
+            ),
+        ];
+
+    /// <summary>Lists the replicas of a node as throttled, once in each run, if the cluster has a limit.</summary>
     /// <returns>What the replacement must wait for, or null.</returns>
     public async Task<string?> SetAsync(ClusterRun run, int node, CancellationToken cancellationToken)
     {
-        if (MoveThrottle.ReplacementLimit(run.Cluster.Spec.Rebalance) is not { } limit || run.ThrottledNode == node)
+        if (MoveThrottle.ReplacementLimit(run.Cluster.Spec.Rebalance) is null || run.ThrottledNode == node)
             return null;
-        var admin = kafka.For(run.Cluster.Key);
         try
         {
-            var view = await admin.DescribePlacementAsync(cancellationToken);
-            var copies = MoveThrottle.ToReassignments(node, view).ToList();
-            if (copies.Count > 0)
-            {
-                var topics = copies.Select(copy => copy.Partition.Topic).Distinct(StringComparer.Ordinal);
-                await new ReplicaThrottle(admin).SetAsync(
-                    limit,
-                    [.. topics],
-                    [.. copies, .. view.Reassignments],
-                    cancellationToken
-                );
-                run.RecordOnce($"throttle the replication to broker {node}");
-            }
+            await ListReplicasAsync(kafka.For(run.Cluster.Key), node, cancellationToken);
+            run.ThrottledNode = node;
+            return null;
         }
         catch (ServerApiException failure)
         {
             return $"Kafka to accept the throttle of spec.rebalance.replacementBytesPerSecond ({failure.Message})";
         }
+    }
 
-        run.ThrottledNode = node;
-        return null;
+    private static async Task ListReplicasAsync(IKafkaAdmin admin, int node, CancellationToken cancellationToken)
+    {
+        var view = await admin.DescribePlacementAsync(cancellationToken);
+        var replicas = view
+            .Partitions.Where(placement => placement.Replicas.Contains(node))
+            .ToLookup(placement => placement.Partition.Topic, placement => $"{placement.Partition.Number}:{node}");
+        if (replicas.Count == 0)
+            return;
+
+        // Only a rate on a broker shows that topics have throttled replicas.
+        var throttle = new ReplicaThrottle(admin);
+        if (!await throttle.IsSetAsync(cancellationToken))
+            await throttle.SetRatesAsync(long.MaxValue, _ => true, cancellationToken);
+        foreach (
+            var topic in (
+                await admin.DescribeTopicsAsync([.. replicas.Select(group => group.Key)], cancellationToken)
+            ).Values
+        )
+        {
+            var listed = topic.Config.GetValueOrDefault(MoveThrottle.FollowerReplicas)?.Split(',') ?? [];
+            if (listed.Contains("*") || !replicas[topic.Name].Except(listed).Any())
+                continue;
+            var change = new Dictionary<string, string?>
+            {
+                [MoveThrottle.FollowerReplicas] = string.Join(',', listed.Union(replicas[topic.Name])),
+            };
+            await admin.AlterTopicConfigAsync(topic.Name, change, cancellationToken);
+        }
     }
 }

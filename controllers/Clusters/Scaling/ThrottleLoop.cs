@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Scheduling;
-using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -26,10 +26,8 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var last = item.State<LastCheck>();
-        var limit = ReadableClusters.Contains(item.Live)
-            ? MoveThrottle.ReplacementLimit(ReadableClusters.Read(item.Live).Spec.Rebalance)
-            : null;
-        last.WasIdle = await CheckThrottleAsync(item.Resource, limit, last.WasIdle, cancellationToken);
+        var limitsReplacements = ReplacementThrottleLoop.LimitOf(item.Live) is not null;
+        last.WasIdle = await CheckThrottleAsync(item.Resource, limitsReplacements, last.WasIdle, cancellationToken);
         return LoopResult.Done;
     }
 
@@ -44,11 +42,11 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
     /// Removes the throttle if it was idle in two consecutive checks. One check is not enough, because nothing moves
     /// for a moment between two batches.
     /// </summary>
-    /// <param name="replacementLimit">The rate while a replaced broker catches up; null if it has no limit.</param>
+    /// <param name="limitsReplacements">Whether the throttle stays while a replaced broker catches up.</param>
     /// <returns>Whether a throttle remains set while no reassignment is in progress.</returns>
     private async Task<bool> CheckThrottleAsync(
         ResourceKey cluster,
-        long? replacementLimit,
+        bool limitsReplacements,
         bool wasIdle,
         CancellationToken cancellationToken
     )
@@ -70,14 +68,10 @@ internal sealed class ThrottleLoop(IKafkaAdminProvider kafka, ILogger<ThrottleLo
                 .. view.Partitions.Select(placement => placement.Partition.Topic).Distinct(StringComparer.Ordinal),
             ];
             if (
-                replacementLimit is { } limit
-                && (await admin.DescribeTopicsAsync(topics, cancellationToken)).Values.Any(MoveThrottle.IsCatchingUp)
+                limitsReplacements
+                && (await ReplacementThrottle.FindCatchingUpAsync(admin, topics, cancellationToken)).Count > 0
             )
-            {
-                await throttle.SetRatesAsync(limit, cancellationToken);
                 return false;
-            }
-
             if (!wasIdle)
                 return true;
             await throttle.RemoveAsync(topics, cancellationToken);

@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -15,23 +14,19 @@ public sealed class ReplacementThrottleTests
     public void Replaced_broker_is_throttled_until_it_is_in_sync(string limit, string? rate) =>
         OperatedCluster.Run(Spec + limit, async cluster =>
         {
-            var old = cluster.Pod("brokers-1")!.Uid;
-            var nodes = cluster.Platform.Environment.Nodes;
-            nodes.StartOnly(pod => pod.Key.Name != "orders-brokers-1" || pod.Uid == old, "starting\n");
-
             await cluster.AnnotateAsync(ClusterRequest.Replace.Annotation, "1");
-            await cluster.WaitUntilAsync(() => !cluster.UidsOf(ResourceType.Pods).Contains(old));
+            await cluster.WaitUntilAsync(() => !cluster.Kafka.Brokers.IsUp(1));
+            await cluster.WaitUntilAsync(() => cluster.Kafka.Brokers.IsUp(1));
+            cluster.Kafka.Brokers.RestartCatchUp(cluster.Platform.Environment.Clock.GetUtcNow().AddMinutes(20));
             await cluster.WaitAsync(minutes: 16);
 
             Assert.Equal(rate, RateOf(cluster));
             Assert.Equal(rate is null ? null : "0:1", ThrottledOf(cluster)?.Split(',')[0]);
-
-            nodes.StartOnly(_ => true, "");
             await cluster.WaitUntilAsync(() => RateOf(cluster) is null && ThrottledOf(cluster) is null);
         });
 
     private static string? RateOf(OperatedCluster cluster) =>
-        cluster.Kafka.Settings.PerBroker.GetValueOrDefault(0)?.GetValueOrDefault(MoveThrottle.LeaderRate);
+        cluster.Kafka.Settings.PerBroker.GetValueOrDefault(1)?.GetValueOrDefault(MoveThrottle.FollowerRate);
 
     private static string? ThrottledOf(OperatedCluster cluster) =>
         cluster.Kafka.Topics.Find("orders.v1")!.Config.GetValueOrDefault(MoveThrottle.FollowerReplicas);
