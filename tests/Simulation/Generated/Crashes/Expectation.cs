@@ -72,6 +72,7 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
             .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
             .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
+            .Where(difference => !(HasOldMetadata && TimingDifferences.IsNextRevision(difference)))
             .Where(difference => !(HasErasure && IsErased(difference, outcome)))
             .Select(difference => new Failure($"the final state differs in {difference.Category}", $"{difference}"));
     }

@@ -91,6 +91,10 @@ internal static partial class TimingDifferences
             .Any(map => map.Value.Text("data", "server.properties")?.Split('\n').Contains(line) == true);
     }
 
+    /// <summary>A new password gets a higher revision than one that a lagging broker still reports.</summary>
+    public static bool IsNextRevision(SnapshotDifference difference) =>
+        PasswordRevision().IsMatch(difference.Path) && difference is { Left: null or "0", Right: "1" };
+
     /// <summary>A duplicate is denied once its cluster ID is known. Before that, it is created and blocked.</summary>
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
         reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";
