@@ -110,6 +110,93 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         });
     }
 
+    [SkippableFact]
+    public async Task Volume_change_of_the_previous_release_resumes_without_an_extra_restart()
+    {
+        var previous = await PreviousRelease.BuildAsync("71dfeb77");
+        await EmptyCluster.RunAsync(output, async cluster =>
+        {
+            await using var eventBroker = await KafkaBroker.StartNewAsync(None, host: cluster.Nodes.Host);
+            var events = eventBroker.BootstrapServers;
+            await InstallAsync(cluster, previous, events);
+            var client = new Kcat(
+                new ClientConfig { BootstrapServers = "orders-bootstrap.streaming.svc:9092" },
+                "orders.v1",
+                cluster.Nodes
+            );
+            await client.WaitForTopicAsync();
+            var pods = new Dictionary<string, string>(StringComparer.Ordinal);
+
+            var written = await client.WriteWhileAsync(async () =>
+            {
+                var change = ChangeVolumeDuringUpgradeAsync(cluster, events);
+                for (; !change.IsCompleted; await Task.Delay(TimeSpan.FromSeconds(1)))
+                {
+                    foreach (var pod in await ListKafkaPodsAsync(cluster))
+                        pods[pod.Uid()] = pod.Name();
+                }
+
+                await change;
+            });
+
+            // The restarts mount the new volume, remove the old log directory, and release the old volume.
+            Assert.Equal(
+                ["orders-brokers-0: 3", "orders-brokers-1: 3", "orders-brokers-2: 3", "orders-controllers-0: 0"],
+                pods.Values.CountBy(name => name)
+                    .Select(pod => $"{pod.Key}: {pod.Value - 1}")
+                    .Order(StringComparer.Ordinal)
+            );
+            Assert.Equal(
+                written.Order(StringComparer.Ordinal),
+                (await client.ReadAsync(written.Count)).Order(StringComparer.Ordinal)
+            );
+            cluster.LogStep($"{written.Count} records verified");
+        });
+    }
+
+    private static async Task ChangeVolumeDuringUpgradeAsync(EmptyCluster cluster, string events)
+    {
+        var brokers = ClusterManifests.IndexOf("  brokers:", StringComparison.Ordinal);
+        var changed =
+            ClusterManifests[..brokers]
+            + ClusterManifests[brokers..].Replace("id: 0", "id: 1", StringComparison.Ordinal);
+        await cluster.PushAsync("orders.yaml", $"{changed}---\n{OrdersManifests.Topic("orders.v1")}");
+        await cluster.WaitUntilAsync(() => IsMountedAsync(volume: 1), "the first restart", TimeSpan.FromMinutes(3));
+
+        await ApplyOverlayAsync(cluster, Checkout.Root, ProductImage.Tag, events);
+        cluster.LogStep("upgraded");
+        Assert.True(await IsMountedAsync(volume: 0), "The previous release has already completed the change.");
+
+        await cluster.WaitUntilAsync(
+            async () =>
+            {
+                var list = (await cluster.RunCliAsync("operations", "-n", Namespace)).Output;
+                return list.Split('\n')
+                    .Any(line =>
+                        line.Contains("volume-removal", StringComparison.Ordinal)
+                        && line.Contains("Succeeded", StringComparison.Ordinal)
+                    );
+            },
+            "the removal of the volume to succeed",
+            TimeSpan.FromMinutes(12)
+        );
+        await cluster.WaitForReadyAsync("kafkacluster/orders", Namespace);
+        Assert.False(await IsMountedAsync(volume: 0));
+
+        async Task<bool> IsMountedAsync(int volume) =>
+            (await ListKafkaPodsAsync(cluster))
+                .SelectMany(pod => pod.Spec.Volumes)
+                .Any(mount =>
+                    mount.PersistentVolumeClaim?.ClaimName.StartsWith(
+                        $"data-{volume}-orders-brokers",
+                        StringComparison.Ordinal
+                    ) == true
+                );
+    }
+
+    private static async Task<IList<V1Pod>> ListKafkaPodsAsync(EmptyCluster cluster) =>
+        (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Namespace)).Items;
+
     private static async Task InstallAsync(EmptyCluster cluster, PreviousRelease previous, string events)
     {
         await cluster.Nodes.LoadProductImageAsync(previous.Commit, previous.Programs, None);
