@@ -53,6 +53,12 @@ internal static class ClientOperations
             Renamed = renamed.ToFiles(),
             Provoke = cluster => ExternalKafka(cluster).SetGroup(new SimulatedGroup(Group.Name, [])),
             Release = cluster => ExternalKafka(cluster).DeleteGroup(Group.Name),
+            Continue = cluster =>
+                ExternalKafka(cluster)
+                    .Groups.TrySetOffsets(
+                        Group.Name,
+                        new Dictionary<PartitionId, StoredOffset> { [new("legacy.orders", 0)] = new(10, null) }
+                    ),
             IsAtomic = true,
         };
     }

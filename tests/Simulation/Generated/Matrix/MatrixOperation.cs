@@ -36,6 +36,9 @@ internal sealed record MatrixOperation(
     /// <summary>Ends that wait after a few minutes.</summary>
     public Action<OperatedCluster>? Release { get; init; }
 
+    /// <summary>What the clients do after the result, so that a second run would have a visible effect.</summary>
+    public Action<OperatedCluster>? Continue { get; init; }
+
     /// <summary>Whether the effect happens completely or not at all, and must not be repeated.</summary>
     public bool IsAtomic { get; init; }
 

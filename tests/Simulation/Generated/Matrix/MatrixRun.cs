@@ -108,7 +108,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
         while (_faults.Now - quietSince < QuietTime && _faults.Now - _startedAt < TimeLimit)
         {
             await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(2));
-            _wasAchieved |= operation.IsAchieved(cluster);
+            Observe();
             var isHeld = operation.Release is not null && _faults.Now - _startedAt < SuspensionTime - FetchTime / 3;
             if (!isHeld)
                 operation.Release?.Invoke(cluster);
@@ -128,6 +128,13 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
         }
     }
 
+    private void Observe()
+    {
+        _wasAchieved |= operation.IsAchieved(cluster);
+        if (_wasAchieved && Records.Any(record => PhaseOf(record) == "Succeeded"))
+            operation.Continue?.Invoke(cluster);
+    }
+
     /// <summary>The approver waits until the finalization is all that is left.</summary>
     private bool AwaitsApproval(KubeObject record) =>
         record.At("status")?.Text("reason") == "ApprovalRequired"
@@ -137,7 +144,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
     private async Task DisturbAsync()
     {
-        _wasAchieved |= operation.IsAchieved(cluster);
+        Observe();
         switch (disturbance)
         {
             case Disturbance.Crash:
