@@ -2607,7 +2607,7 @@ spec:
                     - Auto
                     - Manual
                   replacementBytesPerSecond:
-                    description: Limits what each broker sends to a replaced broker until that broker is in sync, in bytes per second. It must exceed the rate of the producers. If omitted, there is no limit.
+                    description: Limits what a replaced broker replicates until it is in sync, in bytes per second. It must exceed the rate at which producers write to the partitions of that broker. If omitted, there is no limit.
                     anyOf:
                     - type: integer
                     - type: string
