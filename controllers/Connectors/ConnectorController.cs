@@ -88,6 +88,9 @@ internal sealed class ConnectorController(
             return run.Complete(observed);
         }
 
+        if (await offsets.TryInheritAsync(run, cancellationToken))
+            return new StepResult.Replan();
+
         try
         {
             if (change?.Effects.Any(effect => effect is ConnectorEffect.ChangeConnectorOffsets) == true)

@@ -32,6 +32,30 @@ internal sealed class OffsetChanger(
     public override bool IsRequested(KafkaOperation record, KubeObject live) =>
         live.At("spec", "offsets")?.Text("id") == record.Spec.Request && OffsetRequests.IsAwaited(live);
 
+    /// <summary>Lets a new resource continue the request that a renamed or recreated one has left open.</summary>
+    /// <returns>Whether the request is now pending.</returns>
+    public async Task<bool> TryInheritAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var connector = (KafkaConnector)run.Desired.Value;
+        if (connector.Spec.Offsets is not { } offsets || !OffsetRequests.IsSkipped(offsets, run.Resource.Live))
+            return false;
+
+        var connect = await observer.GetLiveAsync(connector.ConnectKey, cancellationToken);
+        if (
+            OffsetRequests.RequestOf(connector, connect) is not { } request
+            || !await operations.IsOpenAsync(request, cancellationToken)
+        )
+            return false;
+
+        var health = new Health.Progressing("Progressing", $"continuing the offset request {offsets.Id}");
+        await status.WriteAsync(
+            run.Resource,
+            live => OffsetRequests.Reopen(ConnectorStatus.Of(live, health, status.Now), offsets.Id),
+            cancellationToken
+        );
+        return true;
+    }
+
     /// <param name="prepare">Stops and configures the connector. It returns null if that is done.</param>
     public async Task<StepResult> AdvanceAsync(
         ChangeRun run,

@@ -72,6 +72,22 @@ internal sealed class OperationTracker(
         }
     }
 
+    /// <summary>Returns whether a request has a record that does not conclude it.</summary>
+    public async Task<bool> IsOpenAsync(OperationRequest request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await kubernetes.GetAsync(request.Key.Under(request.Parent), cancellationToken) is { } live
+                && KafkaOperation.Read(live) is { } record
+                && !request.IsConcludedBy(record);
+        }
+        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
+        {
+            // Without the CRD or the roles, no worker has stored a record.
+            return false;
+        }
+    }
+
     /// <summary>Returns a wait that may outlast the timeout for a dependency.</summary>
     public StepResult.Requeue Wait(ChangeRun run, string reason, string message) =>
         new(reason, message)

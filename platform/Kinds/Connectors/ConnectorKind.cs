@@ -96,8 +96,8 @@ public sealed class ConnectorKind
     {
         var connect = ((KafkaConnector)resource).ConnectKey;
         object? views = observed.Connectors.GetValueOrDefault(connect);
-        if (views is not null && OffsetRequests.IsConcluded((KafkaConnector)resource, observed))
-            views = (views, OffsetRequests.Type);
+        if (views is not null && OffsetRequests.IsConcluded((KafkaConnector)resource, observed) is { } isConcluded)
+            views = (views, isConcluded);
 
         // The ownership of a name is checked even without a view.
         return ServerPolicy.Of(connect, observed) is { HasOtherOwners: true } policy ? (policy, views) : views;
@@ -129,7 +129,9 @@ public sealed class ConnectorKind
         ConnectorRisks.Between((KafkaConnector)previous, (KafkaConnector)desired);
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
-        ConnectorRenames.Rate((KafkaConnector)desired, context).Concat(ConnectorRisks.OfNew((KafkaConnector)desired));
+        ConnectorRenames
+            .Rate((KafkaConnector)desired, context)
+            .Concat(ConnectorRisks.OfNew((KafkaConnector)desired, context.Observed));
 
     internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
         effect is ConnectorEffect.ConfigureConnector configure

@@ -34,9 +34,7 @@ internal static class ConnectorPlanning
             return policy.Plan(difference, Observe(difference, connector, view));
 
         var restartRequest = PendingRestartRequest(difference, connector);
-        var offsets = OffsetRequests.IsConcluded(connector, observed)
-            ? null
-            : OffsetRequests.FindPending(connector, difference.Live);
+        var offsets = OffsetRequests.FindDue(connector, difference.Live, observed);
         ImmutableArray<Effect> effects = offsets is null
             ? [.. PlanEffects(difference, connector, view, restartRequest)]
             : [.. PlanOffsetChange(difference, connector, view, offsets)];

@@ -9,6 +9,8 @@ namespace GitOpsKafka.Platform.Kinds.Connectors;
 /// <summary>Rates what a change of a connector means for the records that it copies. Pure.</summary>
 internal static class ConnectorRisks
 {
+    private const string OffsetChange = "the change of its offsets";
+
     public static IEnumerable<Hazard> Between(KafkaConnector previous, KafkaConnector connector)
     {
         foreach (var hazard in RateState(previous.Spec.State, connector.Spec.State))
@@ -19,7 +21,7 @@ internal static class ConnectorRisks
             && request.Id != previous.Spec.Offsets?.Id
             && previous.Status?.OffsetRequests?.Any(handled => handled.Id == request.Id) != true
         )
-            yield return new Hazard(RiskClass.SkippedRecords, "the change of its offsets");
+            yield return new Hazard(RiskClass.SkippedRecords, OffsetChange);
 
         var settings = new SettingComparison(ConnectorConfig.Of(previous), ConnectorConfig.Of(connector));
         foreach (
@@ -38,10 +40,15 @@ internal static class ConnectorRisks
         }
     }
 
-    public static IEnumerable<Hazard> OfNew(KafkaConnector connector) =>
-        connector.Spec.Offsets is null
-            ? []
-            : [new Hazard(RiskClass.SkippedRecords, "an offset request that a new resource does not apply")];
+    public static IEnumerable<Hazard> OfNew(KafkaConnector connector, ObservedState observed)
+    {
+        if (connector.Spec.Offsets is null)
+            return [];
+
+        var isContinued = OffsetRequests.IsConcluded(connector, observed) == false;
+        var cause = isContinued ? OffsetChange : "an offset request that a new resource does not apply";
+        return [new Hazard(RiskClass.SkippedRecords, cause)];
+    }
 
     /// <summary>Rates a new configuration against the one that Kafka Connect reports.</summary>
     public static IEnumerable<Hazard> Of(

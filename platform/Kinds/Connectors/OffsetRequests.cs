@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Objects;
@@ -10,8 +11,8 @@ namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>
 /// Relates the request in <c>spec.offsets</c> to its <see cref="KafkaOperation"/>, and lists the results in the status.
-/// That list also has the requests without a record: those of earlier releases, and the one that a new resource skips
-/// so that a rebuilt platform starts its connectors. Pure.
+/// That list decides only on requests without a record: those of earlier releases, and the one that a new resource
+/// skips so that a rebuilt platform starts its connectors. Pure.
 /// </summary>
 public static class OffsetRequests
 {
@@ -37,11 +38,20 @@ public static class OffsetRequests
     /// <param name="connector">The desired connector.</param>
     /// <returns>Null if there is no request, or if the status lists it.</returns>
     public static OffsetRequest? FindPending(KafkaConnector connector, KubeObject? live) =>
-        connector.Spec.Offsets is { } request
-        && live?.ObservedGeneration > 0
-        && !live.At("status", "offsetRequests").Items().Any(handled => handled.Text("id") == request.Id)
+        connector.Spec.Offsets is { } request && live?.ObservedGeneration > 0 && FindListed(live, request.Id) is null
             ? request
             : null;
+
+    /// <summary>Returns whether a resource is new, or has skipped the request because it was created with it.</summary>
+    public static bool IsSkipped(OffsetRequest request, KubeObject? live) =>
+        live is not { ObservedGeneration: > 0 } || FindListed(live, request.Id) is { Applied: false, Failure: null };
+
+    /// <summary>Removes a skipped request from a status, so that it is pending.</summary>
+    public static KafkaConnectorStatus Reopen(KafkaConnectorStatus status, string id) =>
+        status with
+        {
+            OffsetRequests = [.. (status.OffsetRequests ?? []).Where(handled => handled.Id != id)],
+        };
 
     /// <summary>
     /// Returns whether a change will apply a request. One that was added to a resource from Git never is.
@@ -74,10 +84,22 @@ public static class OffsetRequests
         };
     }
 
-    internal static bool IsConcluded(KafkaConnector connector, ObservedState observed) =>
+    /// <summary>Returns the request that a change must apply, or null.</summary>
+    internal static OffsetRequest? FindDue(KafkaConnector connector, KubeObject? live, ObservedState observed) =>
+        IsConcluded(connector, observed) switch
+        {
+            true => null,
+            false when IsSkipped(connector.Spec.Offsets!, live) => connector.Spec.Offsets,
+            _ => FindPending(connector, live),
+        };
+
+    /// <returns>Null if there is no request, or if no record of it was observed.</returns>
+    internal static bool? IsConcluded(KafkaConnector connector, ObservedState observed) =>
         connector.Spec.Offsets is not null
         && RequestOf(connector, observed.FindIfObserved(ResourceKinds.ObjectOf(connector.ConnectKey))) is { } request
-        && request.IsConcludedBy(request.FindRecord(observed));
+        && request.FindRecord(observed) is { } record
+            ? request.IsConcludedBy(record)
+            : null;
 
     /// <summary>Blocks a change that gives an applied request other offsets, because it would change none.</summary>
     internal static Change? BlockReuse(Change? change, KafkaConnector connector, ObservedState observed) =>
@@ -115,6 +137,11 @@ public static class OffsetRequests
             ? Record(status, request.Id, isApplied: false)
             : status;
     }
+
+    private static HandledOffsetRequest? FindListed(KubeObject live, string id) =>
+        live.At("status", "offsetRequests")
+            ?.Deserialize<List<HandledOffsetRequest>>(ResourceJson.Options)
+            ?.Find(handled => handled.Id == id);
 
     /// <summary>The offsets belong to the group of the workers. The REST API does not report that group.</summary>
     private static string? ServerOf(KubeObject connect) =>

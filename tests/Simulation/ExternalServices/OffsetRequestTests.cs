@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Simulation.Connect;
@@ -187,6 +188,34 @@ public sealed class OffsetRequestTests : ServiceScenario
             Assert.Equal(("9", "OffsetRequestFailed", ReasonClass.UserAction), (Offsets, work.Reason.Code, work.Class));
             await CommitConnectorAsync("");
             await AssertReasonAsync(Import, "Ready", "ConnectorReady");
+        });
+
+    [Fact]
+    public void Renamed_resource_continues_a_waiting_request() =>
+        Platform.Run(async () =>
+        {
+            var api = Platform.Environment.Kubernetes;
+            var renamed = ResourceKey.Parse("KafkaConnector/streaming/renamed");
+            await CommitConnectorAsync("");
+            Advance(9);
+
+            // A reconciler that has not seen the request arrive asks for an approval.
+            Platform.KillReconciler();
+            await CommitConnectorAsync(Reset);
+            await AssertReasonAsync(Import, "Ready", "ApprovalRequired");
+            var spec = $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.Source, {Reset}";
+            await CommitAsync(Service(Legacy), Manifest(renamed, $"connectorName: {Import.Name}, {spec}"));
+            await Platform.WaitAsync(minutes: 5);
+
+            Assert.Equal("9", Offsets);
+            await AssertReasonAsync(renamed, "Ready", "ApprovalRequired");
+            var record = KafkaOperation.Read(Assert.Single(api.Store.List(ResourceType.KafkaOperations, null).Items))!;
+            var approval = new JsonObject { [KafkaOperation.ApproveAnnotation] = $"{record.Status.Attempt}" };
+            var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = approval } };
+            await api.PatchAsync(record.Key, patch, "kubectl", default);
+            await Platform.WaitAsync(minutes: 7);
+            Assert.Equal(("", "RUNNING"), (Offsets, Connect.Connectors[Import.Name].State));
+            await AssertReasonAsync(renamed, "Ready", "ConnectorReady");
         });
 
     [Fact]
