@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
@@ -294,9 +295,9 @@ internal sealed class StatusWriter(
     /// </summary>
     private static string? FindOmittableField(KubeObject patch, KubernetesApiException failure)
     {
-        string[] fields = ExternalReasons.ShowObserveMode(Conditions.Of(patch))
-            ? [RemovalStatus.Field, Removals.GuardField, "highestIds", "onlyObserved"]
-            : [RemovalStatus.Field, Removals.GuardField, "highestIds"];
+        string[] fields = [RemovalStatus.Field, Removals.GuardField, "highestIds", IdLossAcceptances.Field];
+        if (ExternalReasons.ShowObserveMode(Conditions.Of(patch)))
+            fields = [.. fields, "onlyObserved"];
         return Array.Find(fields, field =>
             patch.Status.Field(field) is not null
             && failure.Message.Contains($".status.{field}: field not declared in schema", StringComparison.Ordinal)

@@ -674,6 +674,12 @@ spec:
               accepted:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
+              acceptedIdLosses:
+                description: The last 100 values of the annotation gitopskafka.io/accept-schema-id-loss, oldest first. None of them accepts another loss.
+                type: array
+                items:
+                  type: string
+                x-kubernetes-list-type: atomic
               commit:
                 description: The commit that was last applied.
                 type: string

@@ -7,4 +7,7 @@ public sealed record ExternalRegistryStatus : ExternalServiceStatus
 {
     [Description(HighestSchemaId.ListDescription)]
     public IReadOnlyList<HighestSchemaId>? HighestIds { get; init; }
+
+    [Description(IdLossAcceptances.Description)]
+    public IReadOnlyList<string>? AcceptedIdLosses { get; init; }
 }

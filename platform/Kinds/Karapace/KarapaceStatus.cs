@@ -44,6 +44,7 @@ public static class KarapaceStatus
             {
                 Subjects = CountSubjects(registry, observed),
                 HighestIds = HighestSchemaId.Retain(live, observed),
+                AcceptedIdLosses = IdLossAcceptances.Of(live),
             }
             : new RestProxyStatus();
         return status with

@@ -8,7 +8,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Schemas;
 
 /// <summary>The schema IDs that one registry and its live Schemas record in their statuses. Immutable.</summary>
-/// <param name="Acceptance">The value of <see cref="MetadataKeys.AcceptSchemaIdLoss"/> on the registry.</param>
+/// <param name="Acceptance">The newest of the registry's <see cref="IdLossAcceptances"/>.</param>
 /// <param name="Schemas">The Schemas that have been registered, in no particular order.</param>
 public sealed record RecordedIds(string? Acceptance, ImmutableArray<Schema> Schemas)
 {
@@ -23,7 +23,7 @@ public sealed record RecordedIds(string? Acceptance, ImmutableArray<Schema> Sche
     /// <param name="schemas">Live Schemas of any registries.</param>
     public static RecordedIds Of(ResourceKey key, KubeObject? registry, IEnumerable<KubeObject> schemas) =>
         new(
-            registry?.Annotation(MetadataKeys.AcceptSchemaIdLoss),
+            registry is null ? null : IdLossAcceptances.Of(registry)?[^1],
             [
                 .. schemas
                     .Select(LiveRelatedResources.Read)

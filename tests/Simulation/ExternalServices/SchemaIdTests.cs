@@ -222,6 +222,29 @@ public sealed class SchemaIdTests : ServiceScenario
 
     private static string Text(string doc) => $$"""{"type":"string","doc":"{{doc}}"}""";
 
+    [Theory]
+    [InlineData(Own)]
+    [InlineData(External)]
+    public void Revert_to_an_earlier_acceptance_accepts_no_loss(string kind) => Run(kind, async () =>
+        {
+            await AcceptAsync("first");
+            await AcceptAsync("second");
+            Registry.LoseData();
+
+            await AcceptAsync("first");
+
+            await AssertReasonAsync(Orders, "Ready", Lost);
+            Assert.Empty(Registry.Subjects);
+            await AcceptAsync("third");
+            await AssertReadyAsync(Orders, Loans);
+
+            async Task AcceptAsync(string value)
+            {
+                await CommitAsync(AcceptingManifest(value), Subject(Orders, "a"), Subject(Loans, "b"));
+                await Platform.WaitAsync(minutes: 2);
+            }
+        });
+
     /// <summary>Runs a scenario in which the orders have the ID 1, and the loans have the ID 2.</summary>
     private void Run(string kind, Func<Task> scenario)
     {
@@ -238,11 +261,11 @@ public sealed class SchemaIdTests : ServiceScenario
     private string RegistryManifest() =>
         _key.Kind == Own ? Manifest(_key, "clusterRef: {name: orders}") : Service(_key);
 
-    private string AcceptingManifest() =>
+    private string AcceptingManifest(string value = "first") =>
         RegistryManifest()
             .Replace(
                 "namespace: streaming",
-                $"namespace: streaming, annotations: {{{MetadataKeys.AcceptSchemaIdLoss}: first}}"
+                $"namespace: streaming, annotations: {{{MetadataKeys.AcceptSchemaIdLoss}: {value}}}"
             );
 
     private Task CommitSchemasAsync(params string[] schemas) => CommitAsync([RegistryManifest(), .. schemas]);

@@ -47,4 +47,7 @@ public sealed record SchemaRegistryStatus : HttpServiceStatus
 
     [Description(HighestSchemaId.ListDescription)]
     public IReadOnlyList<HighestSchemaId>? HighestIds { get; init; }
+
+    [Description(IdLossAcceptances.Description)]
+    public IReadOnlyList<string>? AcceptedIdLosses { get; init; }
 }

@@ -150,6 +150,11 @@ internal static partial class LegitimateDifferences
             @"status\.highestIds\b.*",
             "It copies those IDs, and outlives them."
         ),
+        new(
+            "SchemaRegistry|ExternalSchemaRegistry",
+            @"status\.acceptedIdLosses\b.*",
+            "It lists the acceptances that the resource has seen."
+        ),
         new("ConfigMap", ".*", "Baselines, ledgers and the canary's results record the past.")
         {
             When = (difference, _) =>
