@@ -60,6 +60,15 @@ public sealed class AuditLogProjection
             }
 
             Add(changes, envelope);
+
+            // A worker that restarts can abandon a change after the next one was requested.
+            if (
+                envelope.Data is PlatformEvent.ChangeFailed failed
+                && lastRequested.TryGetValue(failed.Resource, out var lastId)
+                && lastId != failed.ChangeId
+                && changes[failed.ChangeId] is { Requested: not null, Outcome: null } replaced
+            )
+                changes[failed.ChangeId] = replaced with { Outcome = changes[lastId].Requested };
         }
 
         return new AuditLogProjection(changes.ToImmutable(), lastRequested.ToImmutable());

@@ -72,6 +72,13 @@ internal sealed class ChangeTracker(ChunkedList<EventRow> events, ChunkedList<Ch
                 break;
             case EventRole.FailedAndRetried:
                 change.LastFailure = number;
+                // A worker that restarts can abandon a change after the next one was requested.
+                if (
+                    change is { Requested: not 0, Outcome: 0 }
+                    && _lastRequested.TryGetValue(row.Resource, out var last)
+                    && last != row.Change
+                )
+                    change.Outcome = changes[last].Requested;
                 break;
             case EventRole.Failed:
                 change.LastFailure = number;

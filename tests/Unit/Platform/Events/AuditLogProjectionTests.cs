@@ -107,6 +107,18 @@ public sealed class AuditLogProjectionTests
     }
 
     [Fact]
+    public void Change_that_fails_after_the_next_request_is_not_retried()
+    {
+        var projection = Project(
+            Requested("c1"),
+            Requested("c2"),
+            new PlatformEvent.ChangeFailed("c1", SampleEvents.Topic("orders"), "UpdateUnconfirmed", "No.", true, 1)
+        );
+
+        Assert.Equal("c2", Assert.Single(projection.Open).ChangeId);
+    }
+
+    [Fact]
     public void Blocked_change_is_not_open() =>
         Assert.Empty(Project([.. SampleEvents.OneOfEach.OfType<PlatformEvent.ChangeBlocked>()]).Open);
 
