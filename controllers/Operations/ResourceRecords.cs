@@ -72,6 +72,16 @@ internal sealed class ResourceRecords(
         return true;
     }
 
+    /// <summary>
+    /// Stores the results that the resource shows, before its deletion can hide them. The cache may still lack the record
+    /// of a short operation.
+    /// </summary>
+    public async Task ConcludeAsync(OperationType type, KubeObject resource, CancellationToken cancellationToken)
+    {
+        if (AreAvailable && await ListAsync(resource, cancellationToken) is { } observed)
+            await UpdateAsync(type, resource, observed, cancellationToken);
+    }
+
     /// <summary>Stores a state in the records that are running.</summary>
     public async Task SaveStateAsync(
         OperationType type,
@@ -95,18 +105,23 @@ internal sealed class ResourceRecords(
         CancellationToken cancellationToken
     )
     {
-        var observed = Cached;
-        if (!AreAvailable)
-        {
-            if (
-                !type.IsCancelable
-                || await OperationStore.ListAsync(kubernetes, resource, cancellationToken) is not { } listed
-            )
-                return [];
-            observed = observed with { Objects = observed.Objects.SetItem(ResourceType.KafkaOperations, listed) };
-        }
+        var observed =
+            AreAvailable ? Cached
+            : type.IsCancelable ? await ListAsync(resource, cancellationToken)
+            : null;
+        return observed is null ? [] : await RefreshAsync(type, resource, observed, cancellationToken);
+    }
 
-        return await RefreshAsync(type, resource, observed, cancellationToken);
+    /// <returns>The cached objects with the current records of a resource; null if the API server rejects the list.</returns>
+    private async Task<ObservedState?> ListAsync(KubeObject resource, CancellationToken cancellationToken)
+    {
+        var cached = Cached;
+        return await OperationStore.ListAsync(kubernetes, resource, cancellationToken) is { } listed
+            ? cached with
+            {
+                Objects = cached.Objects.SetItem(ResourceType.KafkaOperations, listed),
+            }
+            : null;
     }
 
     private async Task MarkRunningAsync(
