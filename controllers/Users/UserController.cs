@@ -94,6 +94,9 @@ internal sealed class UserController(
             return run.Complete(observed);
         }
 
+        if (policy.HasOtherOwners && await RefuseOldRotationAsync(run, user, observed, cancellationToken) is { } old)
+            return new StepResult.Failed(old);
+
         try
         {
             var result = await WriteAsync((UserRun)run, change, observed, policy, cancellationToken);
@@ -106,6 +109,32 @@ internal sealed class UserController(
             await revoker.RevokeAsync(run, change, cancellationToken);
             throw;
         }
+    }
+
+    /// <summary>
+    /// Marks a rotation request as handled if it may be left from before a rebuild of Kubernetes, and would replace an
+    /// existing password. The planner then blocks the user until the value changes.
+    /// </summary>
+    private async Task<BlockReason?> RefuseOldRotationAsync(
+        ChangeRun run,
+        KafkaUser user,
+        ObservedState observed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (run.Desired.IsUnmanaged || run.Request.HasNewRequest)
+            return null;
+        if (UserGuards.CheckOldRotation(user, run.Resource.Live!, observed) is not { } block)
+            return null;
+
+        var health = new Health.Stalled(block.Code, block.Explanation);
+        var request = user.Metadata.Annotations[MetadataKeys.Rotate];
+        await status.WriteAsync(
+            run.Resource,
+            live => UserStatus.Of(live, health, status.Now) with { Rotation = request },
+            cancellationToken
+        );
+        return block;
     }
 
     private async Task<StepResult> WriteAsync(
@@ -179,8 +208,10 @@ internal sealed class UserController(
         );
         if (credential is not null)
             reconciled.Record(live, access, credential);
+        if (isRotating)
+            await records.ConcludeAsync(RotationOperation.Instance, run.Resource.Live!, cancellationToken);
         // A new provided password starts a rotation without a request.
-        if (!isRotating && credential?.Names?.Previous is not null)
+        else if (credential?.Names?.Previous is not null)
             await records.UpdateAsync(
                 RotationOperation.Instance,
                 run.Resource.Live!,

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -12,11 +13,11 @@ namespace GitOpsKafka.Platform.Kinds.Users;
 /// Blocks what a provider does not support, and what would harm the clients of a user that existed before its
 /// resource. Until a worker has applied such a user once, no ACL is removed and no password is replaced. Pure.
 /// </summary>
-internal static class UserGuards
+public static class UserGuards
 {
     private const int MaxListedAcls = 3;
 
-    public static BlockReason? CheckProvider(KafkaProvider provider, KafkaUser user)
+    internal static BlockReason? CheckProvider(KafkaProvider provider, KafkaUser user)
     {
         if (provider == KafkaProvider.AmazonMSKServerless)
             return Block(provider, "controls access only with IAM; remove this resource and use an IAM policy");
@@ -38,7 +39,7 @@ internal static class UserGuards
             : null;
     }
 
-    public static BlockReason? CheckExistingPassword(
+    internal static BlockReason? CheckExistingPassword(
         ResourceDifference difference,
         KafkaUser user,
         UserView view,
@@ -48,15 +49,19 @@ internal static class UserGuards
         && view.Iterations is not null
         && !UserPlanning.IsPasswordManaged(difference)
         && !isRotating
-            ? new BlockReason(
-                ExternalReasons.PasswordExists,
-                $"user {user.UserName} already has a password, and a generated one would lock out its clients; set "
-                    + "spec.authentication.password to the existing password, remove spec.authentication, or request "
-                    + $"a new password with the annotation {MetadataKeys.Rotate}"
-            )
+            ? PasswordExists(user)
             : null;
 
-    public static BlockReason? CheckUndeclaredAcls(
+    /// <summary>Blocks the first rotation request of a manifest, if it would replace an existing password.</summary>
+    public static BlockReason? CheckOldRotation(KafkaUser user, KubeObject live, ObservedState observed) =>
+        user.Spec.Authentication is { Password: null }
+        && user.Metadata.Annotations.ContainsKey(MetadataKeys.Rotate)
+        && live.Status is { Secret: null, Rotation: null }
+        && observed.ViewsOf<UserListing>()[user.ClusterKey].ViewOf(user.UserName).Iterations is not null
+            ? PasswordExists(user)
+            : null;
+
+    internal static BlockReason? CheckUndeclaredAcls(
         ResourceDifference difference,
         ServerPolicy policy,
         ImmutableArray<Effect> effects
@@ -78,6 +83,14 @@ internal static class UserGuards
                 + "add them to spec.acls, or remove them in Kafka"
         );
     }
+
+    private static BlockReason PasswordExists(KafkaUser user) =>
+        new(
+            ExternalReasons.PasswordExists,
+            $"user {user.UserName} already has a password, and a generated one would lock out its clients; set "
+                + "spec.authentication.password to the existing password, remove spec.authentication, or request "
+                + $"a new password with a new value of the annotation {MetadataKeys.Rotate}"
+        );
 
     private static BlockReason Block(KafkaProvider provider, string problem) =>
         new(ExternalReasons.UnsupportedByProvider, $"{provider} {problem}");

@@ -17,7 +17,12 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>The definition of <see cref="KafkaUser"/>, a principal with its credentials, ACLs and quotas.</summary>
-public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, ITenantKind, IProfiledKind
+public sealed class UserKind
+    : KindDefinition<KafkaUser>,
+        ILocallyPlannedKind,
+        ITenantKind,
+        IProfiledKind,
+        IOneTimeRequestKind
 {
     private UserKind()
         : base("kafkausers") { }
@@ -148,6 +153,12 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         (change.Desired?.Value ?? previous) is KafkaUser user && ServerPolicy.ForKindOf(user.ClusterKey).HasOtherOwners
             ? ["whether the change locks GitOpsKafka out of the external cluster"]
             : [];
+
+    (ResourceKey Parent, string Target, string Request)? IOneTimeRequestKind.RequestIn(Resource resource) =>
+        resource is KafkaUser { ClusterKey.Kind: ExternalKafkaCluster.KindName } user
+        && user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate) is { } request
+            ? (user.ClusterKey, user.UserName, request)
+            : null;
 
     protected override bool IsDeletionProtected(KafkaUser resource) => resource.Spec.DeletionProtection;
 

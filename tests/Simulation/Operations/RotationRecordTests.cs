@@ -1,8 +1,11 @@
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Simulation.Groups;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -33,6 +36,55 @@ public sealed class RotationRecordTests
                     (record.Text("spec", "target"), record.Text("spec", "cause"), record.Text("spec", "commit"))
                 )
             );
+        });
+
+    [Fact]
+    public void Rotation_has_its_result_as_soon_as_the_user_has_it() =>
+        RecordedPlatform.Run("credential-rotation", Secured, async platform =>
+        {
+            await RotateAsync(platform, User, MetadataKeys.Rotate, "first");
+            var store = platform.Platform.Environment.Kubernetes.Store;
+            for (var second = 0; second < 300 && Rotation() is null; second++)
+                await platform.Platform.WaitAsync(TimeSpan.FromSeconds(1));
+
+            await platform.Platform.CauseAsync(new Incident.ResourceDeleted(User));
+
+            await platform.ExpectAsync("Succeeded");
+
+            string? Rotation() => store.Find(ResourceKinds.ObjectOf(User))!.Object.Text("status", "rotation");
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Only_a_new_request_replaces_an_existing_password(bool isRebuilt) =>
+        GroupPlatform.Run(async group =>
+        {
+            var environment = group.Platform.Environment;
+            await environment
+                .Kafka.For(SimulatedServers.KeyOfKafkaAt(ExternalHosts.Kafka))
+                .SetPasswordAsync(User.Name, Password.Create(), 4096, default);
+            if (!isRebuilt)
+                await group.CommitAsync(spec: null);
+
+            await CommitAsync("first");
+            Assert.Equal(isRebuilt ? 0 : 1, CountSecrets());
+
+            await CommitAsync("second");
+            Assert.Equal(1, CountSecrets());
+
+            Task CommitAsync(string request) =>
+                group.CommitAsync(
+                    spec: null,
+                    GroupPlatform
+                        .Dependent(User, "authentication: {type: scram-sha-512}")
+                        .Replace("metadata: {", $"metadata: {{annotations: {{{MetadataKeys.Rotate}: {request}}}, ")
+                );
+
+            int CountSecrets() =>
+                environment
+                    .Kubernetes.Store.List(ResourceType.Secrets, null)
+                    .Items.Count(secret => secret.Key.Name == User.Name);
         });
 
     [Fact]
