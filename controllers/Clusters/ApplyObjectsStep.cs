@@ -35,6 +35,7 @@ internal sealed class ApplyObjectsStep(
             .Change?.Effects.Where(effect =>
                 effect is (Effect.ApplyObject or Effect.DeleteObject)
                 && !VoterChange.MustDefer(effect, run.Cluster, snapshot.Observed, run.AreExtraVotersRemoved)
+                && !QuorumGrowth.MustDefer(effect, run.Cluster, snapshot.Observed)
             )
             .ToLookup(effect => StartOrder.MustDefer(effect, run.Cluster, snapshot.Nodes));
         if (objects?[false].ToList() is { Count: > 0 } writes)

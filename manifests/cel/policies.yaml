@@ -175,8 +175,8 @@ spec:
     message: "spec.controllers.replicas: Forbidden: a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh [KC-007]"
   - expression: has(object.spec.controllers) == has(oldObject.spec.controllers) || has(object.spec.zookeeper) != has(oldObject.spec.zookeeper)
     message: "spec.controllers: Forbidden: would replace all voters at the same time; create a new cluster and move the data [KC-008]"
-  - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || object.spec.controllers.replicas >= 3 && oldObject.spec.controllers.replicas >= 3"
-    messageExpression: "'spec.controllers.replicas: Invalid value: cannot change from %d: a quorum can be scaled only if it has at least three voters before and after the change [KC-008]'.format([oldObject.spec.controllers.replicas])"
+  - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || has(object.spec.controllers.storage) || object.spec.controllers.replicas >= 3 && oldObject.spec.controllers.replicas >= 3"
+    messageExpression: "'spec.controllers.replicas: Invalid value: cannot change from %d: without persistent storage, a quorum can be scaled only if it has at least three voters before and after [KC-008]'.format([oldObject.spec.controllers.replicas])"
   - expression: has(object.spec.controllers) || has(oldObject.spec.controllers) || has(object.spec.zookeeper) || has(oldObject.spec.zookeeper) || object.spec.brokers.replicas == oldObject.spec.brokers.replicas
     messageExpression: "'spec.brokers.replicas: Invalid value: cannot change from %d: each broker is also a voter; only a cluster with spec.controllers can be scaled [KC-008]'.format([oldObject.spec.brokers.replicas])"
   - expression: "!has(object.spec.brokers) || !has(oldObject.spec.brokers) || has(object.spec.brokers.storage) == has(oldObject.spec.brokers.storage)"

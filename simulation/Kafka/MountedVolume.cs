@@ -29,12 +29,20 @@ internal sealed record MountedVolume(string Path, bool IsConfigured, string PvcU
     }
 
     /// <summary>Returns the <c>server.properties</c> that the pod mounts, or null if there is none.</summary>
-    public static string? PropertiesOf(KubeObject pod, ObjectStore store)
+    public static string? PropertiesOf(KubeObject pod, ObjectStore store) =>
+        ConfigMapOf(pod, store)?.At("data")?.Text("server.properties");
+
+    /// <summary>Returns whether the start script would format the node as an observer.</summary>
+    public static bool HasQuorumMarker(KubeObject pod, ObjectStore store) =>
+        ConfigMapOf(pod, store)
+            ?.At("data")
+            ?.EnumerateObject()
+            .Any(file => file.Name.StartsWith("formed-", StringComparison.Ordinal)) == true;
+
+    private static KubeObject? ConfigMapOf(KubeObject pod, ObjectStore store)
     {
         var volume = pod.At("spec", "volumes").Items().FirstOrDefault(volume => volume.Text("name") == "config");
-        return Find(store, pod, ResourceType.ConfigMaps, volume.At("configMap")?.Text("name"))
-            ?.At("data")
-            ?.Text("server.properties");
+        return Find(store, pod, ResourceType.ConfigMaps, volume.At("configMap")?.Text("name"));
     }
 
     private static KubeObject? Find(ObjectStore store, KubeObject pod, ResourceType type, string? name) =>

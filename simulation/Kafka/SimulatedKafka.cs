@@ -133,6 +133,8 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
                 .OnNodeChanged(
                     NodeOf(pod) with
                     {
+                        IsInitialVoter =
+                            NodeOf(pod).IsInitialVoter && !(isReady && MountedVolume.HasQuorumMarker(pod, _store)),
                         Volumes = isReady ? MountedVolume.Of(pod, _store) : [],
                         Properties = isReady ? MountedVolume.PropertiesOf(pod, _store) : null,
                     },

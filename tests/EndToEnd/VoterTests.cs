@@ -6,13 +6,15 @@ using Xunit.Abstractions;
 namespace GitOpsKafka.Tests.EndToEnd;
 
 /// <summary>
-/// Tests controllers that lose their volumes while the cluster is in use. See
+/// Tests controllers that join or lose their volumes while the cluster is in use. See
 /// docs/decisions/0017-controller-volume-loss.md.
 /// </summary>
 [Collection(RealPlatformCollection.Name)]
 [Trait("Category", "Soak")]
 public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
 {
+    private const string NewLeader = "\"leaderId\":100[12]";
+
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromMinutes(5);
 
     [SkippableFact]
@@ -59,11 +61,58 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
             Assert.NotEqual(before[1002], after[1002]);
         });
 
-    private async Task RunOnExpressAsync(Func<ExpressCluster, Task> disrupt)
+    [SkippableFact]
+    public Task Single_controller_grows_without_a_second_quorum_and_shrinks_again() =>
+        RunOnExpressAsync(
+            async express =>
+            {
+                var before = await express.GetVotersAsync();
+                var pods = await express.Pods.GetUidsAsync();
+
+                await express.PushAsync("4.3.1", controllers: 3);
+                await Eventually.TrueAsync(
+                    async () => (await express.Pods.GetUidsAsync()).ContainsKey("express-controllers-2"),
+                    "the new controllers to be created"
+                );
+                await WhileFirstControllerIsDownAsync(async () =>
+                {
+                    await WaitForQuorumStateAsync(express, "express-controllers-1");
+                    await WaitForQuorumStateAsync(express, "express-controllers-2");
+                    // Two initial voters would elect a leader within a few election timeouts.
+                    await Task.Delay(TimeSpan.FromSeconds(20));
+                    Assert.DoesNotMatch(NewLeader, await WaitForQuorumStateAsync(express, "express-controllers-1"));
+                    Assert.DoesNotMatch(NewLeader, await WaitForQuorumStateAsync(express, "express-controllers-2"));
+                });
+                await WaitForVoterAddedAsync("express-controllers-2");
+                await WaitForSpecAsync();
+
+                var after = await express.GetVotersAsync();
+                Assert.Equal([1000, 1001, 1002], after.Keys);
+                Assert.Equal(before[1000], after[1000]);
+                Assert.Equal(pods.Keys.Order(), (await express.Pods.ListRecreatedAsync(pods)).Order());
+                await WhileFirstControllerIsDownAsync(() =>
+                    express.Pods.RunAdminToolAsync(
+                        "express-brokers-0",
+                        "kafka-topics.sh",
+                        "--create",
+                        "--topic",
+                        "later"
+                    )
+                );
+
+                await express.PushAsync("4.3.1", controllers: 1);
+                await express.WaitForVersionAsync("4.3.1", podCount: 4);
+                await WaitForSpecAsync();
+                Assert.Equal(before, await express.GetVotersAsync());
+            },
+            controllers: 1
+        );
+
+    private async Task RunOnExpressAsync(Func<ExpressCluster, Task> disrupt, int controllers = 3)
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         await using var express = new ExpressCluster(platform);
-        await express.StartAsync("4.3.1");
+        await express.StartAsync("4.3.1", controllers: controllers);
         await Eventually.TrueAsync(
             async () =>
                 (
@@ -103,6 +152,36 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
         );
         await express.Pods.WaitForReadyAsync(6, Stopwatch.GetTimestamp());
     }
+
+    private Task WaitForSpecAsync() =>
+        platform.WaitForConditionAsync(ExpressCluster.Resource, "True", 2 * WaitTimeout, ExpressCluster.Namespace);
+
+    /// <summary>Deletes each pod of the first controller before its Kafka has started.</summary>
+    private async Task WhileFirstControllerIsDownAsync(Func<Task> act)
+    {
+        string[] deletion = ["delete", "pod", "express-controllers-0", "--grace-period=1", "--ignore-not-found"];
+        await KubectlAsync(deletion);
+        var acting = act();
+        for (; !acting.IsCompleted; await Task.Delay(TimeSpan.FromSeconds(1)))
+            await KubectlAsync(deletion);
+        await acting;
+    }
+
+    /// <summary>Returns the file in which Kafka stores the leader that a controller knows.</summary>
+    private Task<string> WaitForQuorumStateAsync(ExpressCluster express, string pod) =>
+        Eventually.GetAsync(
+            async () =>
+            {
+                var live = await platform.Kubernetes.CoreV1.ReadNamespacedPodAsync(pod, ExpressCluster.Namespace);
+                if (live.Status.ContainerStatuses?.All(container => container.State.Running is not null) != true)
+                    return null;
+                const string File = "/var/lib/kafka/data-0/logs/__cluster_metadata-0/quorum-state";
+                var state = await express.Pods.ExecAsync(pod, null, "sh", "-c", $"[ ! -f {File} ] || cat {File}");
+                return state.Length > 0 ? state : null;
+            },
+            $"{pod} to store its quorum state",
+            WaitTimeout
+        );
 
     private Task WaitForVoterAddedAsync(string pod) =>
         Eventually.TrueAsync(

@@ -412,15 +412,15 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
             "-"
         ),
         new(
-            "fewer than three voters",
-            "spec.controllers.replicas: |[KC-008]",
+            "no controllers",
+            "spec.controllers: |[KC-008]",
             null,
             "patch",
             "kafkacluster",
             "billing",
             "--type=merge",
             "-p",
-            """{"spec":{"controllers":{"replicas":1}}}"""
+            """{"spec":{"controllers":null}}"""
         ),
         new("scale to zero", "replicas", null, "scale", "kafkacluster", "billing", "--replicas=0"),
         new(

@@ -23,6 +23,11 @@ internal sealed class QuorumMembershipStep(
         CancellationToken cancellationToken
     )
     {
+        if (
+            snapshot.Change?.Effects.Any(effect => QuorumGrowth.MustDefer(effect, run.Cluster, snapshot.Observed))
+            == true
+        )
+            return new ClusterStepResult.Wait(QuorumGrowth.WaitReason);
         var isHeld =
             snapshot.Change?.Effects.Any(effect =>
                 VoterChange.MustDefer(effect, run.Cluster, snapshot.Observed, run.AreExtraVotersRemoved)

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
@@ -94,6 +95,7 @@ public sealed class ClusterKind
     [
         .. ClusterRequest.All,
         new ScalingOperation(),
+        new VoterOperation(),
         new VolumeRemovalOperation(),
         new MigrationOperation(),
         FinalizationOperation.Instance,

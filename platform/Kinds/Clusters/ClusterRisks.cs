@@ -18,7 +18,8 @@ internal static class ClusterRisks
             .Concat(
                 FindLostAccess(previous.Spec, cluster.Spec).Select(cause => new Hazard(RiskClass.AccessLoss, cause))
             )
-            .Concat(QuotaRisks.Between(previous.Spec.Quotas, cluster.Spec.Quotas));
+            .Concat(QuotaRisks.Between(previous.Spec.Quotas, cluster.Spec.Quotas))
+            .Concat(FindInterruptions(previous, cluster).Select(cause => new Hazard(RiskClass.Availability, cause)));
     }
 
     /// <summary>Rates the correction of the values that were set directly in Kafka.</summary>
@@ -37,6 +38,17 @@ internal static class ClusterRisks
             from hazard in BrokerSettingRisks.Of(new SettingComparison(active, desired), version, version)
             select hazard;
     }
+
+    private static IEnumerable<string> FindInterruptions(KafkaCluster previous, KafkaCluster cluster) =>
+        (previous.Spec.Controllers?.Replicas, cluster.Spec.Controllers?.Replicas) switch
+        {
+            (> 1, 1) => ["the restart of the only remaining controller, which pauses all metadata changes"],
+            (1, > 1) when previous.BrokerCount() == 1 =>
+            [
+                "the restart of the only broker, which must learn of the new controllers",
+            ],
+            _ => [],
+        };
 
     private static IEnumerable<string> FindLostAccess(KafkaClusterSpec previous, KafkaClusterSpec spec)
     {

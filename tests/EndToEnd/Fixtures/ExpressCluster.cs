@@ -53,9 +53,9 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
     /// <summary>The bootstrap servers for external clients.</summary>
     public string Bootstrap { get; private set; } = "";
 
-    /// <summary>Creates the cluster with three controllers and starts the load.</summary>
+    /// <summary>Creates the cluster and starts the load.</summary>
     /// <param name="nextVersion">The version that the test will upgrade to, or null.</param>
-    public async Task StartAsync(string version, string? nextVersion = null, int brokers = 3)
+    public async Task StartAsync(string version, string? nextVersion = null, int brokers = 3, int controllers = 3)
     {
         foreach (var requiredVersion in new[] { version, nextVersion }.OfType<string>())
         {
@@ -71,7 +71,7 @@ internal sealed class ExpressCluster(RealPlatform platform, string config = Expr
 
         await platform.Namespaces.CreateAsync(Namespace);
         _hasNamespace = true;
-        await PushAsync(version, brokers: brokers);
+        await PushAsync(version, controllers, brokers);
         await platform.WaitForConditionAsync(Resource, "True", TimeSpan.FromMinutes(5), Namespace);
         await platform.WaitForConditionAsync("kafkatopic/parcels", "True", TimeSpan.FromMinutes(5), Namespace);
         Bootstrap = await platform.GetBootstrapAsync(Resource, Namespace, IsProduction ? "clients" : "open");

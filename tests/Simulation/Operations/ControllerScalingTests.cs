@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -27,6 +28,48 @@ public sealed class ControllerScalingTests
                 RestartedPods(cluster)
             );
             Assert.Empty(cluster.Kafka.UnavailableWrites);
+        });
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5)]
+    public void Single_controller_grows_and_restarts_after_the_brokers(int count) =>
+        OperatedCluster.Run(Spec(1), async cluster =>
+        {
+            await cluster.ApplyAsync(Spec(count));
+
+            Assert.Equal(count - 1, CountAddedVoters(cluster));
+            string[] brokers = cluster.NamesOf(ResourceType.Pods, "brokers");
+            Assert.Equal([.. brokers, "orders-controllers-0"], RestartedPods(cluster));
+            Assert.EndsWith("controllers-0", cluster.Platform.Writes.Last(IsRestart).Target);
+            Assert.Empty(cluster.Kafka.UnavailableWrites);
+        });
+
+    [Fact]
+    public void New_controllers_do_not_start_before_the_marker_exists() => OperatedCluster.Run(Spec(1), async cluster =>
+        {
+            var configMap = cluster.Find(ResourceType.ConfigMaps, "orders-controllers-config")!;
+            await cluster.SuspendAsync(isSource: false, isSuspended: true);
+            await cluster.PushAsync(Spec(3));
+            await cluster.Kubernetes.DeleteAsync(configMap.Key, configMap.Uid, default);
+
+            await cluster.SuspendAsync(isSource: false, isSuspended: false);
+
+            await cluster.WaitUntilAsync(() => cluster.Live.At("status", "voters").Items().Count() == 3);
+            Assert.Equal(2, CountAddedVoters(cluster));
+        });
+
+    [Fact]
+    public void Single_voter_stays_alone_while_only_one_new_controller_runs() =>
+        OperatedCluster.Run(Spec(1), async cluster =>
+        {
+            cluster.Platform.Environment.Nodes.StartOnly(pod => pod.Key.Name != "orders-controllers-2", "no memory");
+
+            await cluster.PushAsync(Spec(3));
+            await cluster.WaitAsync(minutes: 3);
+
+            Assert.Equal(0, CountAddedVoters(cluster));
+            Assert.Empty(RestartedPods(cluster));
         });
 
     [Fact]
@@ -64,11 +107,15 @@ public sealed class ControllerScalingTests
             KubeObject Policy() => cluster.Find(ResourceType.NetworkPolicies, "orders-controllers")!;
         });
 
+    private static int CountAddedVoters(OperatedCluster cluster) =>
+        cluster.Platform.Writes.Count(write => write is { Detail: "add-voter", HadEffect: true });
+
+    private static bool IsRestart(PlatformWrite write) =>
+        write is { Verb: "delete", HadEffect: true } && write.Target.Contains("Pod/");
+
     private static IEnumerable<string> RestartedPods(OperatedCluster cluster) =>
         cluster
-            .Platform.Writes.Where(write =>
-                write is { Verb: "delete", HadEffect: true } && write.Target.Contains("Pod/")
-            )
+            .Platform.Writes.Where(IsRestart)
             .Select(write => write.Target.Split('/')[^1])
             .Order(StringComparer.Ordinal);
 

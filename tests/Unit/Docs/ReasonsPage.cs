@@ -509,9 +509,9 @@ internal static class ReasonsPage
         ],
         [
             "VoterChange",
-            "The commit changes the number of ZooKeeper servers or combined nodes, or resizes a controller "
-                + "quorum from or to fewer than 3 voters.",
-            "Revert the change. See [Scaling](../guides/scaling.md#add-or-remove-controllers).",
+            "The commit changes the number of ZooKeeper servers or combined nodes, or resizes an ephemeral "
+                + "quorum from or to fewer than 3 voters, or recreates a quorum of which only one volume is left.",
+            "Revert the change, or follow the message. See [Scaling](../guides/scaling.md#add-or-remove-controllers).",
         ],
     ];
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -36,6 +37,7 @@ internal static class ClusterGuards
             ?? CheckInternalTlsChange(cluster, previous)
             ?? CheckIsolationChange(cluster, previous)
             ?? CheckVoterCount(identity, previous, observed)
+            ?? QuorumGrowth.CheckRetainedVolumes(cluster, observed)
             ?? CheckDowngrade(cluster, observed);
     }
 
@@ -118,13 +120,12 @@ internal static class ClusterGuards
                     $"the quorum has {current} voters, but the manifest specifies {desired}; "
                         + "only dedicated controllers can be added or removed"
                 )
-            : Math.Min(current, desired) < GitOpsKafka.Platform.Kinds.Clusters.Quorums.VoterChange.InitialVoterCount
+            : VoterChange.NeedsStorage(identity.Cluster.Spec.Controllers, current)
                 ? new BlockReason(
                     "VoterChange",
-                    $"the quorum has {current} voters, but the manifest specifies {desired}; "
-                        + "a quorum cannot be resized from or to fewer than "
-                        + $"{GitOpsKafka.Platform.Kinds.Clusters.Quorums.VoterChange.InitialVoterCount} voters: "
-                        + "revert the change to spec.controllers.replicas, or create a new cluster"
+                    $"the quorum has {current} voters, but the manifest specifies {desired}; without persistent "
+                        + $"storage, a quorum cannot be resized from or to fewer than {VoterChange.InitialVoterCount} "
+                        + "voters: revert the change to spec.controllers.replicas, or create a new cluster"
                 )
             : observed.Find(ResourceKinds.ObjectOf(identity.Cluster.Key))?.Status.QuorumVersion == 0
                 ? new BlockReason(

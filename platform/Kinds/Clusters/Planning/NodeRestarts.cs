@@ -12,8 +12,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 internal static class NodeRestarts
 {
     /// <summary>
-    /// Returns the restarts, or null if no node must restart. Controllers and ZooKeeper servers come before brokers.
-    /// Within a role, unready nodes come first.
+    /// Returns the restarts, or null if no node must restart. Controllers and ZooKeeper servers come before brokers,
+    /// unless those must learn of new controllers. Within a role, unready nodes come first.
     /// </summary>
     /// <param name="uid">The uid of the live cluster.</param>
     public static ClusterEffect.RestartNodes? Plan(
@@ -63,12 +63,12 @@ internal static class NodeRestarts
         }
 
         allReasons.UnionWith(reasonsByPod.Values.SelectMany(reasons => reasons));
+        // A broker that knows only one controller would lose the quorum while that controller restarts.
+        var order = pods.Select(pod => pod.Name)
+            .OrderByDescending(pod => reasonsByPod[pod].Contains(QuorumBootstrap.RestartReason));
         return pods.Count == 0
             ? null
-            : new ClusterEffect.RestartNodes([.. pods.Select(pod => pod.Name)], [.. allReasons])
-            {
-                ReasonsByPod = reasonsByPod.ToImmutable(),
-            };
+            : new ClusterEffect.RestartNodes([.. order], [.. allReasons]) { ReasonsByPod = reasonsByPod.ToImmutable() };
     }
 
     /// <summary>

@@ -57,10 +57,13 @@ public static class FormedQuorum
 
     /// <summary>
     /// Returns whether the quorum has formed. The initial voters are listed before they start, so readiness is checked
-    /// too: a ready controller has formatted its volume.
+    /// too: a ready controller has formatted its volume. Controllers that join a single voter wait for the marker.
     /// </summary>
     private static bool HasFormed(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
         cluster is { Spec.Controllers.Storage: not null, Status: { Voters: not null, QuorumVersion: > 0 } }
-        && VoterChange.Plan(cluster, live) is null
-        && ClusterNodes.Of(cluster, observed).Roles[0].Unready.IsEmpty;
+        && (
+            VoterChange.Plan(cluster, live) is null
+                ? ClusterNodes.Of(cluster, observed).Roles[0].Unready.IsEmpty
+                : cluster.Status.Voters is [_]
+        );
 }

@@ -15,13 +15,16 @@ public static class QuorumBootstrap
 
     /// <summary>
     /// Returns whether the role is about to get bootstrap servers that its running brokers need. Every broker knows the
-    /// initial voters, which are never removed. That suffices until the other voters can form a majority.
+    /// first three controllers of its file. That suffices until the other voters can form a majority.
     /// </summary>
     internal static bool NeedsRestart(NodeRoleView role, ObservedState observed)
     {
         var voters = role.Identity.Cluster.Spec.Controllers?.Replicas ?? 0;
         return role.IsBroker
-            && voters - VoterChange.InitialVoterCount > voters / 2
-            && SettingFiles.FindLiveLine(role, ServerProperties.BootstrapServers, observed)?.Split(',').Length < voters;
+            && voters > 1
+            && SettingFiles.FindLiveLine(role, ServerProperties.BootstrapServers, observed)?.Split(',').Length
+                is { } known
+            && known < voters
+            && voters - Math.Min(known, VoterChange.InitialVoterCount) > voters / 2;
     }
 }

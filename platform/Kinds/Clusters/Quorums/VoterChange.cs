@@ -10,10 +10,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 /// </summary>
 public static class VoterChange
 {
-    /// <summary>
-    /// The number of initial voters, and the smallest quorum that can be resized. In a smaller quorum, all controllers
-    /// are formatted as initial voters, so added controllers could form a second quorum.
-    /// </summary>
+    /// <summary>The largest number of initial voters. For a smaller quorum, see <see cref="QuorumGrowth"/>.</summary>
     public const int InitialVoterCount = 3;
 
     /// <returns>Null if nothing must change, or if the voters are not known.</returns>
@@ -32,20 +29,17 @@ public static class VoterChange
     /// because it can lag.
     /// </summary>
     /// <param name="isRemovalConfirmed">Whether Kafka has confirmed that.</param>
-    public static bool MustDefer(Effect effect, KafkaCluster cluster, ObservedState observed, bool isRemovalConfirmed)
-    {
-        var desired = effect switch
-        {
-            Effect.ApplyObject { Exists: true } apply => apply.Desired,
-            Effect.ReplaceObject replace => replace.Desired,
-            _ => null,
-        };
-        return !isRemovalConfirmed
-            && desired is not null
-            && DesiredVoters(cluster) is not null
-            && desired.Key == StatefulSetKey(cluster)
-            && observed.Find(desired.Key)?.At("spec", "replicas")?.GetInt32() > cluster.Spec.Controllers!.Replicas;
-    }
+    public static bool MustDefer(
+        Effect effect,
+        KafkaCluster cluster,
+        ObservedState observed,
+        bool isRemovalConfirmed
+    ) =>
+        !isRemovalConfirmed
+        && FindWritten(effect) is { } desired
+        && DesiredVoters(cluster) is not null
+        && desired.Key == StatefulSetKey(cluster)
+        && observed.Find(desired.Key)?.At("spec", "replicas")?.GetInt32() > cluster.Spec.Controllers!.Replicas;
 
     /// <summary>
     /// Returns the ids of the desired voters in ascending order, or null if the cluster has no dedicated controllers.
@@ -54,6 +48,20 @@ public static class VoterChange
         cluster.Spec is { Controllers: { } controllers, Zookeeper: null }
             ? [.. Enumerable.Range(new ClusterIdentity(cluster, "").Voters.IdOffset, controllers.Replicas)]
             : null;
+
+    /// <summary>Returns whether a resize involves a small quorum that no marker can protect.</summary>
+    internal static bool NeedsStorage(NodeRole controllers, int previousCount) =>
+        controllers.Storage is null
+        && controllers.Replicas != previousCount
+        && Math.Min(controllers.Replicas, previousCount) < InitialVoterCount;
+
+    internal static KubeObject? FindWritten(Effect effect) =>
+        effect switch
+        {
+            Effect.ApplyObject apply => apply.Desired,
+            Effect.ReplaceObject replace => replace.Desired,
+            _ => null,
+        };
 
     private static ObjectKey StatefulSetKey(KafkaCluster cluster) =>
         new(ResourceType.StatefulSets, cluster.Metadata.Namespace, new ClusterIdentity(cluster, "").Voters.Name);

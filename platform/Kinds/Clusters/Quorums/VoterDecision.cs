@@ -40,11 +40,13 @@ public static class VoterDecision
         if (FindReplacedVoters(quorum).FirstOrDefault() is { } replaced)
             return Remove(new ClusterIdentity(cluster, ""), quorum, replaced.Id);
         var voters = quorum.Voters.Select(voter => voter.Id).ToHashSet();
-        return desiredIds
+        // Two voters fail if either does, so a single voter gets a second one only when the third is ready too.
+        var next = desiredIds
             .Where(id => !voters.Contains(id))
+            .Take(voters.Count == 1 ? 2 : 1)
             .Select(id => Add(new ClusterIdentity(cluster, ""), quorum, id))
-            .FirstOrDefault()
-            ?? new VoterAction.Done();
+            .ToList();
+        return next.Find(action => action is VoterAction.Wait) ?? next.FirstOrDefault() ?? new VoterAction.Done();
     }
 
     /// <summary>

@@ -9,6 +9,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 /// <summary>Renders the pod of a node.</summary>
 internal static class PodRenderer
 {
+    public const string FormatArguments = "FORMAT_ARGUMENTS";
+
     /// <summary>
     /// Kafka waits up to 5 minutes for its leaders to move away, and then flushes all logs. A node that is killed
     /// before it finishes checks every log at its next start, which takes longer than this grace period. A node that
@@ -69,7 +71,7 @@ internal static class PodRenderer
             yield return new V1EnvVar { Name = "CLUSTER_ID", Value = clusterId };
             yield return new V1EnvVar
             {
-                Name = "FORMAT_ARGUMENTS",
+                Name = FormatArguments,
                 Value = role.IsVoter ? $"--initial-controllers {InitialVoters(identity)}" : "--no-initial-controllers",
             };
         }
@@ -100,8 +102,8 @@ internal static class PodRenderer
     }
 
     /// <summary>
-    /// Returns the initial voters. The list does not grow with the number of controllers, so that adding controllers
-    /// does not restart the running ones.
+    /// Returns the initial voters. The list does not grow beyond three controllers, so that adding more does not
+    /// restart the running ones.
     /// </summary>
     private static string InitialVoters(ClusterIdentity identity)
     {

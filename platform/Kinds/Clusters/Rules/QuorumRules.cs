@@ -14,7 +14,7 @@ internal static class QuorumRules
     private const string ReplacesVotersDetail =
         "would replace all voters at the same time; create a new cluster and move the data";
     private const string MinQuorumDetail =
-        "a quorum can be scaled only if it has at least three voters before and after the change";
+        "without persistent storage, a quorum can be scaled only if it has at least three voters before and after";
     private const string CombinedRolesDetail =
         "each broker is also a voter; only a cluster with spec.controllers can be scaled";
     private const string SameSizeExpression =
@@ -102,7 +102,7 @@ internal static class QuorumRules
         Rule.Transition<KafkaCluster>(
                 "KC-008",
                 Severity.Deny,
-                "Voters change only by scaling a quorum of three or more dedicated controllers",
+                "Voters change only by scaling dedicated controllers, which need storage if there are fewer than three",
                 "Other changes could create two quorums with different members, and each could elect a "
                     + "leader (KIP-853).",
                 CheckVoterChange
@@ -117,7 +117,7 @@ internal static class QuorumRules
                 ),
                 new CelConstraint(
                     "spec.controllers.replicas",
-                    $"{SameSizeExpression} || self.spec.controllers.replicas >= "
+                    $"{SameSizeExpression} || has(self.spec.controllers.storage) || self.spec.controllers.replicas >= "
                         + $"{VoterChange.InitialVoterCount} && oldSelf.spec.controllers.replicas >= "
                         + $"{VoterChange.InitialVoterCount}",
                     FieldErrorType.Invalid,
@@ -211,17 +211,16 @@ internal static class QuorumRules
                     ),
                 ]
                 : [],
-            ({ Replicas: var before }, { Replicas: var after }) => before == after
-            || Math.Min(before, after) >= VoterChange.InitialVoterCount
-                ? []
-                :
+            ({ Replicas: var before }, { } after) => VoterChange.NeedsStorage(after, before)
+                ?
                 [
                     Finding.Invalid(
                         FieldPath.Spec.Field("controllers").Field("replicas"),
-                        after,
+                        after.Replicas,
                         $"cannot change from {before}: {MinQuorumDetail}"
                     ),
-                ],
+                ]
+                : [],
             // KC-112 checks a migration and its rollback.
             _ when old.Spec.Zookeeper is null != cluster.Spec.Zookeeper is null => [],
             _ => [Finding.Forbidden(FieldPath.Spec.Field("controllers"), ReplacesVotersDetail)],

@@ -59,6 +59,12 @@ internal static class NodeOperations
             {
                 After = OperatedCluster.FilesOf($"{Controllers}, {Three}"),
             },
+            Of("voter-change", $"{Controllers}, {Three}", "add-voter KafkaCluster", cluster =>
+                cluster.Live.At("status", "voters").Items().Count() == 3
+            ) with
+            {
+                After = OperatedCluster.FilesOf($"{Controllers.Replace("replicas: 1", "replicas: 3")}, {Three}"),
+            },
             Of("volume-removal", $"{Controllers}, {Three}", "move-to-log-dirs KafkaCluster", cluster =>
                 !cluster.All(ResourceType.Pods).Any(MountsFirstBrokerVolume)
             ) with

@@ -44,9 +44,27 @@ public sealed class VoterChangeTests
     [InlineData(3, 5, 0, "StaticQuorum")]
     [InlineData(1, 3, 1, "VoterChange")]
     [InlineData(3, 1, 1, "VoterChange")]
-    public void Only_a_dynamic_quorum_of_three_or_more_can_be_scaled(int from, int to, int quorumVersion, string? code)
+    public void Ephemeral_quorum_must_be_dynamic_and_have_three_voters(
+        int from,
+        int to,
+        int quorumVersion,
+        string? code
+    )
     {
         var world = WithLiveCluster(from, [.. Enumerable.Range(1000, from)], quorumVersion).HasInGit(Cluster(to));
+
+        Assert.Equal(code, Assert.Single(world.Plan().Changes).Blocked?.Code);
+    }
+
+    [Theory]
+    [InlineData(1, "VoterChange")]
+    [InlineData(3, null)]
+    public void Recreated_cluster_does_not_outvote_its_only_controller_volume(int previous, string? code)
+    {
+        var world = new World()
+            .HasNodesOf(Cluster(previous, "Retain"))
+            .RemoveWhere(key => key.Type != ResourceType.PersistentVolumeClaims)
+            .HasInGit(Cluster(3, "Retain"));
 
         Assert.Equal(code, Assert.Single(world.Plan().Changes).Blocked?.Code);
     }

@@ -70,17 +70,17 @@ internal static class ClusterCases
         ),
         Denies(
             "KC-008",
-            Update(Prod, Prod.Controllers(1)),
+            Update(Prod.EphemeralControllers(3), Prod.EphemeralControllers(1)),
             "spec.controllers.replicas: Invalid value: 1: cannot change from 3: "
-                + "a quorum can be scaled only if it has at least three voters before and after the change",
-            Update(Prod, Prod.Controllers(5))
+                + "without persistent storage, a quorum can be scaled only if it has at least three voters before and after",
+            Update(Prod, Prod.Controllers(1))
         ),
         Denies(
             "KC-008",
-            Update(Prod.Controllers(1), Prod),
+            Update(Prod.EphemeralControllers(1), Prod.EphemeralControllers(3)),
             "spec.controllers.replicas: Invalid value: 3: cannot change from 1: "
-                + "a quorum can be scaled only if it has at least three voters before and after the change",
-            Update(Prod.Controllers(5), Prod)
+                + "without persistent storage, a quorum can be scaled only if it has at least three voters before and after",
+            Update(Prod.Controllers(1), Prod)
         ),
         Denies(
             "KC-008",

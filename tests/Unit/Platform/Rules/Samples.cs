@@ -97,6 +97,15 @@ internal static class Samples
             Spec = cluster.Spec with { Controllers = cluster.Spec.Controllers! with { Replicas = replicas } },
         };
 
+    public static KafkaCluster EphemeralControllers(this KafkaCluster cluster, int replicas) =>
+        cluster with
+        {
+            Spec = cluster.Spec with
+            {
+                Controllers = cluster.Spec.Controllers! with { Replicas = replicas, Storage = null },
+            },
+        };
+
     public static KafkaCluster Version(this KafkaCluster cluster, string version) =>
         cluster with
         {

@@ -119,7 +119,7 @@
 - fields: KafkaCluster.{controllers,zookeeper}.storage.reclaimPolicy
   with: {brokers.storage.reclaimPolicy: Delete}
 - fields: KafkaCluster.controllers.replicas
-  values: [5]
+  values: [5, 1]
 - fields: KafkaCluster.{brokers.replicas,rack*,rebalance*,rolling.maxUnavailable}
   baselines: [three-brokers]
 - fields: KafkaCluster.brokers.replicas
