@@ -32,7 +32,7 @@ internal static class UserPlanning
         var policy = ServerPolicy.Of(user.ClusterKey, observed);
         var rename = CheckRename(difference, user);
         if (FindListing(user, observed) is not { } listing)
-            return policy.Plan(difference, Comparison.Unknown with { Block = rename });
+            return policy.Plan(difference, Comparison.Unknown with { Exclusion = rename });
 
         var view = listing.ViewOf(user.UserName);
         var comparison = (policy.HasManagedSecurity ? RotationPlan.Compare(difference, user, listing.Users) : null)

@@ -91,6 +91,14 @@ public sealed class ExternalUserTests
     }
 
     [Fact]
+    public void Rename_stays_blocked_while_Kafka_is_not_observed()
+    {
+        var world = new ExternalWorld { Topics = null }.Has(User(ReadsOrders), Adopted("other"));
+
+        Assert.Equal("NameChange", world.Change().Blocked?.Code);
+    }
+
+    [Fact]
     public void Existing_password_is_never_replaced_by_adoption()
     {
         var world = new ExternalWorld().HasUser("checkout", UserView.None with { Iterations = 8192 });
