@@ -142,6 +142,9 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// <summary>Whether Kafka has confirmed that no controller that must leave the quorum is still a voter.</summary>
     public bool AreExtraVotersRemoved { get; set; }
 
+    /// <summary>The timestamp since which the quorum has had the desired voters; null if it has others.</summary>
+    public long? VotersDoneAt { get; set; }
+
     /// <summary>Whether the registrations of the removed controllers have the features of the new release.</summary>
     public bool AreRemovedControllersRefreshed { get; set; }
 

@@ -14,9 +14,13 @@ namespace GitOpsKafka.Controllers.Clusters.Quorums;
 internal sealed class QuorumMembershipStep(
     IKafkaAdminProvider kafka,
     MetadataFactsCache metadataCache,
-    VoterWriter voterWriter
+    VoterWriter voterWriter,
+    TimeProvider time
 ) : IClusterStep
 {
+    /// <summary>After this time, no earlier request to add a voter is still on its way.</summary>
+    private static readonly TimeSpan SettleDelay = TimeSpan.FromMinutes(1);
+
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
@@ -36,7 +40,7 @@ internal sealed class QuorumMembershipStep(
             return new ClusterStepResult.Continue(snapshot);
         // This also runs between restarts. The other controllers cannot restart safely until a controller that lost its
         // volume is a voter again.
-        var result = await TryReconcileAsync(run, snapshot, cancellationToken);
+        var result = await TryReconcileAsync(run, snapshot, isHeld, cancellationToken);
         // While nodes are starting or must restart, let the rolling restart report what the change is waiting for.
         return
             result is ClusterStepResult.Wait
@@ -53,12 +57,13 @@ internal sealed class QuorumMembershipStep(
     private async Task<ClusterStepResult> TryReconcileAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
+        bool isHeld,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await ReconcileAsync(run, snapshot.Observed, cancellationToken);
+            return await ReconcileAsync(run, snapshot.Observed, isHeld, cancellationToken);
         }
         catch (ServerApiException exception)
         {
@@ -69,6 +74,7 @@ internal sealed class QuorumMembershipStep(
     private async Task<ClusterStepResult> ReconcileAsync(
         ClusterRun run,
         ObservedState observed,
+        bool isHeld,
         CancellationToken cancellationToken
     )
     {
@@ -76,6 +82,7 @@ internal sealed class QuorumMembershipStep(
         var quorum = await kafka.For(run.Cluster.Key).DescribeQuorumAsync(cancellationToken);
         metadataCache.Set(live.Uid, quorum);
         var decision = VoterDecision.Next(run.Cluster, quorum);
+        run.VotersDoneAt = decision is VoterAction.Done ? run.VotersDoneAt ?? time.GetTimestamp() : null;
         if (await voterWriter.WriteAsync(run.Cluster, live, observed, decision, cancellationToken) is { } description)
         {
             run.CompletedSteps.Add(description);
@@ -88,6 +95,10 @@ internal sealed class QuorumMembershipStep(
                 return new ClusterStepResult.Wait($"a dynamic quorum, which is required to remove voter {remove.Pod}");
             case VoterAction.Wait wait:
                 return new ClusterStepResult.Wait(wait.Reason) { Progress = wait.Reason };
+            // If a second voter were added late and then stopped, the quorum would have no majority.
+            case VoterAction.Done
+                when isHeld && quorum.Voters.Length == 1 && time.GetElapsedTime(run.VotersDoneAt!.Value) < SettleDelay:
+                return new ClusterStepResult.Wait("the quorum to stay at one voter for a minute");
             case VoterAction.Done when !run.AreExtraVotersRemoved:
                 run.AreExtraVotersRemoved = true;
                 return new ClusterStepResult.Replan();

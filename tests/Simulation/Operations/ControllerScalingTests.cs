@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -57,6 +58,47 @@ public sealed class ControllerScalingTests
 
             await cluster.WaitUntilAsync(() => cluster.Live.At("status", "voters").Items().Count() == 3);
             Assert.Equal(2, CountAddedVoters(cluster));
+        });
+
+    [Fact]
+    public void Quorum_shrinks_to_one_although_a_controller_is_down() => OperatedCluster.Run(Spec(3), async cluster =>
+        {
+            cluster.Platform.Environment.Nodes.StartOnly(pod => pod.Key.Name != "orders-controllers-1", "no memory");
+            var pod = cluster.Pod("controllers-1")!;
+            await cluster.Kubernetes.DeleteAsync(pod.Key, pod.Uid, default);
+            await cluster.WaitAsync(minutes: 1);
+
+            await cluster.ApplyAsync(Spec(1));
+
+            Assert.Equal(["orders-controllers-0"], cluster.NamesOf(ResourceType.Pods, "controllers"));
+        });
+
+    [Fact]
+    public void Cluster_that_is_recreated_during_its_growth_has_the_marker_before_any_controller() =>
+        OperatedCluster.Run(Spec(1), async cluster =>
+        {
+            await cluster.WaitAsync(minutes: 1);
+            await cluster.ApplyAsync(Spec(3));
+            var (uid, start) = (cluster.Live.Uid, cluster.Platform.Writes.Count());
+
+            await cluster.Platform.CauseAsync(new Incident.ResourceDeleted(OperatedCluster.Key));
+            await cluster.WaitUntilAsync(() =>
+                cluster.Find(ResourceKinds.Clusters, "orders") is { } live
+                && live.Uid != uid
+                && live.IsConditionTrue("Ready")
+            );
+
+            var writes = cluster.Platform.Writes.Skip(start).Where(write => write.HadEffect);
+            var before = writes.TakeWhile(write =>
+                write is not { Verb: "create", Target: "kubernetes/StatefulSet/streaming/orders-controllers" }
+            );
+            Assert.Equal(
+                ["create", "update"],
+                before
+                    .Where(write => write.Target.EndsWith("/orders-controllers-config", StringComparison.Ordinal))
+                    .Select(write => write.Verb)
+                    .TakeLast(2)
+            );
         });
 
     [Fact]

@@ -64,8 +64,11 @@ internal static class NodeRestarts
 
         allReasons.UnionWith(reasonsByPod.Values.SelectMany(reasons => reasons));
         // A broker that knows only one controller would lose the quorum while that controller restarts.
-        var order = pods.Select(pod => pod.Name)
-            .OrderByDescending(pod => reasonsByPod[pod].Contains(QuorumBootstrap.RestartReason));
+        var isGrowing = QuorumGrowth.AwaitsFirstController(cluster, observed);
+        var firstController = new ClusterIdentity(cluster, "").Voters.PodName(0);
+        var order = pods.OrderBy(pod => isGrowing && pod.Name == firstController && pod.IsReady)
+            .ThenByDescending(pod => reasonsByPod[pod.Name].Contains(QuorumBootstrap.RestartReason))
+            .Select(pod => pod.Name);
         return pods.Count == 0
             ? null
             : new ClusterEffect.RestartNodes([.. order], [.. allReasons]) { ReasonsByPod = reasonsByPod.ToImmutable() };

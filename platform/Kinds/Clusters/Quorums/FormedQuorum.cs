@@ -38,7 +38,7 @@ public static class FormedQuorum
         // A migration leaves its first phase with controllers only after their quorum has formed.
         var hasFormed = identity.Migration is { IsOver: false } migration
             ? migration is { HasControllers: true, Phase: not MigrationPhase.StartingControllers }
-            : HasFormed(cluster, live, observed);
+            : HasFormed(cluster, live, observed) || QuorumGrowth.IsRecreatedAfterGrowth(cluster, observed);
         return
             hasFormed
             && observed.Find(identity.Key(ResourceType.ConfigMaps, identity.Voters.ConfigMapName)) is { } configMap

@@ -1,4 +1,6 @@
+using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -15,6 +17,9 @@ public static class QuorumGrowth
     public const string WaitReason =
         "the single controller to form its quorum before others start; if it cannot, revert spec.controllers.replicas";
 
+    /// <summary>The StatefulSet controller creates the PVCs of a new cluster within this time.</summary>
+    private static readonly TimeSpan CreationSpread = TimeSpan.FromSeconds(10);
+
     /// <summary>Returns whether an effect would start new controllers before the marker exists.</summary>
     public static bool MustDefer(Effect effect, KafkaCluster cluster, ObservedState observed)
     {
@@ -23,37 +28,70 @@ public static class QuorumGrowth
         var key = new ClusterIdentity(cluster, "").Voters.StatefulSetKey;
         return VoterChange.FindWritten(effect)?.Key == key
             && observed.Find(ResourceKinds.ObjectOf(cluster.Key)) is { } live
-            && (live.Status.Voters?.Count() == 1 || HasFewInitialVoters(observed.Find(key)))
+            && (
+                live.Status.Voters is [_]
+                || HasFewInitialVoters(observed.Find(key)?.At("spec", "template", "spec"))
+                || IsRecreatedAfterGrowth(cluster, observed)
+            )
             && !FormedQuorum.ProtectsEmptyControllers(cluster, live, observed);
     }
 
+    /// <summary>Returns whether the first controller of a grown quorum has yet to restart.</summary>
+    internal static bool AwaitsFirstController(KafkaCluster cluster, ObservedState observed) =>
+        cluster.Spec.Controllers?.Replicas >= VoterChange.InitialVoterCount
+        && new ClusterIdentity(cluster, "") is var identity
+        && HasFewInitialVoters(observed.Find(identity.Key(ResourceType.Pods, identity.Voters.PodName(0)))?.At("spec"));
+
+    /// <summary>
+    /// Returns whether a new cluster finds the volumes of one that had grown. The later volumes may still be empty, so
+    /// it needs the marker before its first start.
+    /// </summary>
+    internal static bool IsRecreatedAfterGrowth(KafkaCluster cluster, ObservedState observed) =>
+        FindRetainedVolumes(cluster, observed) is [(0, var first), .. var others]
+        && others.Count > 0
+        && others.TrueForAll(other => CreationOf(other.Pvc) - CreationOf(first) > CreationSpread);
+
     /// <summary>Blocks a recreated cluster whose empty controllers would outvote the one that has the metadata.</summary>
-    internal static BlockReason? CheckRetainedVolumes(KafkaCluster cluster, ObservedState observed)
+    internal static BlockReason? CheckRetainedVolumes(KafkaCluster cluster, ObservedState observed) =>
+        FindRetainedVolumes(cluster, observed) is [var (only, _)]
+        && observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.Voters is null
+            ? new BlockReason(
+                "VoterChange",
+                $"only {new ClusterIdentity(cluster, "").Voters.PodName(only)} has a volume, and the empty controllers "
+                    + "could form a quorum without its metadata: if it was the only controller, set "
+                    + "spec.controllers.replicas to 1 until the cluster is ready; otherwise restore the other volumes, "
+                    + "or delete all PVCs of the cluster to start empty"
+            )
+            : null;
+
+    /// <summary>Returns a bound PVC of each initial voter that has one; none if the StatefulSet exists.</summary>
+    private static List<(int Ordinal, KubeObject Pvc)> FindRetainedVolumes(KafkaCluster cluster, ObservedState observed)
     {
         var role = new ClusterIdentity(cluster, "").Voters;
         if (
             cluster.Spec is not { Controllers: { Replicas: >= VoterChange.InitialVoterCount, Storage: { } storage } }
             || cluster.Spec.Zookeeper is not null
             || observed.Find(role.StatefulSetKey) is not null
-            || observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.Voters is not null
-            || Enumerable.Range(0, VoterChange.InitialVoterCount).Where(HasVolume).ToList() is not [var only]
         )
-            return null;
-        return new BlockReason(
-            "VoterChange",
-            $"only {role.PodName(only)} has a volume, and the empty controllers could form a quorum without its "
-                + "metadata: if it was the only controller, set spec.controllers.replicas to 1 until the cluster is "
-                + "ready; otherwise restore the other volumes, or delete all PVCs of the cluster to start empty"
-        );
-
-        bool HasVolume(int ordinal) =>
-            storage.Volumes.Any(volume => observed.Find(role.PvcKey(volume.Id, ordinal)) is { IsTerminating: false });
+            return [];
+        return
+        [
+            .. from ordinal in Enumerable.Range(0, VoterChange.InitialVoterCount)
+            let pvc = storage
+                .Volumes.Select(volume => observed.Find(role.PvcKey(volume.Id, ordinal)))
+                .FirstOrDefault(found => !VolumeClaims.WasNeverBound(found) && !found!.IsTerminating)
+            where pvc is not null
+            select (ordinal, pvc),
+        ];
     }
 
-    private static bool HasFewInitialVoters(KubeObject? statefulSet)
+    private static DateTimeOffset? CreationOf(KubeObject pvc) =>
+        pvc.At("metadata", "creationTimestamp")?.GetDateTimeOffset();
+
+    private static bool HasFewInitialVoters(JsonElement? podSpec)
     {
         var lists =
-            from container in (statefulSet?.At("spec", "template", "spec", "containers")).Items()
+            from container in (podSpec?.At("containers")).Items()
             from variable in container.At("env").Items()
             where variable.Text("name") == PodRenderer.FormatArguments
             select variable.Text("value") ?? "";

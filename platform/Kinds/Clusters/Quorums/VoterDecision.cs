@@ -21,9 +21,13 @@ public static class VoterDecision
         return
             action is VoterAction.Done
             && VoterChange.DesiredVoters(cluster) is { } desiredIds
-            && quorum.Voters.Select(voter => voter.Id).Except(desiredIds).OrderDescending().ToList()
-                is [var highest, ..]
-            ? Remove(new ClusterIdentity(cluster, ""), quorum, highest)
+            && quorum.Voters.Where(voter => !desiredIds.Contains(voter.Id)).ToList() is { Count: > 0 } surplus
+            // A voter that lags leaves first, because the others may have no majority while it is counted.
+            ? Remove(
+                new ClusterIdentity(cluster, ""),
+                quorum,
+                surplus.MinBy(voter => (HasCaughtUp(voter), -voter.Id))!.Id
+            )
             : action;
     }
 

@@ -159,7 +159,7 @@ public sealed class QuorumMembershipStepTests
     }
 
     private static bool IsQuorumWrite(string write) =>
-        write.Contains("voter", StringComparison.Ordinal)
+        write.Contains("-voter ", StringComparison.Ordinal)
         || write is "apply KafkaCluster/streaming/orders" or "apply StatefulSet/streaming/orders-controllers";
 
     /// <summary>Runs the test on a simulated platform with three controllers.</summary>
