@@ -10,6 +10,7 @@ using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Quorums;
+using GitOpsKafka.Controllers.Clusters.Replication;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
@@ -64,6 +65,7 @@ internal static class ClusterModule
             .AddSingleton<UrgentMoveStep>()
             .AddSingleton<VolumeRetirementStep>()
             .AddSingleton<LogDirMover>()
+            .AddSingleton<InternalTopicStep>()
             .AddSingleton<RestartRequester>()
             .AddSingleton<RollingRestartStep>()
             .AddSingleton<LeaderElectionStep>()
@@ -93,6 +95,7 @@ internal static class ClusterModule
             .AddLoop<ClusterStatusLoop>()
             .AddLoop<ClusterIdLoop>()
             .AddLoop<QuorumLoop>()
+            .AddLoop<InternalTopicLoop>()
             .AddLoop<TeardownLoop>()
             .AddLoop<ThrottleLoop>()
             .AddLoop<ReplacementThrottleLoop>()

@@ -76,6 +76,9 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// <summary>Whether Kafka has confirmed the quotas, so that a rolling restart stops querying them.</summary>
     public bool AreQuotasSet { get; set; }
 
+    /// <summary>Whether Kafka has confirmed that its internal topics need no write.</summary>
+    public bool AreInternalTopicsMet { get; set; }
+
     /// <summary>Whether the nodes that had confirmed their log levels were compared and corrected.</summary>
     public bool AreLogLevelsCompared { get; set; }
 

@@ -7,6 +7,7 @@ using GitOpsKafka.Controllers.Clusters.Listeners;
 using GitOpsKafka.Controllers.Clusters.Migration;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Quorums;
+using GitOpsKafka.Controllers.Clusters.Replication;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
@@ -39,6 +40,7 @@ internal sealed class ClusterSteps(
     UrgentMoveStep moveUrgently,
     VolumeRetirementStep retireVolumes,
     AddressStep awaitAddresses,
+    InternalTopicStep replicateInternalTopics,
     RollingRestartStep restartNodes,
     LeaderElectionStep electLeaders,
     CertificateCleanupStep deleteCertificates,
@@ -87,6 +89,8 @@ internal sealed class ClusterSteps(
         // A volume that was never used is released before any node restarts to mount it.
         retireVolumes,
         awaitAddresses,
+        // A restart would otherwise interrupt the groups whose offsets have one replica.
+        replicateInternalTopics,
         restartNodes,
         // Restarts move the partition leaders.
         electLeaders,

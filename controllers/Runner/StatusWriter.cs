@@ -295,7 +295,14 @@ internal sealed class StatusWriter(
     /// </summary>
     private static string? FindOmittableField(KubeObject patch, KubernetesApiException failure)
     {
-        string[] fields = [RemovalStatus.Field, Removals.GuardField, "highestIds", IdLossAcceptances.Field];
+        string[] fields =
+        [
+            RemovalStatus.Field,
+            Removals.GuardField,
+            "highestIds",
+            IdLossAcceptances.Field,
+            "internalTopics",
+        ];
         if (ExternalReasons.ShowObserveMode(Conditions.Of(patch)))
             fields = [.. fields, "onlyObserved"];
         return Array.Find(fields, field =>

@@ -63,7 +63,7 @@ internal sealed class TopicReplicator(
             case ReplicationStep.Cancel obsolete:
                 return await CancelMovesAsync(run, kafka, obsolete.Partitions, cancellationToken);
             case ReplicationStep.RemoveThrottle:
-                await RemoveThrottleAsync(kafka, topic, cluster, placement, cancellationToken);
+                await RemoveThrottleAsync(kafka, topic.TopicName, cluster, placement, cancellationToken);
                 // A lagging broker keeps reporting the throttle, so only the first removal is checked immediately.
                 return run.ThrottleRemovals++ == 0 ? new StepResult.Replan() : TopicWriter.WaitForReport;
             case ReplicationStep.Unreported:
@@ -225,9 +225,9 @@ internal sealed class TopicReplicator(
     /// Removes the throttle of the topic. If other reassignments are in progress, or a replaced broker may be
     /// throttled, the broker rates stay until those finish.
     /// </summary>
-    private static Task RemoveThrottleAsync(
+    public static Task RemoveThrottleAsync(
         IKafkaAdmin kafka,
-        KafkaTopic topic,
+        string topic,
         KafkaCluster cluster,
         KafkaPlacementView placement,
         CancellationToken cancellationToken
@@ -243,6 +243,6 @@ internal sealed class TopicReplicator(
                 ],
                 cancellationToken
             )
-            : throttle.SetThrottledReplicasAsync([topic.TopicName], [], cancellationToken);
+            : throttle.SetThrottledReplicasAsync([topic], [], cancellationToken);
     }
 }

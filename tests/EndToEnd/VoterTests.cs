@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
 using Xunit.Abstractions;
@@ -62,14 +63,15 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
         });
 
     [SkippableFact]
-    public Task Single_controller_grows_without_a_second_quorum_and_shrinks_again() =>
+    public Task Smallest_cluster_grows_without_a_second_quorum() =>
         RunOnExpressAsync(
             async express =>
             {
                 var before = await express.GetVotersAsync();
                 var pods = await express.Pods.GetUidsAsync();
 
-                await express.PushAsync("4.3.1", controllers: 3);
+                express.Edit = manifests => manifests;
+                await express.PushAsync("4.3.1", controllers: 3, brokers: 3);
                 await Eventually.TrueAsync(
                     async () => (await express.Pods.GetUidsAsync()).ContainsKey("express-controllers-2"),
                     "the new controllers to be created"
@@ -90,6 +92,7 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
                 Assert.Equal([1000, 1001, 1002], after.Keys);
                 Assert.Equal(before[1000], after[1000]);
                 Assert.Equal(pods.Keys.Order(), (await express.Pods.ListRecreatedAsync(pods)).Order());
+                await AssertOffsetsAreReplicatedAsync(express);
                 await WhileFirstControllerIsDownAsync(() =>
                     express.Pods.RunAdminToolAsync(
                         "express-brokers-0",
@@ -105,14 +108,33 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
                 await WaitForSpecAsync();
                 Assert.Equal(before, await express.GetVotersAsync());
             },
-            controllers: 1
+            nodes: 1
         );
 
-    private async Task RunOnExpressAsync(Func<ExpressCluster, Task> disrupt, int controllers = 3)
+    private static async Task AssertOffsetsAreReplicatedAsync(ExpressCluster express)
+    {
+        string[] arguments = ["--describe", "--topic", "__consumer_offsets"];
+        var lines = (await express.Pods.RunAdminToolAsync("express-brokers-0", "kafka-topics.sh", arguments))
+            .Trim()
+            .Split('\n');
+        Assert.Contains("min.insync.replicas=2", lines[0]);
+        Assert.DoesNotContain("throttled", lines[0]);
+        Assert.Equal(50, lines.Count(line => Regex.IsMatch(line, @"Replicas: \d,\d,\d\s+Isr: \d,\d,\d\s")));
+    }
+
+    private static string Unreplicate(string manifests) =>
+        manifests
+            .Replace("default.replication.factor: 3, min.insync.replicas: 2", "offsets.topic.replication.factor: 1")
+            .Replace("replicationFactor: 3", "replicationFactor: 1");
+
+    /// <param name="nodes">The number of controllers, and of brokers.</param>
+    private async Task RunOnExpressAsync(Func<ExpressCluster, Task> disrupt, int nodes = 3)
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         await using var express = new ExpressCluster(platform);
-        await express.StartAsync("4.3.1", controllers: controllers);
+        if (nodes == 1)
+            express.Edit = Unreplicate;
+        await express.StartAsync("4.3.1", brokers: nodes, controllers: nodes);
         await Eventually.TrueAsync(
             async () =>
                 (

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -68,6 +69,13 @@ internal sealed class MetadataFactsCache
                 ],
             }
         );
+
+    public void Set(KubeObject cluster, IReadOnlyDictionary<string, TopicView> internalTopics)
+    {
+        var topics = InternalTopics.Report(internalTopics.Values, cluster);
+        if (_facts.ContainsKey(cluster.Uid) || !topics.SequenceEqual(cluster.Status.InternalTopics))
+            Set(cluster.Uid, facts => facts with { InternalTopics = topics });
+    }
 
     public void Remove(string uid) => _facts.TryRemove(uid, out _);
 

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -201,6 +202,14 @@ public abstract record ClusterEffect : Effect
                         + $"{string.Join(", ", part.Item2)}"
                     )
             );
+
+        public override RiskClass Risk => RiskClass.Safe;
+    }
+
+    /// <summary>Raises the replication of Kafka's own topics. The description is part of the change id.</summary>
+    public sealed record ReplicateInternalTopics(ImmutableArray<InternalTopicGoal> Goals) : ClusterEffect
+    {
+        public override string Describe() => $"raise {string.Join(", ", Goals)}, which a revert does not undo";
 
         public override RiskClass Risk => RiskClass.Safe;
     }

@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
@@ -96,6 +97,7 @@ public sealed class ClusterKind
         .. ClusterRequest.All,
         new ScalingOperation(),
         new VoterOperation(),
+        new ReplicationOperation(),
         new VolumeRemovalOperation(),
         new MigrationOperation(),
         FinalizationOperation.Instance,

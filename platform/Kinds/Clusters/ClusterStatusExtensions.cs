@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -14,5 +15,8 @@ public static class ClusterStatusExtensions
         public int? QuorumVersion => status.Number("quorumVersion");
 
         public int[]? Voters => status.Read<int[]>("voters");
+
+        public List<InternalTopicStatus> InternalTopics =>
+            status.Read<List<InternalTopicStatus>>("internalTopics") ?? [];
     }
 }

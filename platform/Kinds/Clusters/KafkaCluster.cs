@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -365,6 +366,9 @@ public sealed record KafkaClusterStatus
 
     [Description("Node IDs of the voters in the metadata quorum.")]
     public IReadOnlyList<int>? Voters { get; init; }
+
+    [Description("Kafka's own topics, such as __consumer_offsets, as they were when all replicas were last in sync.")]
+    public IReadOnlyList<InternalTopicStatus>? InternalTopics { get; init; }
 
     [Description("The commit that was last applied.")]
     public string? Commit { get; init; }

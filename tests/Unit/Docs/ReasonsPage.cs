@@ -731,6 +731,12 @@ internal static class ReasonsPage
             "Nodes have a fault that only a restart corrects.",
             "Run the command in the message, which starts a rolling restart.",
         ],
+        [
+            "InternalTopicsNotReplicated",
+            "`ConfigurationHealthy=False`",
+            "The cluster has several brokers, but a topic such as `__consumer_offsets` has one replica.",
+            "Raise its replication factor. See [Scaling](../guides/scaling.md#replicate-the-internal-topics).",
+        ],
         ["CertificatesValid", "`CertificatesHealthy=True`", "No certificate is overdue for renewal.", "None."],
         [
             "CertificateExpired",

@@ -3489,6 +3489,24 @@ spec:
                     description: The ID of the volume.
                     type: integer
                     format: int32
+              internalTopics:
+                description: Kafka's own topics, such as __consumer_offsets, as they were when all replicas were last in sync.
+                type: array
+                items:
+                  type: object
+                  properties:
+                    minInSyncReplicas:
+                      description: The topic's own min.insync.replicas. It is absent if the topic uses that of the brokers.
+                      type: integer
+                      format: int32
+                    name:
+                      description: Name of the topic.
+                      type: string
+                    replicationFactor:
+                      description: Lowest number of replicas among its partitions.
+                      type: integer
+                      format: int32
+                x-kubernetes-list-type: atomic
               listeners:
                 description: Bootstrap addresses of each listener.
                 type: array

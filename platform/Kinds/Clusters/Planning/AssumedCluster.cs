@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -96,6 +97,14 @@ internal static class AssumedCluster
             yield return "whether a migration from ZooKeeper is in progress";
         if (Has<ClusterEffect.ChangeVoters>())
             yield return "whether the quorum is dynamic";
+        if (
+            InternalTopics.AreEditedBy(change.Deltas)
+            && InternalTopics
+                .GoalsOf(previous)
+                .Zip(InternalTopics.GoalsOf(cluster))
+                .Any(pair => pair.First != pair.Second)
+        )
+            yield return "whether Kafka's internal topics need more replicas";
         if (Has<ClusterEffect.ExpandVolumes>() || Edits("].class"))
             yield return "the current size and storage class of the PVCs";
         if (Has<ClusterEffect.EndBrokers>() || Has<ClusterEffect.RetireVolumes>())

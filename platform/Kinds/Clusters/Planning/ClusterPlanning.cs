@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -30,6 +31,7 @@ internal static class ClusterPlanning
         var settings = SettingPlanning.Plan(cluster, uid, observed);
         var restarts = NodeRestarts.Plan(cluster, uid, children, observed);
         var voters = VoterChange.Plan(cluster, difference.Live);
+        var replication = InternalTopics.Plan(cluster, difference.Live);
         var repairs = RepairPlanning.EffectsOf(difference.Live, observed);
         var migration = MigrationPlanning.Plan(cluster);
         var runtime = RuntimePlan.Of(difference, cluster, observed);
@@ -40,6 +42,7 @@ internal static class ClusterPlanning
             && restarts is null
             && scale.Effects.IsEmpty
             && voters is null
+            && replication is null
             && migration is null
         )
             return PlanForCurrentNodes(difference, cluster, repairs, runtime, observed);
@@ -67,7 +70,7 @@ internal static class ClusterPlanning
                 .. runtime.Effects,
                 .. settings is null ? Array.Empty<Effect>() : [settings],
                 .. MoveEffects(difference, cluster, scale, observed),
-                .. new Effect?[] { restarts, voters }.OfType<Effect>(),
+                .. new Effect?[] { replication, restarts, voters }.OfType<Effect>(),
                 .. volumes,
                 .. migration is null ? Array.Empty<Effect>() : [migration],
             ],
@@ -81,6 +84,7 @@ internal static class ClusterPlanning
                     : ExternalDifferences.None
             )
                 .With(voters)
+                .With(replication)
                 .With(migration)
                 .With(repairs.FirstOrDefault()),
             ClusterGuards.Check(

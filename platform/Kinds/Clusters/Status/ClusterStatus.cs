@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -87,6 +88,9 @@ public static class ClusterStatus
                 ?? InitialProtocolVersion.Of(identity, nodes),
             QuorumVersion = hasQuorum ? metadata?.QuorumVersion ?? cluster.Status?.QuorumVersion : null,
             Voters = hasQuorum ? metadata?.Voters ?? cluster.Status?.Voters : null,
+            InternalTopics = metadata?.InternalTopics is { } topics
+                ? (topics.IsEmpty ? null : topics)
+                : cluster.Status?.InternalTopics,
             Commit = live.Annotation(MetadataKeys.Commit),
             ClusterId = identity.ClusterId ?? reportedClusterId ?? cluster.Status?.ClusterId,
             Listeners = ListenerAddresses.Of(identity, nodes, observed),
@@ -163,6 +167,7 @@ public static class ClusterStatus
             && NodeRestarts.Plan(cluster, live.Uid, [], observed) is null
             && !AwaitsRuntimeSettings(cluster, live, observed)
             && VoterChange.Plan(cluster, live) is null
+            && InternalTopics.Plan(cluster, live) is null
             && FindMigration(cluster, observed) is null;
     }
 
@@ -237,11 +242,15 @@ public static class ClusterStatus
                 : new Health.Progressing("Migrating", $"the migration is in the phase {migration.Record.Phase}");
         }
 
-        if (areReady && live.Annotation(MetadataKeys.Scaling) is null && AwaitsRuntimeSettings(cluster, live, observed))
+        if (
+            areReady
+            && live.Annotation(MetadataKeys.Scaling) is null
+            && FindPendingWork(cluster, live, observed) is { } work
+        )
         {
             return FindTrueCondition(cluster, live, "Stalled") is { } failed
                 ? new Health.Stalled(failed.Reason, failed.Message)
-                : new Health.Progressing(ReconcileProgress.NotMadeYet, "the quotas or log levels are not set yet");
+                : new Health.Progressing(ReconcileProgress.NotMadeYet, work);
         }
 
         return areReady && live.Annotation(MetadataKeys.Scaling) is null
@@ -294,6 +303,14 @@ public static class ClusterStatus
     private static bool HasOutdatedObjects(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
         (UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live))
         && !ClusterObjects.Of(cluster, live.Uid, observed).AreUpToDate;
+
+    /// <summary>Describes the work that is left although all nodes are ready; null if there is none.</summary>
+    private static string? FindPendingWork(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
+        AwaitsRuntimeSettings(cluster, live, observed) ? "the quotas or log levels are not set yet"
+        : InternalTopics.Plan(cluster, live) is not null
+        && (UnmanagedResources.IsAdopted(live) || !HasOtherSpecManagers(live))
+            ? "Kafka's internal topics are not replicated as configured yet"
+        : null;
 
     /// <summary>
     /// Returns whether Kafka has yet to confirm the quotas or log levels of the active spec. A pod that starts after

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Status;
@@ -14,11 +15,14 @@ public sealed record ObservedMetadata(string? Version, int? QuorumVersion, Immut
     /// <summary>What the brokers reported about the images that they run.</summary>
     public ImmutableArray<ObservedRelease>? Releases { get; init; }
 
+    public ImmutableArray<InternalTopicStatus>? InternalTopics { get; init; }
+
     /// <summary>Returns whether the status already reports every known value.</summary>
     public bool IsReportedIn(KafkaClusterStatus? status) =>
         status is not null
         && (Version is null || Version == status.MetadataVersion)
         && (Releases ?? []).All(release => status.Releases?.Contains(release) == true)
+        && (InternalTopics is not { } topics || topics.SequenceEqual(status.InternalTopics ?? []))
         && (QuorumVersion is null || QuorumVersion == status.QuorumVersion)
         && (Voters is not { } voters || (status.Voters is { } reported && voters.SequenceEqual(reported)));
 }

@@ -65,6 +65,18 @@ internal static class NodeOperations
             {
                 After = OperatedCluster.FilesOf($"{Controllers.Replace("replicas: 1", "replicas: 3")}, {Three}"),
             },
+            Of(
+                "internal-replication",
+                $"{Controllers}, {Three}, config: {{offsets.topic.replication.factor: 1}}",
+                "reassign KafkaCluster",
+                cluster =>
+                    cluster.Kafka.Topics.View([InternalTopicTests.Offsets]).Values.SingleOrDefault()
+                        is { ReplicationFactor: 3, Config.IsEmpty: true }
+            ) with
+            {
+                PrepareAsync = cluster => InternalTopicTests.CreateAsync(cluster, InternalTopicTests.Offsets, 1, null),
+                After = OperatedCluster.FilesOf($"{Controllers}, {Three}, config: {{min.insync.replicas: 2}}"),
+            },
             Of("volume-removal", $"{Controllers}, {Three}", "move-to-log-dirs KafkaCluster", cluster =>
                 !cluster.All(ResourceType.Pods).Any(MountsFirstBrokerVolume)
             ) with

@@ -1,18 +1,22 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 
-/// <summary>Reports each <see cref="PendingFix"/>, with the command that restarts the affected nodes. Pure.</summary>
+/// <summary>
+/// Reports each <see cref="PendingFix"/>, with the command that restarts the affected nodes, and otherwise the internal
+/// topics that depend on one of several brokers. Pure.
+/// </summary>
 public static class ConfigurationCheck
 {
     public const string Type = "ConfigurationHealthy";
 
     /// <param name="certificates">The state of the certificates, or null if they have not been read yet.</param>
-    /// <returns>Null if no node is known to be affected.</returns>
+    /// <returns>Null if no fault is known.</returns>
     public static CheckResult? Evaluate(
         KafkaCluster cluster,
         ClusterNodes nodes,
@@ -35,7 +39,7 @@ public static class ConfigurationCheck
             select (fix.Fault, node.Pod.Name)
         ).ToList();
         if (affected.Count == 0)
-            return null;
+            return CheckInternalTopics(cluster);
         var faults = affected.Select(entry => entry.Fault).Distinct(StringComparer.Ordinal);
         var pods = affected.Select(entry => entry.Name).Distinct(StringComparer.Ordinal);
         return CheckResult.Unhealthy(
@@ -45,5 +49,19 @@ public static class ConfigurationCheck
                 + $"kubectl annotate pods --namespace {cluster.Metadata.Namespace} --overwrite "
                 + $"{string.Join(' ', pods)} {NodeAnnotations.RestartReason}=fix"
         );
+    }
+
+    private static CheckResult? CheckInternalTopics(KafkaCluster cluster)
+    {
+        var single = (cluster.Status?.InternalTopics ?? []).Where(topic => topic.ReplicationFactor == 1).ToList();
+        return cluster.BrokerCount() > 1 && single.Count > 0
+            ? CheckResult.Unhealthy(
+                Type,
+                "InternalTopicsNotReplicated",
+                $"the partitions of {string.Join(", ", single.Select(topic => topic.Name))} have one replica, so the "
+                    + $"failure of one broker stops their clients; raise {InternalTopics.OffsetsFactor} and the "
+                    + "replication factors of the other internal topics in spec.config"
+            )
+            : null;
     }
 }

@@ -1,0 +1,171 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Controllers.Clusters.Upgrades;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Controllers.Topics;
+using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Replication;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Clusters.Replication;
+
+/// <summary>
+/// Raises the replication of Kafka's internal topics. It decides from Kafka's state in every pass, so it can be killed at
+/// any point. It delays the later steps only while it can make progress, because a restart may repair a broker.
+/// </summary>
+internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFactsCache facts, MoveReporter reporter)
+    : IClusterStep
+{
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var isPlanned = snapshot.FindEffect<ClusterEffect.ReplicateInternalTopics>() is not null;
+        // The status may not list a new topic yet.
+        var isEdited =
+            run is { AreInternalTopicsMet: false, Request.Operation: ChangeOperation.Update }
+            && InternalTopics.AreEditedBy(run.Request.Deltas);
+        if (!isPlanned && !isEdited)
+            return new ClusterStepResult.Continue(snapshot);
+        if (snapshot.Nodes.Roles.Any(role => role.Ready < role.Desired))
+            return isPlanned
+                ? WaitAside(run, snapshot, "all nodes to be ready")
+                : new ClusterStepResult.Continue(snapshot);
+
+        try
+        {
+            if (await AdvanceAsync(run, snapshot, cancellationToken) is { } result)
+                return result;
+        }
+        catch (ServerApiException failure)
+        {
+            return WaitAside(run, snapshot, $"Kafka to replicate its internal topics ({failure.Message})");
+        }
+
+        run.AreInternalTopicsMet = true;
+        return isPlanned
+            ? WaitAside(run, snapshot, "all replicas of the internal topics to be in sync")
+            : new ClusterStepResult.Continue(snapshot);
+    }
+
+    private static ClusterStepResult.Continue WaitAside(ClusterRun run, ClusterSnapshot snapshot, string reason)
+    {
+        run.RepairWaits.Add(reason);
+        return new ClusterStepResult.Continue(snapshot);
+    }
+
+    /// <returns>Null if there is nothing to write.</returns>
+    private async Task<ClusterStepResult?> AdvanceAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        var (admin, live) = (kafka.For(run.Cluster.Key), snapshot.Observed.Find(run.Resource.Key)!);
+        var clusterId = (await admin.DescribeClusterAsync(cancellationToken)).ClusterId;
+        if (clusterId != live.Status.ClusterId)
+            return WaitAside(run, snapshot, $"status.clusterId to match the cluster that responds ({clusterId})");
+        var topics = await admin.DescribeTopicsAsync(InternalTopics.Names, cancellationToken);
+        facts.Set(live, topics);
+        var planned = snapshot.FindEffect<ClusterEffect.ReplicateInternalTopics>()?.Goals ?? [];
+        foreach (var goal in InternalTopics.GoalsOf(run.Cluster))
+        {
+            if (topics.GetValueOrDefault(goal.Topic) is not { Partitions.IsEmpty: false } topic)
+                continue;
+
+            var status = InternalTopics.StatusOf(topic);
+            if (status.ReplicationFactor < goal.Factor || (planned.Contains(goal) && TopicReplicas.AreMoving(topic)))
+            {
+                // Nothing can be copied, and a new minimum would clear the eligible leaders (KIP-966).
+                return topic.Partitions.FirstOrDefault(partition => partition.Leader is null) is { } offline
+                    ? WaitAside(run, snapshot, $"{topic.Name}-{offline.Id} to have a leader")
+                    : await CopyAsync(run, snapshot, goal, status, cancellationToken);
+            }
+
+            if (goal.LacksMinIsr(status) && InternalTopics.IsSettled(topic))
+            {
+                await SetMinIsrAsync(run, goal, goal.InheritsMinIsr ? null : $"{goal.MinIsr}", cancellationToken);
+                return new ClusterStepResult.Wait($"the brokers to apply the minimum of {goal.Topic}");
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<ClusterStepResult> CopyAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        InternalTopicGoal goal,
+        InternalTopicStatus status,
+        CancellationToken cancellationToken
+    )
+    {
+        var admin = kafka.For(run.Cluster.Key);
+        var placement = await admin.DescribePlacementAsync(cancellationToken);
+        if (run.Cluster.BrokerIds().Except(placement.Cluster.Brokers.Select(broker => broker.Id)).Count > 0)
+            return WaitAside(run, snapshot, "Kafka to list all brokers");
+        var plan = InternalTopics.PlanMoves(goal, run.Cluster, placement);
+        if (plan.Blocked is [var obstacle, ..])
+            return WaitAside(run, snapshot, $"room for more replicas ({obstacle})");
+        if (plan.IsEmpty && !placement.Reassignments.Any(move => move.Partition.Topic == goal.Topic))
+        {
+            await TopicReplicator.RemoveThrottleAsync(admin, goal.Topic, run.Cluster, placement, cancellationToken);
+            return new ClusterStepResult.Wait($"the brokers to report the replicas of {goal.Topic}");
+        }
+
+        // Kafka counts the replicas that it still copies, so it would reject commits until the second one is in sync.
+        if (
+            placement.Reassignments.IsEmpty
+            && status is { ReplicationFactor: 1, MinInSyncReplicas: not 1 }
+            && goal.MinIsr > 1
+        )
+            await SetMinIsrAsync(run, goal, "1", cancellationToken);
+
+        run.Mover ??= new ReplicaMover(admin, MoveThrottle.RateLimit(run.Cluster.Spec.Rebalance));
+        var (step, errors) = await run.Mover.TakeStepAsync(
+            placement,
+            plan,
+            BalanceRequest.Rebalance,
+            mayCancel: false,
+            cancellationToken
+        );
+        var (description, remaining) = (
+            ScalingText.DescribeStep(goal.Topic, goal.Factor),
+            RemainingMoves.Of(placement, plan)
+        );
+        if (step is not MoveStep.Begin begin)
+        {
+            await reporter.ReportCopyProgressAsync(run, description, remaining, cancellationToken);
+            return new ClusterStepResult.Wait($"the replicas of {goal.Topic} to be copied")
+            {
+                Progress = $"{remaining.Partitions} {remaining.Bytes}",
+            };
+        }
+
+        if (begin.Batch.ExceptFailed(errors) is not { IsEmpty: false } started)
+            return WaitAside(run, snapshot, $"Kafka to move {errors[0].Partition}: {errors[0].Message}");
+
+        // The batch has started, so the audit log needs it even if the process is stopping.
+        var live = snapshot.Observed.Find(run.Resource.Key);
+        await reporter.ReportBatchStartedAsync(run, live, description, remaining, started, CancellationToken.None);
+        return new ClusterStepResult.Replan();
+    }
+
+    private async Task SetMinIsrAsync(
+        ClusterRun run,
+        InternalTopicGoal goal,
+        string? value,
+        CancellationToken cancellationToken
+    )
+    {
+        var changes = ImmutableSortedDictionary<string, string?>.Empty.Add(MoveThrottle.MinInSyncReplicas, value);
+        await kafka.For(run.Cluster.Key).AlterTopicConfigAsync(goal.Topic, changes, cancellationToken);
+        run.RecordOnce(new TopicEffect.AlterTopicConfig(goal.Topic, changes));
+    }
+}
