@@ -108,7 +108,8 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
             || !MayBeBlockedByServer(run.Desired)
             || !ResourceApplier.MustApply(run)
             || !cache.TryGet(ResourceKinds.ObjectOf(ParentOf(run.Desired)!), out var parent)
-            || parent?.IsConditionTrue("Ready") != true
+            || parent is null
+            || !ExternalReasons.IsUsable(parent)
         )
             return null;
         try
