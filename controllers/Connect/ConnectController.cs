@@ -104,7 +104,7 @@ internal sealed class ConnectController(
         return null;
     }
 
-    /// <summary>Deletes the Secrets of mirrors that a write unmounts. Afterward, no object would name them.</summary>
+    /// <summary>Deletes the Secrets of removed mirrors that a write unmounts. Afterward, no object would name them.</summary>
     private async Task DeleteMirrorSecretsAsync(
         ChangeRun run,
         KubeObject? live,
@@ -118,6 +118,8 @@ internal sealed class ConnectController(
                 await kubernetes.GetAsync(key, cancellationToken) is { } secret
                 && MirrorSecret.IsGenerated(secret)
                 && OwnerReference.AllOf(secret).Any(owner => owner.Name == run.Desired.Key.Name)
+                && await kubernetes.GetAsync(MirrorSecret.MirrorOf(key), cancellationToken)
+                    is not { IsTerminating: false }
                 && await kubernetes.DeleteAsync(key, secret.Uid, cancellationToken)
             )
                 run.RecordOnce($"delete {key}");

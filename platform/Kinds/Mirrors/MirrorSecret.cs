@@ -25,6 +25,10 @@ public static class MirrorSecret
     public static ObjectKey KeyOf(string @namespace, string mirror) =>
         new(ResourceType.Secrets, @namespace, NameOf(mirror));
 
+    /// <summary>Returns the KafkaMirror that a Secret of <see cref="MountedBy"/> is named after.</summary>
+    public static ObjectKey MirrorOf(ObjectKey secret) =>
+        new(MirrorKind.Instance.Type, secret.Namespace, secret.Name[..^NameOf("").Length]);
+
     /// <summary>Returns the key that exists only in this revision of the Secret. Its value is <c>true</c>.</summary>
     public static string RevisionKeyOf(string revision) => RevisionPrefix + revision;
 

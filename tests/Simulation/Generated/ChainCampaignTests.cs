@@ -19,9 +19,10 @@ public sealed class ChainCampaignTests(ITestOutputHelper output)
     private const int MaxMinimizedCauses = 3;
 
     /// <summary>
-    /// A short chain on a replicated cluster, and one that reaches many rare states on external servers.
+    /// A short chain on a replicated cluster, one that reaches many rare states on external servers, one that unmounts
+    /// the Secret of a mirror, and one with a blocked topic while the quotas of its cluster change.
     /// </summary>
-    private static readonly int[] Sample = [24, 29];
+    private static readonly int[] Sample = [24, 29, 673, 783];
 
     private readonly ConcurrentBag<string[]> _reached = [];
     private readonly HashSet<string> _minimizedCauses = [];
