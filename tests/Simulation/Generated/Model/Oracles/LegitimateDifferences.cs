@@ -111,6 +111,17 @@ internal static partial class LegitimateDifferences
         {
             When = (difference, step) => step.After.Get(difference.Name).Exists(),
         },
+        new("KafkaOperation", "", "A record is deleted with its namespace.")
+        {
+            When = (difference, step) =>
+                difference.Right is null
+                && step.History.Any(earlier =>
+                    earlier.Before.Get(difference.Name).Exists()
+                    && earlier.Incidents.Contains(
+                        new Incident.NamespaceDeleted(ObjectName.Parse(difference.Name).Scope)
+                    )
+                ),
+        },
         new(
             "ConfigMap",
             @"(data\.(expires|written\..*))?",

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -28,7 +29,8 @@ internal static class PlannedWork
                 preview.Plan.Changes.Where(change =>
                     change.IsScheduled || change.Blocked?.Code == "StillWanted" || AwaitsPartitions(preview, change)
                 )
-            );
+            )
+            .Concat(preview.Plan.Changes.Where(change => OnlyResetFails(preview, change)).Select(WithoutReset));
 
     public static bool IsBlocked(Change change) =>
         change.Blocked is { } blocked && !TemporaryBlocks.Contains(blocked.Code);
@@ -47,6 +49,18 @@ internal static class PlannedWork
         || step.PlanAtRest.Plan.Changes.Any(change =>
             change.Key == key && change.Blocked?.Code == "ParentChangePending"
         );
+
+    /// <summary>A plan that names the last effect of a group as the one that fails does not deny the earlier ones.</summary>
+    private static bool OnlyResetFails(PlanPreview preview, Change change) =>
+        change.Blocked is null
+        && preview.Rejections.Where(rejection => StepRecord.Mentions(rejection, change.Key)).ToList() is [var only]
+        && only.Contains("the offsets cannot be reset", StringComparison.Ordinal);
+
+    private static Change WithoutReset(Change change) =>
+        change with
+        {
+            Effects = change.Effects.RemoveAll(effect => effect is GroupEffect.ResetGroupOffsets),
+        };
 
     /// <summary>A tenant's limit counts a topic until it is deleted.</summary>
     private static bool AwaitsPartitions(PlanPreview preview, Change change) =>
