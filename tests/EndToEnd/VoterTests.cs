@@ -92,7 +92,8 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
                 Assert.Equal([1000, 1001, 1002], after.Keys);
                 Assert.Equal(before[1000], after[1000]);
                 Assert.Equal(pods.Keys.Order(), (await express.Pods.ListRecreatedAsync(pods)).Order());
-                await AssertOffsetsAreReplicatedAsync(express);
+                await AssertReplicatedAsync(express, "__consumer_offsets");
+                await AssertReplicatedAsync(express, "__transaction_state");
                 await WhileFirstControllerIsDownAsync(() =>
                     express.Pods.RunAdminToolAsync(
                         "express-brokers-0",
@@ -111,9 +112,9 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
             nodes: 1
         );
 
-    private static async Task AssertOffsetsAreReplicatedAsync(ExpressCluster express)
+    private static async Task AssertReplicatedAsync(ExpressCluster express, string topic)
     {
-        string[] arguments = ["--describe", "--topic", "__consumer_offsets"];
+        string[] arguments = ["--describe", "--topic", topic];
         var lines = (await express.Pods.RunAdminToolAsync("express-brokers-0", "kafka-topics.sh", arguments))
             .Trim()
             .Split('\n');
@@ -124,7 +125,10 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
 
     private static string Unreplicate(string manifests) =>
         manifests
-            .Replace("default.replication.factor: 3, min.insync.replicas: 2", "offsets.topic.replication.factor: 1")
+            .Replace(
+                "default.replication.factor: 3, min.insync.replicas: 2",
+                "offsets.topic.replication.factor: 1, transaction.state.log.replication.factor: 1"
+            )
             .Replace("replicationFactor: 3", "replicationFactor: 1");
 
     /// <param name="nodes">The number of controllers, and of brokers.</param>
