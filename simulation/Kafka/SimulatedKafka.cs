@@ -168,7 +168,7 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
     }
 
     /// <summary>Returns an environment variable of the pod's containers, or null if it is not set.</summary>
-    private static string? EnvironmentVariable(KubeObject pod, string name) =>
+    internal static string? EnvironmentVariable(KubeObject pod, string name) =>
         pod.At("spec", "containers") is not { } containers
             ? null
             : containers

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Kubernetes.Kinds;
 
@@ -140,9 +142,14 @@ internal sealed class Kubelet(SimulatedKubernetes api, TimeProvider clock, NodeT
             return _podsOnFailedNodes.Contains(pod.Uid);
     }
 
+    /// <summary>The start script of a broker waits until its pod has the rack that it needs.</summary>
+    private static bool AwaitsRack(KubeObject pod) =>
+        pod.Annotation(NodeRuntimeAnnotations.Rack) is null
+        && SimulatedKafka.EnvironmentVariable(pod, "FACTS")?.Split(' ').Contains("rack") == true;
+
     private void Start(KubeObject pod)
     {
-        if (IsRecovering(pod))
+        if (IsRecovering(pod) || AwaitsRack(pod))
         {
             SetTimer(pod.Uid, timing.Start);
             return;
