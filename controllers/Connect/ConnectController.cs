@@ -37,6 +37,13 @@ internal sealed class ConnectController(
         if (UnmanagedResources.IsSuperseded(run.Desired, observed))
             return new StepResult.Done(new Outcome.Superseded(0));
         var change = run.Plan(observed);
+        // The request comes from an outdated view, and its failure would make running workers look stalled.
+        if (
+            change is { Blocked: not null, Operation: ChangeOperation.Update }
+            && run.Request.Operation == ChangeOperation.Create
+            && ResourceApplier.MustApply(run)
+        )
+            return new StepResult.Done(new Outcome.Superseded(0));
         if (change?.Blocked is { } blocked)
             return new StepResult.Failed(blocked, isRetried: blocked.Code == TerminatingResources.Code);
         var writes = (change?.Effects ?? []).OfType<Effect.ApplyObject>().ToList();
