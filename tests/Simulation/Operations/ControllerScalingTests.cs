@@ -79,7 +79,7 @@ public sealed class ControllerScalingTests
         {
             await cluster.WaitAsync(minutes: 1);
             await cluster.ApplyAsync(Spec(3));
-            var (uid, start) = (cluster.Live.Uid, cluster.Platform.Writes.Count());
+            var (uid, start) = (cluster.Live.Uid, cluster.Platform.Writes.Count);
 
             await cluster.Platform.CauseAsync(new Incident.ResourceDeleted(OperatedCluster.Key));
             await cluster.WaitUntilAsync(() =>

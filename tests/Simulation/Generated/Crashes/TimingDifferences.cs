@@ -17,6 +17,10 @@ internal static partial class TimingDifferences
         if (isInterrupted && PartialResult().IsMatch(difference.Category))
             return difference is { Left: not null, Right: not null };
 
+        // The next commit can withdraw a scaling, and must then scale from the brokers that exist.
+        if (isInterrupted && difference.Name.Contains("/scaling-", StringComparison.Ordinal))
+            return difference is { Path: "", Left: null } or { Right: "Withdrawn" or "the spec now has other brokers" };
+
         // While a machine is lost, a change alternates between waiting and having given up.
         var ready = reference.Get(difference.Name).Condition("Ready").Text("message") ?? "";
         if (ready.Contains("cause: machine", StringComparison.Ordinal) && ProgressCondition().IsMatch(difference.Path))
@@ -56,6 +60,14 @@ internal static partial class TimingDifferences
             other.Verb == "delete"
             && ObjectName.Parse(other.Name) is { Sort: "KafkaCluster" or "KafkaConnect" } server
             && $"{server.Scope}.{server.Name}" == ObjectName.Parse(lifecycle.Name).Scope
+        );
+
+    /// <summary>Returns whether the history of a user is missing because its cluster was deleted before its password.</summary>
+    public static bool LacksHistoryOfDeletedCluster(SnapshotDifference difference, RunOutcome reference) =>
+        difference is { Path: "", Right: null }
+        && difference.Name.Contains("/user-history-", StringComparison.Ordinal)
+        && reference.Counts.Keys.Any(other =>
+            other.Verb == "delete" && ObjectName.Parse(other.Name).Sort == "KafkaCluster"
         );
 
     /// <summary>
