@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Planning;
 using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json;
@@ -18,6 +17,7 @@ using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
@@ -211,7 +211,9 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
                 {
                     if (await _api.GetAsync(Mirror, default) is not { } live)
                         return null;
-                    await _worker.GetRequiredService<MirrorMonitor>().ReconcileAsync(live, ObservedState.Unknown, default);
+                    await _worker
+                        .GetRequiredService<MirrorMonitor>()
+                        .ReconcileAsync(live, ObservedState.Unknown, default);
                     var status = MirrorStatus.Read(await GetAsync(Mirror));
                     return condition(status) ? status : null;
                 },

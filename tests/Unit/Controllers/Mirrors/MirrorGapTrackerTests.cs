@@ -1,9 +1,9 @@
-using GitOpsKafka.Platform.Planning;
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
