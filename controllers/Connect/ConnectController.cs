@@ -2,7 +2,6 @@ using GitOpsKafka.Controllers.LogLevels;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -16,7 +15,7 @@ namespace GitOpsKafka.Controllers.Connect;
 /// workers. Each step observes the live state again, so the change can be killed and restarted at any point.
 /// </summary>
 internal sealed class ConnectController(
-    IKubernetesApi kubernetes,
+    IEnumerable<IMountCleaner> cleaners,
     ConnectObjectReader observer,
     ObjectWriter writer,
     IConnectApiProvider connects,
@@ -111,28 +110,6 @@ internal sealed class ConnectController(
         return null;
     }
 
-    /// <summary>Deletes the Secrets of removed mirrors that a write unmounts. Afterward, no object would name them.</summary>
-    private async Task DeleteMirrorSecretsAsync(
-        ChangeRun run,
-        KubeObject? live,
-        KubeObject desired,
-        CancellationToken cancellationToken
-    )
-    {
-        foreach (var key in MirrorSecret.MountedBy(live).Except(MirrorSecret.MountedBy(desired)))
-        {
-            if (
-                await kubernetes.GetAsync(key, cancellationToken) is { } secret
-                && MirrorSecret.IsGenerated(secret)
-                && OwnerReference.AllOf(secret).Any(owner => owner.Name == run.Desired.Key.Name)
-                && await kubernetes.GetAsync(MirrorSecret.MirrorOf(key), cancellationToken)
-                    is not { IsTerminating: false }
-                && await kubernetes.DeleteAsync(key, secret.Uid, cancellationToken)
-            )
-                run.RecordOnce($"delete {key}");
-        }
-    }
-
     private async Task WriteAsync(
         ChangeRun run,
         IEnumerable<Effect.ApplyObject> writes,
@@ -142,7 +119,8 @@ internal sealed class ConnectController(
     {
         foreach (var effect in writes)
         {
-            await DeleteMirrorSecretsAsync(run, observed.Find(effect.Desired.Key), effect.Desired, cancellationToken);
+            foreach (var cleaner in cleaners)
+                await cleaner.CleanAsync(run, observed.Find(effect.Desired.Key), effect.Desired, cancellationToken);
             var isPlanCurrent = await writer.WriteAndContinueAsync(effect, cancellationToken);
             run.RecordOnce(effect);
             if (!isPlanCurrent)

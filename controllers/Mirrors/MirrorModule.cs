@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
@@ -12,6 +13,7 @@ internal static class MirrorModule
             .AddKindController<MirrorController>()
             .AddSingleton<MirrorConnectionReader>()
             .AddSingleton<MirrorSecretWriter>()
+            .AddSingleton<IMountCleaner, MirrorSecretCleaner>()
             .AddSingleton<MirrorProgressReader>()
             .AddSingleton<MirrorGapTracker>()
             .AddSingleton<MirrorMetrics>()

@@ -21,9 +21,13 @@ public sealed class PodGateTests
         "OwnedKubernetes deletes",
         // They delete other types of objects.
         "BaselineStore deletes",
+        "CertificateCleanupStep deletes",
         "MigrationWriter deletes",
+        "MirrorSecretCleaner deletes",
+        "MirrorSecretWriter deletes",
         "NodeReplacementStep deletes",
         "OperationLoop deletes",
+        "PredecessorSecrets deletes",
         "RemovedBrokerCleaner deletes",
         "TeardownLoop deletes",
         "VolumeExpansionStep deletes",
