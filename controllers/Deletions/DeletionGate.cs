@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -153,7 +152,7 @@ internal sealed class DeletionGate(
         var live = await RequireCurrentAsync(run, $"{target}", cancellationToken);
         var effect =
             target.Type != DestructibleType.Volume ? EffectClass.Revocation
-            : live.Annotation(NodeReplacement.Annotation) is null ? EffectClass.VolumeChange
+            : live.Annotation(MetadataKeys.Replacing) is null ? EffectClass.VolumeChange
             : EffectClass.ReplacementCompletion;
         await writes.RequireAsync(effect, cancellationToken);
         return live;

@@ -63,7 +63,12 @@ internal sealed class TopicReplicator(
             case ReplicationStep.Cancel obsolete:
                 return await CancelMovesAsync(run, kafka, obsolete.Partitions, cancellationToken);
             case ReplicationStep.RemoveThrottle:
-                await RemoveThrottleAsync(kafka, topic.TopicName, cluster, placement, cancellationToken);
+                await new ReplicaThrottle(kafka).FinishTopicAsync(
+                    topic.TopicName,
+                    cluster.Spec.Rebalance,
+                    placement,
+                    cancellationToken
+                );
                 // A lagging broker keeps reporting the throttle, so only the first removal is checked immediately.
                 return run.ThrottleRemovals++ == 0 ? new StepResult.Replan() : TopicWriter.WaitForReport;
             case ReplicationStep.Unreported:
@@ -219,30 +224,5 @@ internal sealed class TopicReplicator(
             );
         run.CompletedSteps.Add($"cancel {Print.Count(obsolete.Length - errors.Length, "obsolete reassignment")}");
         return new StepResult.Replan();
-    }
-
-    /// <summary>
-    /// Removes the throttle of the topic. If other reassignments are in progress, or a replaced broker may be
-    /// throttled, the broker rates stay until those finish.
-    /// </summary>
-    public static Task RemoveThrottleAsync(
-        IKafkaAdmin kafka,
-        string topic,
-        KafkaCluster cluster,
-        KafkaPlacementView placement,
-        CancellationToken cancellationToken
-    )
-    {
-        var throttle = new ReplicaThrottle(kafka);
-        return placement.Reassignments.IsEmpty && cluster.Spec.Rebalance.ReplacementBytesPerSecond is null
-            ? throttle.RemoveAsync(
-                [
-                    .. placement
-                        .Partitions.Select(partition => partition.Partition.Topic)
-                        .Distinct(StringComparer.Ordinal),
-                ],
-                cancellationToken
-            )
-            : throttle.SetThrottledReplicasAsync([topic], [], cancellationToken);
     }
 }

@@ -143,7 +143,7 @@ public static class MoveThrottle
             : current;
     }
 
-    private static bool HasThrottledReplicas(TopicView topic) =>
+    public static bool HasThrottledReplicas(TopicView topic) =>
         topic.Config.ContainsKey(LeaderReplicas) || topic.Config.ContainsKey(FollowerReplicas);
 
     private static string? FormatReplicas(

@@ -202,6 +202,9 @@ public static class MetadataKeys
     /// </summary>
     public const string Scaling = Prefix + "scaling";
 
+    /// <summary>The state of a node replacement that has started.</summary>
+    public const string Replacing = Prefix + "replacing";
+
     /// <summary>
     /// The annotation with the time at which a delayed deletion is due. A user can replace it with another time, or
     /// with <c>now</c>.

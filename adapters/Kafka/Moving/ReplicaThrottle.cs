@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Adapters.Kafka.Moving;
 
@@ -40,6 +41,27 @@ public sealed class ReplicaThrottle(IKafkaAdmin kafka)
         await SetRatesAsync($"{bytesPerSecond ?? long.MaxValue}", _ => true, cancellationToken);
         await SetThrottledReplicasAsync(topics, moving, cancellationToken);
     }
+
+    /// <summary>
+    /// Removes the throttle of one topic. If other reassignments are in progress, or a replaced broker may be
+    /// throttled, the broker rates stay until those finish.
+    /// </summary>
+    public Task FinishTopicAsync(
+        string topic,
+        RebalancePolicy policy,
+        KafkaPlacementView placement,
+        CancellationToken cancellationToken
+    ) =>
+        placement.Reassignments.IsEmpty && policy.ReplacementBytesPerSecond is null
+            ? RemoveAsync(
+                [
+                    .. placement
+                        .Partitions.Select(partition => partition.Partition.Topic)
+                        .Distinct(StringComparer.Ordinal),
+                ],
+                cancellationToken
+            )
+            : SetThrottledReplicasAsync([topic], [], cancellationToken);
 
     /// <summary>Changes the rate of some brokers, and keeps the throttled replicas.</summary>
     public Task SetRatesAsync(long bytesPerSecond, Func<int, bool> isSelected, CancellationToken cancellationToken) =>

@@ -2,11 +2,9 @@ using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -80,7 +78,10 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
                 continue;
 
             var status = InternalTopics.StatusOf(topic);
-            if (status.ReplicationFactor < goal.Factor || (planned.Contains(goal) && TopicReplicas.AreMoving(topic)))
+            if (
+                status.ReplicationFactor < goal.Factor
+                || (planned.Contains(goal) && MoveThrottle.HasThrottledReplicas(topic))
+            )
             {
                 // Nothing can be copied, and a new minimum would clear the eligible leaders (KIP-966).
                 return topic.Partitions.FirstOrDefault(partition => partition.Leader is null) is { } offline
@@ -115,7 +116,12 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
             return WaitAside(run, snapshot, $"room for more replicas ({obstacle})");
         if (plan.IsEmpty && !placement.Reassignments.Any(move => move.Partition.Topic == goal.Topic))
         {
-            await TopicReplicator.RemoveThrottleAsync(admin, goal.Topic, run.Cluster, placement, cancellationToken);
+            await new ReplicaThrottle(admin).FinishTopicAsync(
+                goal.Topic,
+                run.Cluster.Spec.Rebalance,
+                placement,
+                cancellationToken
+            );
             return new ClusterStepResult.Wait($"the brokers to report the replicas of {goal.Topic}");
         }
 
@@ -166,6 +172,6 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
     {
         var changes = ImmutableSortedDictionary<string, string?>.Empty.Add(MoveThrottle.MinInSyncReplicas, value);
         await kafka.For(run.Cluster.Key).AlterTopicConfigAsync(goal.Topic, changes, cancellationToken);
-        run.RecordOnce(new TopicEffect.AlterTopicConfig(goal.Topic, changes));
+        run.RecordOnce($"set on topic {goal.Topic}: {MoveThrottle.MinInSyncReplicas}={value ?? "<default>"}");
     }
 }

@@ -86,7 +86,7 @@ public abstract record TopicEffect : Effect
         public override RiskClass Risk => To < From ? RiskClass.Availability : RiskClass.Safe;
     }
 
-    public sealed record DeleteTopic(string Topic) : TopicEffect
+    public sealed record DeleteTopic(string Topic) : TopicEffect, ITopicDeletionEffect
     {
         public override string Describe() => $"delete topic {Topic} and its records";
 

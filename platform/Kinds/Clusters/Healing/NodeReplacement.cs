@@ -21,7 +21,7 @@ public sealed record NodeReplacement(
 )
 {
     /// <summary>The state is next to the request, so that one conditional write decides between start and withdrawal.</summary>
-    public const string Annotation = MetadataKeys.Prefix + "replacing";
+    public const string Annotation = MetadataKeys.Replacing;
 
     /// <summary>Returns the replacement that is about to delete something or has done so, or null.</summary>
     public static NodeReplacement? RecordedIn(KubeObject live) =>

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -90,7 +89,8 @@ public static class InternalTopics
         };
 
     public static bool IsSettled(TopicView topic) =>
-        !TopicReplicas.AreMoving(topic) && !topic.Partitions.Any(TopicReplicas.MayBeMoving);
+        !MoveThrottle.HasThrottledReplicas(topic)
+        && topic.Partitions.All(partition => partition.InSyncReplicas.Length >= partition.Replicas.Length);
 
     /// <summary>Returns the moves that add the missing replicas on the brokers that stay.</summary>
     public static MovePlan PlanMoves(InternalTopicGoal goal, KafkaCluster cluster, KafkaPlacementView view)

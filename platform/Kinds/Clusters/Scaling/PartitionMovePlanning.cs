@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -118,9 +118,11 @@ internal static class PartitionMovePlanning
             return change;
         var deleted = plan
             .Changes.Where(other => other is { Operation: ChangeOperation.Delete, Blocked: null })
-            .Where(other => other.Key.Kind == KafkaTopic.KindName)
-            .Where(other => ResourceJson.TryRead<KafkaTopic>(other.Manifest)?.ClusterKey == cluster.Key)
-            .SelectMany(other => other.Effects.OfType<TopicEffect.DeleteTopic>())
+            .Where(other =>
+                ResourceKinds.ParentOf(KubeObject.Of(ResourceKinds.ObjectOf(other.Key).Type, other.Manifest))
+                == cluster.Key
+            )
+            .SelectMany(other => other.Effects.OfType<ITopicDeletionEffect>())
             .Select(deletion => deletion.Topic)
             .Concat(cluster.Canary() is null ? [CanaryTopic.Name] : [])
             .ToHashSet(StringComparer.Ordinal);

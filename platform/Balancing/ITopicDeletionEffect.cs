@@ -1,0 +1,7 @@
+namespace GitOpsKafka.Platform.Balancing;
+
+/// <summary>An effect that deletes a topic, whose replicas therefore need no moves.</summary>
+public interface ITopicDeletionEffect
+{
+    string Topic { get; }
+}
