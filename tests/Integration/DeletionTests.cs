@@ -114,6 +114,8 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
                 "Create loans"
             );
             await WaitForReadyAsync("KafkaTopic", "loans.v1");
+            // A cluster is not recreated if the deletion has left the volume of only one controller.
+            await WaitForReadyAsync("KafkaCluster", "loans");
 
             await Platform.Kubectl.GetAsync(
                 default,

@@ -53,7 +53,8 @@ public static class QuorumGrowth
 
     /// <summary>Blocks a recreated cluster whose empty controllers would outvote the one that has the metadata.</summary>
     internal static BlockReason? CheckRetainedVolumes(KafkaCluster cluster, ObservedState observed) =>
-        FindRetainedVolumes(cluster, observed) is [var (only, _)]
+        FindRetainedVolumes(cluster, observed) is [var (only, volume)]
+        && !WasCreatedWithUnboundVolumes(volume, cluster, observed)
         && observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.Voters is null
             ? new BlockReason(
                 "VoterChange",
@@ -63,6 +64,18 @@ public static class QuorumGrowth
                     + "or delete all PVCs of the cluster to start empty"
             )
             : null;
+
+    /// <summary>Returns whether the other initial voters never had a volume, so that no quorum can have formed.</summary>
+    private static bool WasCreatedWithUnboundVolumes(KubeObject bound, KafkaCluster cluster, ObservedState observed)
+    {
+        var role = new ClusterIdentity(cluster, "").Voters;
+        var unbound =
+            from ordinal in Enumerable.Range(0, VoterChange.InitialVoterCount)
+            let pvc = observed.Find(role.PvcKey(cluster.Spec.Controllers!.Storage!.Volumes[0].Id, ordinal))
+            where pvc is not null && VolumeClaims.WasNeverBound(pvc)
+            select (CreationOf(pvc) - CreationOf(bound))?.Duration();
+        return unbound.Any(distance => distance <= CreationSpread);
+    }
 
     /// <summary>Returns a bound PVC of each initial voter that has one; none if the StatefulSet exists.</summary>
     private static List<(int Ordinal, KubeObject Pvc)> FindRetainedVolumes(KafkaCluster cluster, ObservedState observed)

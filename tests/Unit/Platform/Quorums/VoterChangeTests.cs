@@ -69,6 +69,31 @@ public sealed class VoterChangeTests
         Assert.Equal(code, Assert.Single(world.Plan().Changes).Blocked?.Code);
     }
 
+    [Theory]
+    [InlineData("2026-01-01T00:00:01Z", null)]
+    [InlineData("2026-02-01T00:00:00Z", "VoterChange")]
+    public void Unbound_volumes_of_the_same_age_show_that_no_quorum_has_formed(string createdAt, string? code)
+    {
+        var world = new World()
+            .HasNodesOf(Cluster(3, "Retain"))
+            .RemoveWhere(key => key.Type != ResourceType.PersistentVolumeClaims)
+            .Edit(
+                key => key.Name.EndsWith("controllers-0", StringComparison.Ordinal),
+                json => json["metadata"]!["creationTimestamp"] = "2026-01-01T00:00:00Z"
+            )
+            .Edit(
+                key => !key.Name.EndsWith("controllers-0", StringComparison.Ordinal),
+                json =>
+                {
+                    json["metadata"]!["creationTimestamp"] = createdAt;
+                    json["status"] = new JsonObject { ["phase"] = "Pending" };
+                }
+            )
+            .HasInGit(Cluster(3, "Retain"));
+
+        Assert.Equal(code, Assert.Single(world.Plan().Changes).Blocked?.Code);
+    }
+
     [Fact]
     public void Controller_scale_in_waits_until_Kafka_confirms_the_removal_of_the_voters()
     {
