@@ -71,9 +71,6 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
         return differences
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
             .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
-            .Where(difference =>
-                !(HasOutdatedView && TimingDifferences.LacksHistoryOfDeletedCluster(difference, References[0]))
-            )
             .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
             .Where(difference => !(HasOldMetadata && TimingDifferences.IsNextRevision(difference)))
             .Where(difference => !(HasErasure && IsErased(difference, outcome)))

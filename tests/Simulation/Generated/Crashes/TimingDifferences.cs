@@ -62,14 +62,6 @@ internal static partial class TimingDifferences
             && $"{server.Scope}.{server.Name}" == ObjectName.Parse(lifecycle.Name).Scope
         );
 
-    /// <summary>Returns whether the history of a user is missing because its cluster was deleted before its password.</summary>
-    public static bool LacksHistoryOfDeletedCluster(SnapshotDifference difference, RunOutcome reference) =>
-        difference is { Path: "", Right: null }
-        && difference.Name.Contains("/user-history-", StringComparison.Ordinal)
-        && reference.Counts.Keys.Any(other =>
-            other.Verb == "delete" && ObjectName.Parse(other.Name).Sort == "KafkaCluster"
-        );
-
     /// <summary>
     /// Returns whether a mirror reports the gaps of topics that the run has deleted. A removal that is reverted halfway
     /// can delete a source topic and keep the mirror's position in it, so the mirror does skip the new records.
