@@ -1,8 +1,10 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Deletions;
 
@@ -10,37 +12,70 @@ namespace GitOpsKafka.Controllers.Deletions;
 /// Keeps a server running while its terminating dependents are removed from it. Its volumes or storage topics outlive
 /// it, so a new server with the same name would otherwise have the deleted users and connectors. Thread-safe.
 /// </summary>
-internal sealed class DependentRemovals(WatchCaches caches, UncachedObserver observer, TimeProvider time)
+internal sealed class DependentRemovals(
+    WatchCaches caches,
+    UncachedObserver observer,
+    WorkTracker work,
+    TimeProvider time
+)
 {
-    /// <summary>A server that does not respond must still be deletable.</summary>
+    /// <summary>A server that has removed nothing for this long must still be deletable.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
 
     /// <returns>Null if the deletion can proceed.</returns>
     public async Task<StepResult?> CheckAsync(DeleteRun run, CancellationToken cancellationToken)
     {
-        if (run.IsObjectDeleted || run.Live.IsTerminating || time.GetUtcNow() - run.StartedAt >= Timeout)
+        if (run.IsObjectDeleted || run.Live.IsTerminating)
             return null;
-        foreach (var dependent in FindFinalized(run.Request.Resource))
+        var dependents = FindFinalized(run.Request.Resource).ToList();
+        var isStuck = IsStuck(run, dependents.Count);
+        foreach (var cached in dependents)
         {
             // The webhook allows the deletion as soon as a dependent is terminating, which the cache may not show yet.
-            if (await observer.GetLiveAsync(dependent, cancellationToken) is not { } live)
+            var key = ResourceKinds.ResourceOf(cached.Key);
+            if (await observer.GetLiveAsync(key, cancellationToken) is not { } live)
                 continue;
-            return live.IsTerminating
-                ? new StepResult.Requeue(
-                    OrderingBlocks.DependentDeletionPending,
-                    $"the resource is deleted after {dependent} has been removed from it"
-                )
-                : null;
+            if (!live.IsTerminating)
+                return null;
+
+            var message = $"the resource is deleted after {key} has been removed from it";
+            if (WouldKeepAccess(key, run.Live))
+                return Wait($"{message}; to leave its access on the retained volumes, delete the cluster with kubectl");
+
+            // The removal starts only when the cache shows the deletion.
+            if (!cached.IsTerminating)
+                run.Dependents = null;
+            if (!isStuck || !cached.IsTerminating)
+                return Wait(message);
+            run.RecordOnce($"left {key} in the server, which has not removed it within a minute");
         }
 
         return null;
+
+        StepResult Wait(string message)
+        {
+            // A loop writes the status of a server.
+            work.Set(run.Request.Resource, new Work(message));
+            return new StepResult.Requeue(OrderingBlocks.DependentDeletionPending, message);
+        }
     }
 
-    private IEnumerable<ResourceKey> FindFinalized(ResourceKey server) =>
+    private static bool WouldKeepAccess(ResourceKey dependent, KubeObject server) =>
+        ResourceKinds.Get(dependent.Kind).Deletion.Destroys == DestructibleType.Credential
+        && ResourceKinds.Get(server.Key.Type.Kind).Deletion.RetainsAccess(server);
+
+    private bool IsStuck(DeleteRun run, int remaining)
+    {
+        if (run.Dependents?.Count != remaining)
+            run.Dependents = (remaining, time.GetUtcNow());
+        return time.GetUtcNow() - run.Dependents.Value.Since >= Timeout;
+    }
+
+    private IEnumerable<KubeObject> FindFinalized(ResourceKey server) =>
         from kind in ResourceKinds.All
         where kind.Parent?.Kinds.Contains(server.Kind) == true
         from live in caches.Find(kind.Type)?.Snapshot.Values ?? Enumerable.Empty<KubeObject>()
         where TeardownFinalizer.IsSetOn(live) && ResourceKinds.ParentOf(live) == server
         orderby live.IsTerminating descending, live.Key
-        select ResourceKinds.ResourceOf(live.Key);
+        select live;
 }

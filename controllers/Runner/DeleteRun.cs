@@ -33,8 +33,11 @@ internal sealed class DeleteRun(RunContext context) : Run(context)
     /// <summary>Why a confirmation has failed, which ends the run at its next check; null if none has.</summary>
     public string? Doubt { get; set; }
 
-    /// <summary>Whether the run has waited for an unreachable server.</summary>
-    public bool HasAwaitedServer { get; set; }
+    /// <summary>The reason of the last failure of a server for which the run has waited; null if there was none.</summary>
+    public string? ServerFailure { get; set; }
+
+    /// <summary>How many dependents were left at the last check, and since when none has been removed.</summary>
+    public (int Count, DateTimeOffset Since)? Dependents { get; set; }
 
     /// <summary>The progress that was last reported in the audit log.</summary>
     public string LastProgress { get; set; } = "";

@@ -114,7 +114,8 @@ internal sealed class RunWaiter(
     {
         if (run is DeleteRun deletion)
         {
-            deletion.HasAwaitedServer |= failure is ServerApiException;
+            if (failure is ServerApiException)
+                deletion.ServerFailure = wait.Reason;
             // A confirmation has replaced the last report in the status.
             if (run.ConfirmedAt is not null)
                 _lastReport = default;

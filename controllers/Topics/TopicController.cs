@@ -179,7 +179,7 @@ internal sealed class TopicController(
             async (cluster, effect) =>
             {
                 // The write fetches Git first, which is of no use until the outage has ended.
-                if (run.HasAwaitedServer)
+                if (run.ServerFailure is not null)
                     await kafka.For(cluster).DescribeClusterAsync(cancellationToken);
                 if (
                     effect is not TopicEffect.DeleteTopic { Topic: var name }

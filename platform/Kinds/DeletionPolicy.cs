@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds;
@@ -23,6 +24,12 @@ public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, b
 
     /// <summary>Whether its changes may also delete Secrets that a worker can generate again. Default false.</summary>
     public bool DeletesGeneratedSecrets { get; init; }
+
+    /// <summary>
+    /// Returns whether the passwords and ACLs in a live server outlive its deletion. The deletion then waits until its
+    /// deleted users are removed, even if the server does not respond. Default false.
+    /// </summary>
+    public Predicate<KubeObject> RetainsAccess { get; init; } = _ => false;
 
     /// <summary>
     /// Whether a deletion with kubectl is planned as a change, so that the audit log records it. Default false.

@@ -69,6 +69,9 @@ public sealed class ClusterKind
         {
             Destroys = DestructibleType.Volume,
             DeletesGeneratedSecrets = true,
+            RetainsAccess = live =>
+                ResourceJson.TryRead<KafkaCluster>(live.Json) is { } cluster
+                && NodeGroup.Voters(cluster).Role.Storage is { ReclaimPolicy: ReclaimPolicy.Retain },
             PlansUnmanagedDeletion = true,
             ForegroundWarning =
                 "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "

@@ -1,0 +1,49 @@
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Simulation.Generated.Regressions;
+
+namespace GitOpsKafka.Tests.Simulation.Users;
+
+/// <summary>Tests that the volumes of a deleted cluster do not silently keep the access of a deleted user.</summary>
+public sealed class RetainedAccessTests
+{
+    private static readonly ResourceKey Cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
+
+    [Theory]
+    [InlineData("Retain", true)]
+    [InlineData("Delete", false)]
+    public void Unreachable_cluster_outlasts_its_deleted_users_if_it_retains_them(string policy, bool waits)
+    {
+        var others = Baselines.Get("source").Manifests;
+        var written = new WrittenHistory("secured");
+        var history = written
+            .Commit(written.Manifests.Without(written.Manifests.Keys.Single(key => key.Kind == "KafkaTopic")))
+            .Edit(Cluster.Kind, cluster => cluster["spec"]!["brokers"]!["storage"]!["reclaimPolicy"] = policy)
+            .Cause(new Incident.MachineLost(Cluster.Namespace, "orders-brokers-0"))
+            .Commit(others)
+            .Build();
+
+        var (message, isDeletedInTheEnd) = SimulatedPlatform.Run(1, async platform =>
+        {
+            await HistoryRunner.RecordAsync(history, platform);
+            await platform.WaitAsync(TimeSpan.FromMinutes(5));
+            var cluster = (await platform.SnapshotAsync()).Get(ObjectName.Of(Cluster));
+            await platform.CauseAsync(new Incident.ResourceDeleted(Cluster));
+            await platform.WaitAsync(TimeSpan.FromMinutes(10));
+            var left = (await platform.SnapshotAsync()).Get(ObjectName.Of(Cluster));
+            var isRunning = cluster.Exists() && !cluster.Field("metadata", "deletionTimestamp").Exists();
+            var isDeleted = !left.Exists() || left.Field("metadata", "deletionTimestamp").Exists();
+            return (isRunning ? cluster.Field("status").GetRawText() : null, isDeleted);
+        });
+
+        if (waits)
+            Assert.Contains("to leave its access on the retained volumes", message, StringComparison.Ordinal);
+        else
+            Assert.Null(message);
+        Assert.True(isDeletedInTheEnd);
+    }
+}
