@@ -22,6 +22,7 @@ internal sealed class SourceStatusReporter(
 {
     private readonly UpdateConfirmer _updates = new(answersWithEvents: false);
     private GitSourceStatus? _lastStatus = ResourceJson.Read<GitSource>(live.Json).Status;
+    private bool _hasWritten;
     private DateTimeOffset? _readAt;
     private long _successfulPolls;
     private string? _lastWriteError;
@@ -105,23 +106,32 @@ internal sealed class SourceStatusReporter(
 
     private async Task ReportAsync(SourceReport report, CancellationToken cancellationToken)
     {
+        if (FindStored() is not { } stored)
+            return;
+        if (!_hasWritten)
+            _lastStatus = StatusIn(stored);
         var next = SourceStatus.Next(_lastStatus, live.Generation, report, time.GetUtcNow());
-        if (next is null || ReferenceEquals(next, _lastStatus) || FindStored() is not { } stored)
+        if (next is null || ReferenceEquals(next, _lastStatus))
             return;
         try
         {
             await WriteAsync(stored, next, cancellationToken);
-            (_lastStatus, _lastWriteError) = (next, null);
+            (_lastStatus, _lastWriteError, _hasWritten) = (next, null, true);
         }
         catch (KubernetesApiException failure)
         {
             // The write is retried after the next poll or pass. Passes are as frequent as changes in Kubernetes, so
             // each reason is logged only once.
-            if (_lastWriteError != failure.Message)
+            if (_lastWriteError != failure.Message && (_hasWritten || !failure.IsConflict))
                 logger.SourceStatusUpdateFailed(live.Key, failure.Message);
             _lastWriteError = failure.Message;
         }
     }
+
+    private GitSourceStatus? StatusIn(KubeObject stored) =>
+        (StoredIn == live.Key ? stored : OwnRepository.ToSource(stored, live.Key.Name))
+            .At("status")
+            ?.Deserialize<GitSourceStatus>(ResourceJson.Options);
 
     private Task<KubeObject> WriteAsync(KubeObject stored, GitSourceStatus status, CancellationToken cancellationToken)
     {
@@ -129,22 +139,16 @@ internal sealed class SourceStatusReporter(
         if (StoredIn != live.Key)
         {
             InstallationObjects.RequireState(stored);
-            return kubernetes.ApplyAsync(
-                OwnRepository.ToApplyPatch(stored, live.Key.Name, status),
-                options,
-                cancellationToken
-            );
+            var data = OwnRepository.ToApplyPatch(stored, live.Key.Name, status);
+            return kubernetes.ApplyAsync(Guard(data), options, cancellationToken);
         }
 
         var json = JsonSerializer.SerializeToNode(status, ResourceJson.Options)!.AsObject();
-        return kubernetes.ApplyStatusAsync(
-            live.ToApplyPatch("status", json),
-            options with
-            {
-                Live = stored,
-            },
-            cancellationToken
-        );
+        var patch = live.ToApplyPatch("status", json);
+        return kubernetes.ApplyStatusAsync(Guard(patch), options with { Live = stored }, cancellationToken);
+
+        // Each status is derived from the last one, and the cache of a new process can be older than that.
+        KubeObject Guard(KubeObject desired) => _hasWritten ? desired : Preconditions.Require(desired, stored);
     }
 
     /// <returns>Null if the object was deleted or recreated.</returns>
