@@ -1,8 +1,10 @@
+using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Deletions;
@@ -19,6 +21,8 @@ internal sealed class WriteGate(
     TimeProvider time
 )
 {
+    private const string NewerChange = "the resource has a newer change";
+
     /// <summary>A write this soon after its confirmation has not waited for anything.</summary>
     private static readonly TimeSpan MaxLatency = TimeSpan.FromSeconds(1);
 
@@ -31,6 +35,8 @@ internal sealed class WriteGate(
     private static readonly TimeSpan SlowSourceTimeout = TimeSpan.FromMinutes(4);
 
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
+
+    private readonly ConcurrentDictionary<ResourceKey, SharedConfirmation> _shared = new();
 
     /// <summary>Returns if the current change may send a write of this class now.</summary>
     /// <exception cref="UnconfirmedUpdateException">The reconciler must request the change again.</exception>
@@ -106,18 +112,48 @@ internal sealed class WriteGate(
     }
 
     /// <summary>
-    /// Obtains an <see cref="UpdateConfirmation"/> unless the write directly follows another one. The run keeps its
-    /// place in the worker meanwhile, because a new request could wait in the queue again.
+    /// Obtains an <see cref="UpdateConfirmation"/> unless the write directly follows one for the same commit. The run
+    /// keeps its place in the worker meanwhile, because a new request could wait in the queue again.
     /// </summary>
     /// <returns>Null if the update may be sent now; otherwise the reason.</returns>
     private async Task<string?> ConfirmAsync(ChangeRun run, EffectClass effect, CancellationToken cancellationToken)
     {
         if (HasNewerBlock(run))
-            return "the resource has a newer change";
+            return NewerChange;
         if ((time.GetUtcNow() - run.ConfirmedAt)?.Duration() < MaxLatency)
             return null;
 
-        return await RequestConfirmationAsync(run, effect, cancellationToken);
+        var start = time.GetTimestamp();
+        while (FindShared(run) is { } shared && time.GetElapsedTime(start) < MaxLatency)
+        {
+            var turn = shared.TakeTurn();
+            if (turn == SharedConfirmation.Turn.Request)
+                break;
+            if (turn == SharedConfirmation.Turn.Proceed)
+                return HasNewerBlock(run) ? NewerChange : null;
+            await Task.Delay(CheckInterval, time, cancellationToken);
+            Enforce(run, effect, FactsOf(run));
+        }
+
+        var doubt = await RequestConfirmationAsync(run, effect, cancellationToken);
+        if (doubt is null)
+            FindShared(run)?.Renew();
+        return doubt;
+    }
+
+    /// <returns>Null unless the source reports that the commit of the request is its head.</returns>
+    private SharedConfirmation? FindShared(ChangeRun run)
+    {
+        var commit = run.Request.Cause.ActiveCommit;
+        if (
+            !Dependencies.IsAppliedInParent(run.Desired.Key.Kind)
+            || !caches.IsSynced
+            || !UpdateConfirmation.IsHead(commit, Observe())
+        )
+            return null;
+        return _shared.AddOrUpdate(commit.Source, _ => Create(), (_, last) => last.Sha == commit.Sha ? last : Create());
+
+        SharedConfirmation Create() => new(commit.Sha, MaxLatency, time);
     }
 
     /// <summary>Obtains a new <see cref="UpdateConfirmation"/> for each attempt of a finalization.</summary>
@@ -177,7 +213,11 @@ internal sealed class WriteGate(
     {
         if (Dependencies.IsAppliedInParent(run.Request.Resource.Kind))
         {
-            await run.Controller!.ReportAsync(run, new Health.Progressing("Progressing", step), cancellationToken);
+            // Another attempt is no progress, which would keep "reconcile --wait" from reporting the failure.
+            Health health = run is DeleteRun { ServerFailure: { } reason }
+                ? new Health.Retrying(reason, step)
+                : new Health.Progressing("Progressing", step);
+            await run.Controller!.ReportAsync(run, health, cancellationToken);
             return await wait();
         }
 

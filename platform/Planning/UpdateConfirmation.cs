@@ -26,8 +26,7 @@ public static class UpdateConfirmation
 
     /// <returns>The token that a worker waits for; null if there is none, or if the change must not proceed.</returns>
     public static string? TokenOf(Change change) =>
-        change is { Blocked: null, Desired: { IsUnmanaged: false } desired, Step: { } step }
-        && step.StartsWith(StepPrefix, StringComparison.Ordinal)
+        change is { Blocked: null, Desired: { IsUnmanaged: false } desired } && FindStep(change.Step) is { } step
             ? TokenOf(desired, step)
             : null;
 
@@ -37,8 +36,7 @@ public static class UpdateConfirmation
     /// </summary>
     /// <inheritdoc cref="TokenOf(Change)" path="/returns"/>
     public static string? TokenOf(KubeObject live, Revision revision, Plan plan) =>
-        ReconcileProgress.CurrentStep(live) is { } step
-        && step.StartsWith(StepPrefix, StringComparison.Ordinal)
+        FindStep(ReconcileProgress.CurrentStep(live)) is { } step
         && FindDesired(ResourceKinds.ResourceOf(live.Key), revision, plan) is { } desired
         && !plan.Changes.Any(other => other.Key == desired.Key && other is { Blocked: not null, IsInProgress: false })
             ? TokenOf(desired, step)
@@ -49,8 +47,7 @@ public static class UpdateConfirmation
     public static string? TokenOfDeletion(Change deletion, KubeObject? live) =>
         deletion.Blocked is null
         && live is not null
-        && ReconcileProgress.CurrentStep(live) is { } step
-        && step.StartsWith(StepPrefix, StringComparison.Ordinal)
+        && FindStep(ReconcileProgress.CurrentStep(live)) is { } step
         && !KeptObjects.IsKept(deletion)
             ? TokenOfDeletion(deletion.Key, step)
             : null;
@@ -59,6 +56,12 @@ public static class UpdateConfirmation
     public static bool IsSupportedBy(ResourceKey source, ObservedState observed) =>
         UnknownHeads.StatusOf(source, observed) is not null;
 
+    /// <summary>Returns whether the source of a commit reports it as its active and newest one.</summary>
+    public static bool IsHead(Commit commit, ObservedState observed) =>
+        UnknownHeads.StatusOf(commit.Source, observed) is { } status
+        && status.Text("head") == commit.Sha
+        && status.Text("commit") == commit.Sha;
+
     public static bool IsReportedBy(ResourceKey source, string token, ObservedState observed) =>
         UnknownHeads.StatusOf(source, observed)?.Text("confirmedUpdates") is { } tokens
         && tokens.Contains(token, StringComparison.Ordinal);
@@ -66,6 +69,10 @@ public static class UpdateConfirmation
     public static string TokenOf(DesiredResource desired, string step) => TokenOf(desired.Key, desired.Hash, step);
 
     public static string TokenOfDeletion(ResourceKey key, string step) => TokenOf(key, ConfirmedDeletions.Mark, step);
+
+    /// <summary>The status of a cluster with an unready pod appends the cause to the step.</summary>
+    private static string? FindStep(string? message) =>
+        message?.StartsWith(StepPrefix, StringComparison.Ordinal) == true ? message.Split(';')[0] : null;
 
     private static DesiredResource? FindDesired(ResourceKey key, Revision revision, Plan plan) =>
         revision.Resources.GetValueOrDefault(key) ?? plan.Defaults.FirstOrDefault(defaults => defaults.Key == key);

@@ -78,6 +78,39 @@ public sealed class WithdrawnWorkTests
             }
         });
 
+    [Fact]
+    public void Topics_of_one_commit_share_a_confirmation() =>
+        Run(async group =>
+        {
+            var names = Enumerable.Range(0, 20).Select(number => $"topic-{number}").ToList();
+            await group.CommitAsync(null, Topics("604800000"));
+            var start = group.Platform.Writes.Count;
+
+            group.Platform.Environment.LateKind = Orders.Kind;
+            await group.PushAsync(null, Topics("3600000"));
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(3));
+            group.Platform.Environment.LateKind = null;
+            await group.Platform.WaitAsync(TimeSpan.FromSeconds(30));
+
+            Assert.All(group.Kafka.Topics.View([.. names]).Values, topic =>
+                Assert.Equal("3600000", topic.Config["retention.ms"])
+            );
+            var statusWrites = group
+                .Platform.Writes.Skip(start)
+                .Count(write => write.Verb == "status" && write.Target.Contains("/topic-", StringComparison.Ordinal));
+            Assert.Equal(names.Count + 1, statusWrites);
+
+            string Topics(string retention) =>
+                string.Concat(
+                    names.Select(name =>
+                        Dependent(
+                            ResourceKey.Of("KafkaTopic", "streaming", name),
+                            $"partitions: 1, config: {{retention.ms: {retention}}}"
+                        )
+                    )
+                );
+        });
+
     [Theory]
     [InlineData(true, Untouched)]
     [InlineData(false, "100 100 100")]
