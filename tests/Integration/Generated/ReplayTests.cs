@@ -21,7 +21,7 @@ public sealed class ReplayTests(ReplayServers servers, ITestOutputHelper output)
         {
             var count = CampaignSettings.Count ?? (CampaignSettings.IsSoak ? SoakSeeds : 2);
             var cases = new TheoryData<string, int>();
-            foreach (var seed in CampaignSettings.Seed is { } replayed ? [replayed] : Enumerable.Range(1, count))
+            foreach (var seed in CampaignSettings.Seeds ?? Enumerable.Range(1, count))
                 cases.Add($"{(seed % SoakParts) + 1}/{SoakParts}", seed);
             return cases;
         }

@@ -101,7 +101,7 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
         if (FullCount is null)
             return EditChain.All.DistinctBy(chain => chain.Subject.Kind).Take(2).Select(chain => chain.Build());
         var all = FieldHistories.All().ToArray();
-        new Random(CampaignSettings.Seed ?? 1).Shuffle(all);
+        new Random(CampaignSettings.Seeds?[0] ?? 1).Shuffle(all);
         return all.DistinctBy(history => history.Name.Split('/')[0]).Union(all);
     }
 

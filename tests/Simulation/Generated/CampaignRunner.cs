@@ -30,10 +30,7 @@ internal sealed class CampaignRunner(string test, ITestOutputHelper output)
     public void RunSeeds(string part, IEnumerable<int> sample, int fullCount, Func<int, IEnumerable<Failure>> run)
     {
         var count = CampaignSettings.Count ?? (CampaignSettings.IsSoak ? fullCount : null);
-        var seeds =
-            CampaignSettings.Seed is { } replayed ? [replayed]
-            : count is null ? sample
-            : Enumerable.Range(1, count.Value);
+        var seeds = CampaignSettings.Seeds ?? (count is null ? sample : Enumerable.Range(1, count.Value));
         RunAll(PartOf(part, seeds.Select(seed => new CampaignCase($"seed {seed}", () => run(seed)) { Seed = seed })));
     }
 

@@ -12,8 +12,11 @@ internal static class CampaignSettings
     /// <summary>The number of cases to run; null for the campaign's own number.</summary>
     public static int? Count { get; } = ReadNumber("GITOPSKAFKA_SEEDS");
 
-    /// <summary>The only seed to run; null to run all.</summary>
-    public static int? Seed { get; } = ReadNumber("GITOPSKAFKA_SEED");
+    /// <summary>The only seeds to run, separated by commas; null to run all.</summary>
+    public static int[]? Seeds { get; } =
+        Environment.GetEnvironmentVariable("GITOPSKAFKA_SEED") is { Length: > 0 } list
+            ? Array.ConvertAll(list.Split(','), seed => int.Parse(seed, CultureInfo.InvariantCulture))
+            : null;
 
     /// <summary>The names of the cases to run; null to run all.</summary>
     public static Regex? Names { get; } =
@@ -24,7 +27,7 @@ internal static class CampaignSettings
         ReadNumber("GITOPSKAFKA_SECONDS") is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
 
     /// <summary>Whether particular cases were requested.</summary>
-    public static bool IsReplay => Seed is not null || Names is not null;
+    public static bool IsReplay => Seeds is not null || Names is not null;
 
     private static int? ReadNumber(string variable) =>
         Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text

@@ -111,6 +111,25 @@ internal static partial class LegitimateDifferences
         {
             When = (difference, step) => step.After.Get(difference.Name).Exists(),
         },
+        new("Secret", "", "The Secret of a removed mirror stays empty while Connect workers need it to start.")
+        {
+            When = (difference, step) =>
+                step.After.Get(difference.Name) is var secret
+                && secret.Exists()
+                && JsonLeaves.Of(secret.Field("data")).All(leaf => leaf.Value == "{}")
+                && step.Active.Keys.Any(key =>
+                    key.Kind == "KafkaConnect"
+                    && step.Active[key]
+                        .Items("spec", "secrets")
+                        .Exists(entry => entry.Text("name") == secret.Text("metadata", "name"))
+                ),
+        },
+        new("KafkaOperation", "", "The placement decides whether an automatic rebalance runs.")
+        {
+            When = (difference, step) =>
+                ObjectName.Parse(difference.Name).Name.StartsWith("rebalance-", StringComparison.Ordinal)
+                && step.Active.Keys.Any(key => step.Active[key].Field("spec", "rebalance", "automatic").Exists()),
+        },
         new("KafkaOperation", "", "A record is deleted with its namespace.")
         {
             When = (difference, step) =>

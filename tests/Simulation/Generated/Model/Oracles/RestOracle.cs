@@ -90,6 +90,7 @@ internal static class RestOracle
             && !IsWaitingOnPurpose(resource)
             && !WaitsForUser.Contains(ready.Text("reason"))
             && !LacksTopicOfReset(step, live, key)
+            && !(ready.Text("reason") == "WaitingForOwner" && HasProtectedOwner(live, key))
             && !live.ReferencesOf(key)
                 .Any(other => !live[other].HasCondition("Ready") || live[other].Number("spec", "replicas") == 0)
             && !(
@@ -222,6 +223,12 @@ internal static class RestOracle
     public static bool LacksReferencedSchema(JsonElement resource) =>
         resource.Condition("Ready").Text("message")?.EndsWith("is not registered yet", StringComparison.Ordinal)
         == true;
+
+    /// <summary>A protected resource keeps its object until a user lifts the protection.</summary>
+    private static bool HasProtectedOwner(ResourceSet live, ResourceKey key) =>
+        live.ObjectsOf(key)
+            .SelectMany(live.Declaring)
+            .Any(other => other != key && live[other].Condition("Blocked").Text("reason") == "DeletionProtected");
 
     private static bool LacksTopicOfReset(StepRecord step, ResourceSet live, ResourceKey key) =>
         live[key]
