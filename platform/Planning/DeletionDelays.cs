@@ -48,6 +48,9 @@ public static class DeletionDelays
     public static bool HasStarted(KubeObject live) =>
         live.Annotation(MetadataKeys.DeleteAt) is not null && Removals.IsDelayed(live);
 
+    /// <summary>Returns whether a delayed deletion was canceled, or has an invalid deadline.</summary>
+    public static bool HasNoEnd(KubeObject live) => HasStarted(live) && DeadlineOf(live) is null;
+
     /// <summary>Returns whether a deletion waits for its delay, even if something else blocks it for now.</summary>
     internal static bool IsWaiting(Change deletion, ObservedState observed) =>
         deletion.IsScheduled

@@ -40,7 +40,12 @@ internal sealed class RevisionComparison(
         {
             var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
             var isNew = change.Desired is null || PolicyChecks.IsNewManifest(change.Desired, live);
-            if (change.IsScheduled)
+            if (change.IsScheduled && live is not null && DeletionDelays.HasNoEnd(live))
+                remaining[change.Key] = new RemainingWork(change.Blocked!, ReasonClass.UserAction)
+                {
+                    IsRejected = true,
+                };
+            else if (change.IsScheduled)
                 remaining.Remove(change.Key);
             else if (change.Blocked is { } block)
                 remaining[change.Key] = OfBlock(block, live, isNew);

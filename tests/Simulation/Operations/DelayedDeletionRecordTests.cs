@@ -60,6 +60,9 @@ public sealed class DelayedDeletionRecordTests
             await platform.Platform.WaitAsync(TimeSpan.FromMinutes(10));
             Assert.True(HasTopic(platform));
             Assert.Contains("its deletion was canceled", LiveOf(platform).FindTrueCondition("Blocked")?.Message);
+            var reconcile = await platform.Platform.ReconcileAsync(CancellationToken.None);
+            Assert.Equal(1, reconcile.Code);
+            Assert.Contains("its deletion was canceled", reconcile.Output, StringComparison.Ordinal);
 
             await platform.Platform.CauseAsync(new Incident.ResourceAnnotated(Topic, MetadataKeys.DeleteAt, "now"));
             await platform.ExpectAsync("Canceled", "Succeeded");
