@@ -109,17 +109,26 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
             || !ResourceApplier.MustApply(run)
             || !cache.TryGet(ResourceKinds.ObjectOf(ParentOf(run.Desired)!), out var parent)
             || parent is null
-            || !ExternalReasons.IsUsable(parent)
+            || !(ExternalReasons.IsUsable(parent) || IsBeingEdited(parent))
         )
             return null;
         try
         {
             return await run.Dependency.ProbeAsync(() => ObserveAsync(run, cancellationToken));
         }
-        catch (ServerApiException)
+        catch (ServerApiException failure) when (!AwaitsConnectionCheck(failure))
         {
             // The observation after the write fails too, and the status of the resource then reports the cause.
             return null;
         }
+
+        // The connection check after an edit of an external server takes only seconds, so the change waits for it.
+        bool AwaitsConnectionCheck(ServerApiException failure) =>
+            failure.Reason == ExternalReasons.WaitingForCluster && !parent.IsTerminating;
+
+        static bool IsBeingEdited(KubeObject server) =>
+            ServerPolicy.IsExternal(ResourceKinds.ResourceOf(server.Key))
+            && server.Generation > 1
+            && server.IsCondition("Ready", "Unknown");
     }
 }
