@@ -29,6 +29,34 @@ internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuar
         return null;
     }
 
+    /// <summary>
+    /// Prepares for another manifest after a rename of the Secret was interrupted. Only the live spec has the new name.
+    /// </summary>
+    /// <returns>The name that the status must have from now on; null if it stays.</returns>
+    public async Task<string?> CompleteRenameAsync(
+        KubeObject? live,
+        KafkaUser next,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            live?.Status.Secret is not { } former
+            || ResourceJson.TryRead<KafkaUser>(live.Json) is not { Spec.Authentication: not null } user
+        )
+            return null;
+        var key = UserSecrets.KeyOf(user);
+        if (
+            key.Name == former
+            || !UserSecrets.IsUnused(next, key.Name)
+            || await kubernetes.GetAsync(key, cancellationToken) is not { } secret
+            || !UserSecrets.IsOwnedBy(user, secret)
+        )
+            return null;
+        if (UserSecrets.IsUnused(next, former) && UserSecrets.IsUnused(user, former))
+            await DeleteFormerAsync(user, former, cancellationToken);
+        return key.Name;
+    }
+
     /// <summary>Deletes a Secret that a user had before, unless another resource has taken it over.</summary>
     /// <returns>Whether it was deleted.</returns>
     public async Task<bool> DeleteFormerAsync(KafkaUser user, string name, CancellationToken cancellationToken)

@@ -23,6 +23,7 @@ internal sealed class UserController(
     ResourceApplier resources,
     CachedReader cache,
     DependentDeleter deleter,
+    IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     StatusWriter status,
     ClientAccessReader accessReader,
@@ -63,6 +64,23 @@ internal sealed class UserController(
 
     protected override Task<ObservedState> ObserveAsync(ChangeRun run, CancellationToken cancellationToken) =>
         reader.ObserveAsync(run, (KafkaUser)run.Desired.Value, cancellationToken);
+
+    protected override async Task<StepResult?> CheckAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        // The cache may not show the last manifest yet.
+        if (run.Resource is { IsAssumed: true, Live: not null } && ResourceApplier.MustApply(run))
+            run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
+        var user = (KafkaUser)run.Desired.Value;
+        if (await predecessors.CompleteRenameAsync(run.Resource.Live, user, cancellationToken) is not { } name)
+            return null;
+        var health = new Health.Progressing("Progressing", $"replacing Secret {name}");
+        await status.WriteAsync(
+            run.Resource,
+            live => UserStatus.Of(live, health, status.Now) with { Secret = name },
+            cancellationToken
+        );
+        return null;
+    }
 
     protected override Task<StepResult?> CheckObservedAsync(
         ChangeRun run,
