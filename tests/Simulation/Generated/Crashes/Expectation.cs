@@ -32,6 +32,9 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
     /// <summary>Whether a pod is deleted so late that it starts with the files of the next commit.</summary>
     public bool HasLateRestart { get; init; }
 
+    /// <summary>Whether a process ends and loses what it has observed.</summary>
+    public bool HasCrash { get; init; }
+
     /// <summary>Whether the fault erases conditions. No change restores those of a blocked resource.</summary>
     public bool HasErasure { get; init; }
 
@@ -71,6 +74,8 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
         return differences
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
             .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
+            .Where(difference => !(IsInterrupted && TimingDifferences.IsWithdrawal(difference, outcome)))
+            .Where(difference => !(HasCrash && TimingDifferences.IsApproval(difference)))
             .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
             .Where(difference => !(HasOldMetadata && TimingDifferences.IsNextRevision(difference)))
             .Where(difference => !(HasErasure && IsErased(difference, outcome)))

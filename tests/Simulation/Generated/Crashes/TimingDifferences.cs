@@ -17,9 +17,9 @@ internal static partial class TimingDifferences
         if (isInterrupted && PartialResult().IsMatch(difference.Category))
             return difference is { Left: not null, Right: not null };
 
-        // The next commit can withdraw a scaling, and must then scale from the brokers that exist.
+        // The next commit must scale from the brokers that exist, and it takes over a scaling that has not started.
         if (isInterrupted && difference.Name.Contains("/scaling-", StringComparison.Ordinal))
-            return difference is { Path: "", Left: null } or { Right: "Withdrawn" or "the spec now has other brokers" };
+            return difference is { Path: "", Left: null } or { Path: "spec.commit" };
 
         // While a machine is lost, a change alternates between waiting and having given up.
         var ready = reference.Get(difference.Name).Condition("Ready").Text("message") ?? "";
@@ -52,6 +52,19 @@ internal static partial class TimingDifferences
 
         return IsDuplicate(difference.Name, reference);
     }
+
+    /// <summary>Returns whether a difference is the result of an operation that the next commit has withdrawn.</summary>
+    public static bool IsWithdrawal(SnapshotDifference difference, RunOutcome outcome) =>
+        difference.Category is "KafkaOperation status.phase" or "KafkaOperation status.message"
+        && outcome.Snapshot.Get(difference.Name).Text("status", "phase") == "Withdrawn";
+
+    /// <summary>A reset needs an approval if the reconciler that saw its commit arrive has ended.</summary>
+    public static bool IsApproval(SnapshotDifference difference) =>
+        difference.Left is null
+        && difference.Category
+            is "KafkaOperation status.approvalReason"
+                or "KafkaOperation status.approvedBy"
+                or "KafkaOperation metadata.annotations.gitopskafka.io/approve";
 
     /// <summary>Returns whether a removal belongs to a server that the run deletes too.</summary>
     public static bool PrecedesDeletionOfServer(Lifecycle lifecycle, RunOutcome reference) =>

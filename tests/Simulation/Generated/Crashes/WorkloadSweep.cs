@@ -103,6 +103,7 @@ internal sealed class WorkloadSweep
         {
             HasOutdatedView = fault is Fault.HiddenEvents,
             HasOldMetadata = fault is Fault.KafkaLagsAtNextCommit,
+            HasCrash = fault is Fault.CrashBefore or Fault.CrashAfter or Fault.StaleSuccessor,
             HasErasure = fault is Fault.ConditionsErased,
             HasLateRestart = fault is Fault.Freeze { Write.Kind: "delete Pod" },
         };
