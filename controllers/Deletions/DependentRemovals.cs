@@ -35,12 +35,13 @@ internal sealed class DependentRemovals(
             var key = ResourceKinds.ResourceOf(cached.Key);
             if (await observer.GetLiveAsync(key, cancellationToken) is not { } live)
                 continue;
+
+            // The deletion of a user from the same commit may not have started yet.
+            var message = $"the resource is deleted after {key} has been removed from it";
+            if (WouldKeepAccess(key, run.Live) && !IsLeftOnPurpose(live, run.Live))
+                return Wait($"{message}; to leave its access on the retained volumes, delete the cluster with kubectl");
             if (!live.IsTerminating)
                 return null;
-
-            var message = $"the resource is deleted after {key} has been removed from it";
-            if (WouldKeepAccess(key, run.Live))
-                return Wait($"{message}; to leave its access on the retained volumes, delete the cluster with kubectl");
 
             // The removal starts only when the cache shows the deletion.
             if (!cached.IsTerminating)
@@ -64,6 +65,11 @@ internal sealed class DependentRemovals(
         ResourceKinds.Get(dependent.Kind).Deletion.Destroys == DestructibleType.Credential
         && ResourceKinds.Get(server.Key.Type.Kind).Deletion.RetainsAccess(server);
 
+    private static bool IsLeftOnPurpose(KubeObject dependent, KubeObject server) =>
+        !dependent.IsTerminating
+        && server.Annotation(MetadataKeys.Cascade) == "true"
+        && dependent.Label(MetadataKeys.Source) != server.Label(MetadataKeys.Source);
+
     private bool IsStuck(DeleteRun run, int remaining)
     {
         if (run.Dependents?.Count != remaining)
@@ -76,6 +82,7 @@ internal sealed class DependentRemovals(
         where kind.Parent?.Kinds.Contains(server.Kind) == true
         from live in caches.Find(kind.Type)?.Snapshot.Values ?? Enumerable.Empty<KubeObject>()
         where TeardownFinalizer.IsSetOn(live) && ResourceKinds.ParentOf(live) == server
-        orderby live.IsTerminating descending, live.Key
+        orderby kind.Deletion.Destroys
+            == DestructibleType.Credential descending, live.IsTerminating descending, live.Key
         select live;
 }

@@ -243,6 +243,9 @@ public static class MetadataKeys
     /// </summary>
     public const string Rebalance = Prefix + "rebalance";
 
+    /// <summary>The annotation that allows the deletion of a resource that others still reference.</summary>
+    public const string Cascade = Prefix + "cascade";
+
     /// <summary>
     /// The annotation that requests a rotation of a KafkaUser's password or certificate. A user sets it to any new
     /// value, in Git or with kubectl. On the user's Secret, it records the value for which the credential was

@@ -10,8 +10,6 @@ internal static class DeletionRules
     /// The annotation that, when set to <c>"true"</c>, allows a resource to be deleted while other resources reference
     /// it.
     /// </summary>
-    public const string CascadeAnnotation = MetadataKeys.Prefix + "cascade";
-
     private const string DisableProtectionFirst = "set it to false before deleting";
 
     public static IEnumerable<Rule> All { get; } =
@@ -54,7 +52,7 @@ internal static class DeletionRules
 
     private static IEnumerable<Finding> CheckNotReferenced(Resource resource, RuleInput input)
     {
-        if (resource.Metadata.Annotations.GetValueOrDefault(CascadeAnnotation) == "true")
+        if (resource.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Cascade) == "true")
             yield break;
         var dependents = ResourceReference
             .FindDependents(resource, input.Related)
@@ -67,7 +65,7 @@ internal static class DeletionRules
             FieldPath.Name,
             $"{counts} still {(dependents is [{ Value: 1 }] ? "references" : "reference")} this "
                 + $"{ResourceKinds.Of(resource).Noun}; "
-                + $"delete them first or set annotation {CascadeAnnotation}: \"true\""
+                + $"delete them first or set annotation {MetadataKeys.Cascade}: \"true\""
         );
     }
 }

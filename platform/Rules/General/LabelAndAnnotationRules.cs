@@ -14,7 +14,7 @@ internal static class LabelAndAnnotationRules
     private static readonly string[] AllowedOnResources =
     [
         .. MetadataKeys.Provenance,
-        DeletionRules.CascadeAnnotation,
+        MetadataKeys.Cascade,
         MetadataKeys.Suspend,
         MetadataKeys.AcknowledgeDataLoss,
     ];

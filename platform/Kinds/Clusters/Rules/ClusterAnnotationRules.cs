@@ -37,7 +37,7 @@ internal static class ClusterAnnotationRules
                     .All(pod => IsNodeName(pod, cluster)),
             "must be a comma-separated list of this cluster's pods, such as orders-brokers-1"
         ),
-        (DeletionRules.CascadeAnnotation, (value, _) => value is "true" or "false", "must be \"true\" or \"false\""),
+        (MetadataKeys.Cascade, (value, _) => value is "true" or "false", "must be \"true\" or \"false\""),
         (
             MetadataKeys.Finalize,
             (value, _) =>
