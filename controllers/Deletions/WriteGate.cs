@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
@@ -141,17 +142,23 @@ internal sealed class WriteGate(
         return doubt;
     }
 
-    /// <returns>Null unless the source reports that the commit of the request is its head.</returns>
+    /// <returns>Null if the commit of the request is not the head, or if the reconciler might block the change.</returns>
     private SharedConfirmation? FindShared(ChangeRun run)
     {
         var commit = run.Request.Cause.ActiveCommit;
+        if (!Dependencies.IsAppliedInParent(run.Desired.Key.Kind) || !caches.IsSynced)
+            return null;
+        var observed = Observe();
         if (
-            !Dependencies.IsAppliedInParent(run.Desired.Key.Kind)
-            || !caches.IsSynced
-            || !UpdateConfirmation.IsHead(commit, Observe())
+            !UpdateConfirmation.IsHead(commit, run.Request.PublishedAt, observed)
+            || NeedsOwnPlan(run.Resource.Live)
+            || NeedsOwnPlan(observed.Find(run.Resource.Key))
         )
             return null;
         return _shared.AddOrUpdate(commit.Source, _ => Create(), (_, last) => last.Sha == commit.Sha ? last : Create());
+
+        static bool NeedsOwnPlan(KubeObject? live) =>
+            live is not null && (Suspension.IsAnnotated(live) || ReportedBlock.Of(live) is not null);
 
         SharedConfirmation Create() => new(commit.Sha, MaxLatency, time);
     }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -56,11 +57,17 @@ public static class UpdateConfirmation
     public static bool IsSupportedBy(ResourceKey source, ObservedState observed) =>
         UnknownHeads.StatusOf(source, observed) is not null;
 
-    /// <summary>Returns whether the source of a commit reports it as its active and newest one.</summary>
-    public static bool IsHead(Commit commit, ObservedState observed) =>
+    /// <summary>
+    /// Returns whether the source of a commit reports it as its active and newest one, and has kept its spec since a
+    /// request. Another path would select other manifests from the same commit.
+    /// </summary>
+    public static bool IsHead(Commit commit, DateTimeOffset? requestedAt, ObservedState observed) =>
         UnknownHeads.StatusOf(commit.Source, observed) is { } status
         && status.Text("head") == commit.Sha
-        && status.Text("commit") == commit.Sha;
+        && status.Text("commit") == commit.Sha
+        && (
+            observed.Find(ResourceKinds.ObjectOf(commit.Source)) is not { } source || HasSpecSince(source, requestedAt)
+        );
 
     public static bool IsReportedBy(ResourceKey source, string token, ObservedState observed) =>
         UnknownHeads.StatusOf(source, observed)?.Text("confirmedUpdates") is { } tokens
@@ -69,6 +76,14 @@ public static class UpdateConfirmation
     public static string TokenOf(DesiredResource desired, string step) => TokenOf(desired.Key, desired.Hash, step);
 
     public static string TokenOfDeletion(ResourceKey key, string step) => TokenOf(key, ConfirmedDeletions.Mark, step);
+
+    /// <summary>The API server rounds the time of an edit down to the second.</summary>
+    private static bool HasSpecSince(KubeObject source, DateTimeOffset? time) =>
+        source.Generation == 1
+        || ManagedFields
+            .Of(source)
+            .Where(entry => entry.At("fieldsV1", "f:spec") is not null)
+            .All(entry => entry.At("time")?.GetDateTimeOffset().AddSeconds(1) <= time);
 
     /// <summary>The status of a cluster with an unready pod appends the cause to the step.</summary>
     private static string? FindStep(string? message) =>
