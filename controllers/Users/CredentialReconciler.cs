@@ -369,7 +369,7 @@ internal sealed class CredentialReconciler(
     }
 
     /// <summary>The resource versions of one type are increasing integers.</summary>
-    private static bool IsWrittenAfter(KubeObject secret, KubeObject other) =>
+    public static bool IsWrittenAfter(KubeObject secret, KubeObject other) =>
         ulong.TryParse(secret.ResourceVersion, out var version)
         && ulong.TryParse(other.ResourceVersion, out var otherVersion)
         && version > otherVersion;

@@ -33,12 +33,9 @@ internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuar
     /// Prepares for another manifest after a rename of the Secret was interrupted. Only the live spec has the new name.
     /// </summary>
     /// <returns>The name that the status must have from now on; null if it stays.</returns>
-    public async Task<string?> CompleteRenameAsync(
-        KubeObject? live,
-        KafkaUser next,
-        CancellationToken cancellationToken
-    )
+    public async Task<string?> CompleteRenameAsync(ChangeRun run, CancellationToken cancellationToken)
     {
+        var (live, next) = (run.Resource.Live, (KafkaUser)run.Desired.Value);
         if (
             live?.Status.Secret is not { } former
             || ResourceJson.TryRead<KafkaUser>(live.Json) is not { Spec.Authentication: not null } user
@@ -52,9 +49,18 @@ internal sealed class PredecessorSecrets(IKubernetesApi kubernetes, IdentityGuar
             || !UserSecrets.IsOwnedBy(user, secret)
         )
             return null;
-        if (UserSecrets.IsUnused(next, former) && UserSecrets.IsUnused(user, former))
-            await DeleteFormerAsync(user, former, cancellationToken);
-        return key.Name;
+
+        // An earlier release may have left a Secret with the new name, and its credential is outdated.
+        var previous = await kubernetes.GetAsync(UserSecrets.KeyOf(user, former), cancellationToken);
+        var isOutdated = previous is not null && CredentialReconciler.IsWrittenAfter(previous, secret);
+        var unused = isOutdated ? key.Name : former;
+        if (
+            UserSecrets.IsUnused(next, unused)
+            && unused != user.Spec.Authentication.Password?.SecretKeyRef.Name
+            && await DeleteFormerAsync(user, unused, cancellationToken)
+        )
+            run.RecordOnce(new UserEffect.DeleteSecret(user.UserName, unused));
+        return isOutdated ? null : key.Name;
     }
 
     /// <summary>Deletes a Secret that a user had before, unless another resource has taken it over.</summary>

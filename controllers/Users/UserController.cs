@@ -70,8 +70,7 @@ internal sealed class UserController(
         // The cache may not show the last manifest yet.
         if (run.Resource is { IsAssumed: true, Live: not null } && ResourceApplier.MustApply(run))
             run.Resource.Confirm(await kubernetes.GetAsync(run.Resource.Key, cancellationToken));
-        var user = (KafkaUser)run.Desired.Value;
-        if (await predecessors.CompleteRenameAsync(run.Resource.Live, user, cancellationToken) is not { } name)
+        if (await predecessors.CompleteRenameAsync(run, cancellationToken) is not { } name)
             return null;
         var health = new Health.Progressing("Progressing", $"replacing Secret {name}");
         await status.WriteAsync(
