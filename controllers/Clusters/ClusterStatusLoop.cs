@@ -72,6 +72,10 @@ internal sealed class ClusterStatusLoop(
             && latest.ResourceVersion == cluster.ResourceVersion
         )
             WorkTracker.Remove(item.Resource, failed);
+
+        // A worker can find a block before the reconciler, and a block does not make a healthy cluster unready.
+        if (WorkTracker.Get(item.Resource) is { Failure: { } block } work && block == ReportedBlock.Of(cluster)?.Reason)
+            WorkTracker.Remove(item.Resource, work);
         return await base.ReconcileAsync(item, cancellationToken);
     }
 

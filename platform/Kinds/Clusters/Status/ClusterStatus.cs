@@ -50,9 +50,6 @@ public static class ClusterStatus
         var nodes = ClusterNodes.Of(cluster, observed);
         var brokers = nodes.Roles[^1];
         var previous = cluster.Status?.Conditions ?? [];
-        // A worker can find a block before the reconciler, and a block does not make a healthy cluster unready.
-        if (work?.Failure is { } failure && failure == ReportedBlock.Of(live)?.Reason)
-            work = null;
         // What the controllers have reported must not outlast a rollback to ZooKeeper.
         var hasQuorum = !identity.UsesZooKeeper;
         var releases = hasQuorum ? ObservedReleases.Merge(cluster.Status?.Releases, metadata?.Releases, nodes) : null;
