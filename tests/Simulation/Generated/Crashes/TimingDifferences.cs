@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
 
@@ -56,11 +57,17 @@ internal static partial class TimingDifferences
     /// <summary>Returns whether a difference is the result of an operation that the next commit has withdrawn.</summary>
     public static bool IsWithdrawal(SnapshotDifference difference, RunOutcome outcome) =>
         difference.Category is "KafkaOperation status.phase" or "KafkaOperation status.message"
-        && outcome.Snapshot.Get(difference.Name).Text("status", "phase") == "Withdrawn";
+        && outcome.Snapshot.Get(difference.Name) is var record
+        && record.Text("status", "phase") == "Withdrawn"
+        && record.Text("spec", "commit")
+            != outcome
+                .Snapshot.Get(ObjectName.Of(ResourceKey.Parse(record.Text("spec", "resource")!)))
+                .Text("metadata", "annotations", MetadataKeys.Commit);
 
     /// <summary>A reset needs an approval if the reconciler that saw its commit arrive has ended.</summary>
     public static bool IsApproval(SnapshotDifference difference) =>
         difference.Left is null
+        && ObjectName.Parse(difference.Name).Name.Split('-') is ["group", "reset", _] or ["connector", "offsets", _]
         && difference.Category
             is "KafkaOperation status.approvalReason"
                 or "KafkaOperation status.approvedBy"

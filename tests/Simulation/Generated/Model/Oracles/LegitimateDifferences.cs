@@ -72,7 +72,8 @@ internal static partial class LegitimateDifferences
         new("KafkaBackup", @"status\..*", "A backup that is suspended from the start has no checkpoint to report.")
         {
             When = (difference, step) =>
-                difference.Left is null && step.After.Get(difference.Name).Text("spec", "suspend") == "true",
+                step.After.Get(difference.Name).Text("spec", "suspend") == "true"
+                && (difference.Left is null || (difference.Right is null && WasRecreated(difference, step))),
         },
         new("topic", "", "A topic stays in Kafka if an administrator deletes its resource or its namespace.")
         {
@@ -127,8 +128,14 @@ internal static partial class LegitimateDifferences
         new("KafkaOperation", "", "The placement decides whether an automatic rebalance runs.")
         {
             When = (difference, step) =>
-                ObjectName.Parse(difference.Name).Name.StartsWith("rebalance-", StringComparison.Ordinal)
-                && step.Active.Keys.Any(key => step.Active[key].Field("spec", "rebalance", "automatic").Exists()),
+                difference.Right is null
+                && ObjectName.Parse(difference.Name) is var record
+                && record.Name.StartsWith("rebalance-", StringComparison.Ordinal)
+                && step.Active.Keys.Any(key =>
+                    key.Namespace == record.Scope
+                    && step.Active[key].Field("spec", "rebalance", "automatic").Exists()
+                    && step.Active[key].Text("metadata", "annotations", "gitopskafka.io/rebalance") is null
+                ),
         },
         new("KafkaOperation", "", "A record is deleted with its namespace.")
         {
@@ -345,6 +352,12 @@ internal static partial class LegitimateDifferences
             .After.Under("kubernetes/Pod/")
             .SelectMany(pod => pod.Value.Items("spec", "volumes"))
             .Any(volume => volume.Text("persistentVolumeClaim", "claimName") == ObjectName.Parse(pvc).Name);
+
+    private static bool WasRecreated(SnapshotDifference difference, StepRecord step) =>
+        step.History.Any(earlier =>
+            earlier.Before.Get(difference.Name).Text("metadata", "uid") is { } uid
+            && uid != step.After.Get(difference.Name).Text("metadata", "uid")
+        );
 
     private static bool HadOtherDefaults(SnapshotDifference _, StepRecord step) =>
         step.Active.Keys.Any(key =>
