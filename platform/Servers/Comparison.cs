@@ -34,6 +34,9 @@ internal sealed record Comparison(ImmutableArray<Effect> Effects, ImmutableArray
     /// <summary>Whether the status needs a change, because only a worker can settle it.</summary>
     public bool IsStatusOutdated { get; init; }
 
+    /// <summary>Whether someone else has changed what the status reports, which counts in the mode Observe.</summary>
+    public bool IsObservationOutdated { get; init; }
+
     /// <summary>The rotation or restart request that the writes fulfill, or null.</summary>
     public string? Rotation { get; init; }
 

@@ -66,7 +66,7 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalPo
         if (IsForWorker || difference.MustApply || IsStatusUnsettled || WasRejected(comparison))
             return Request(Comparison.Empty);
         if (comparison.Deltas.IsEmpty)
-            return null;
+            return comparison.IsObservationOutdated ? Request(Comparison.Empty) : null;
 
         var fields = string.Join(", ", comparison.Deltas.Take(MaxListedFields).Select(delta => delta.Path));
         var key = Dependencies.Of(difference.Desired.Manifest);

@@ -44,6 +44,7 @@ internal static class TopicPlanning
                 Exclusion = policy.CheckOwnership(topic),
                 Unreadable = Comparison.ReasonOf(failure),
                 IsStatusOutdated = difference.HasOutdatedStatus,
+                IsObservationOutdated = difference.Live?.Status.Partitions < view?.Partitions.Length,
             }
         );
     }
