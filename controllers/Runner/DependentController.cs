@@ -109,7 +109,7 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
             || !ResourceApplier.MustApply(run)
             || !cache.TryGet(ResourceKinds.ObjectOf(ParentOf(run.Desired)!), out var parent)
             || parent is null
-            || !(ExternalReasons.IsUsable(parent) || IsBeingEdited(parent))
+            || !(ExternalReasons.IsUsable(parent) || IsBeingEdited(parent) || parent.Status.Number("readyBrokers") > 0)
         )
             return null;
         try
