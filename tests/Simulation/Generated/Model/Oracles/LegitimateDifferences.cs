@@ -83,6 +83,25 @@ internal static partial class LegitimateDifferences
                     ResourceSet.Of(earlier.Before).Declaring(difference.Name).Any(earlier.WasDeletedByAdministrator)
                 ),
         },
+        new("quota", "", "The deletion of an ExternalKafkaCluster leaves the quotas of its spec in Kafka.")
+        {
+            When = (difference, step) =>
+                difference.Left is null
+                && step.History.Any(earlier =>
+                    earlier.Before.Get(difference.Name).Exists()
+                    && earlier
+                        .Before.Under("kubernetes/ExternalKafkaCluster/")
+                        .Any(cluster =>
+                            cluster.Value.Items("spec", "quotas").Count > 0 && !earlier.After.Get(cluster.Key).Exists()
+                        )
+                ),
+        },
+        new("ExternalKafkaCluster", @"status\.conditions\[SlaHealthy\].*", "An outage has used the error budget.")
+        {
+            When = (difference, step) =>
+                step.After.Get(difference.Name).Condition("SlaHealthy").Text("status") == "False"
+                && step.History.Any(earlier => earlier.Incidents.OfType<Incident.ServerAvailability>().Any()),
+        },
         new("topic", "", "A topic stays in Kafka if its resource had the deletion policy Retain.")
         {
             When = (difference, step) => difference.Left is null && Leftovers.HadPolicyRetain(difference.Name, step),

@@ -74,7 +74,10 @@ internal static class RestOracle
         var isRefused =
             resource.HasCondition("Blocked")
             || PlannedWork.IsDenied(step.PlanAtRest, key)
-            || (step.IsRejected && ready.Text("reason") is "Invalid" or "DeclaredTwice" or "WaitingForOwner")
+            || (
+                step.IsRejected
+                && ready.Text("reason") is "Invalid" or "RulesBroken" or "DeclaredTwice" or "WaitingForOwner"
+            )
             || (step.IsRejected && state.Contains("denied the request", StringComparison.Ordinal));
         if (step.IsImpaired || isRefused || IsSuspended(resource) || LacksReferencedSchema(resource))
             yield break;
