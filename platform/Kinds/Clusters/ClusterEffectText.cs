@@ -38,7 +38,10 @@ internal static class ClusterEffectText
             : $" from {DescribeBrokers(plan.Moves.SelectMany(move => move.Removed))}";
         var racks = effect.AssumedRacks.Select(broker => $"broker {broker.Key} starts in rack {broker.Value}");
         var condition = effect.AssumedRacks.IsEmpty ? "" : $", if {string.Join(" and ", racks)}";
-        return $"{moves} {DescribeDirection(request)}{counterparts}{DescribeSize(plan)}{condition}";
+        var later = effect.Scaling is { RebalancesAfterDrain: true } scaling
+            ? $", and then rebalance onto {DescribeBrokers(scaling.Joining)}"
+            : "";
+        return $"{moves} {DescribeDirection(request)}{counterparts}{DescribeSize(plan)}{condition}{later}";
     }
 
     /// <summary>Names the bytes, the time and the restarts. The brokers copy concurrently.</summary>

@@ -47,6 +47,9 @@ public sealed record BrokerScaling(
         : RebalancesOnScaleOut && !Joining.IsEmpty ? new([], Joining)
         : null;
 
+    /// <summary>Whether a rebalance onto the new brokers follows the drain.</summary>
+    public bool RebalancesAfterDrain => !Leaving.IsEmpty && RebalancesOnScaleOut && !Joining.IsEmpty;
+
     /// <summary>The record after the removal of the leaving brokers; null if nothing is left to do then.</summary>
     public ScalingRecord? RecordAfterRemoval => Joining.IsEmpty ? null : Record with { All = Desired };
 

@@ -154,6 +154,13 @@ internal static class EffectResults
                     )
                 )
                 .FirstOrDefault(found => found is not null),
+            // The plan announces a second stage, which can move the same replicas again.
+            ClusterEffect.MovePartitions { Scaling: { RebalancesAfterDrain: true } scaling } => step
+                .After.Under($"{server}/topic/")
+                .SelectMany(topic => topic.Value.Items("replicas"))
+                .Any(replicas => replicas.Items().Exists(broker => scaling.Leaving.Contains(broker.GetInt32())))
+                ? "a removed broker still has replicas"
+                : null,
             ClusterEffect.MovePartitions { Plan: { } plan } moves
                 when moves.AssumedRacks.All(broker =>
                     step.After.Get($"{server}/cluster").Text("racks", $"{broker.Key}") == broker.Value

@@ -79,6 +79,14 @@ internal static class UnplannedWrites
             return "A backup finds the registries of its cluster without a reference.";
         if (name.Sort is "Pod" or "PersistentVolumeClaim" && IsWorkOfStatefulSet(step, write, changes))
             return "The worker creates and deletes the pods after a retired broker, as a StatefulSet would.";
+        if (
+            (name.Sort, write.Verb) == ("PersistentVolumeClaim", "create")
+            && changes
+                .SelectMany(change => change.Effects)
+                .OfType<Effect.ReplaceObject>()
+                .Any(replace => name.Name.Contains($"-{replace.Desired.Key.Name}-", StringComparison.Ordinal))
+        )
+            return "The worker creates the new PVCs of a replaced StatefulSet while its controller is stuck.";
         if (changes.Exists(change => change.Operation == ChangeOperation.Delete))
             return "The generated objects are deleted with their resource.";
         if (write.Verb == "delete" && owners.Any(owner => HasCompleted(step, owner)))
