@@ -46,4 +46,28 @@ public sealed class RetainedAccessTests
             Assert.Null(message);
         Assert.True(isDeletedInTheEnd);
     }
+
+    [Fact]
+    public void Protected_cluster_without_brokers_is_removed_as_the_manual_describes()
+    {
+        var history = new WrittenHistory("secured")
+            .Edit(Cluster.Kind, cluster => cluster["spec"]!["deletionProtection"] = true)
+            .Cause(new Incident.MachineLost(Cluster.Namespace, "orders-brokers-0"))
+            .Edit(Cluster.Kind, cluster => cluster["spec"]!["deletionProtection"] = false)
+            .Build();
+
+        var left = SimulatedPlatform.Run(1, async platform =>
+        {
+            await HistoryRunner.RecordAsync(history, platform);
+            await platform.PushAsync(new HistoryStep("remove all", Baselines.Get("source").Manifests.ToFiles()));
+            await platform.WaitAsync(TimeSpan.FromMinutes(3));
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Cascade, "true"));
+            await platform.CauseAsync(new Incident.ResourceDeleted(Cluster));
+            await platform.CauseAsync(new Incident.PodReplaced(Cluster.Namespace, "orders-brokers-0"));
+            await platform.WaitAsync(TimeSpan.FromMinutes(10));
+            return ResourceSet.Of(await platform.SnapshotAsync()).Keys.Select(key => key.Kind).ToList();
+        });
+
+        Assert.Equal(["GitSource"], left);
+    }
 }
