@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -37,6 +38,9 @@ internal static class TopicPlanning
         var comparison = view is null
             ? CompareMissing(difference, topic, policy)
             : Compare(topic, view, policy, observed);
+        // A lagging broker reports too few partitions, and admission compares a new count with the status.
+        if (view is not null && difference.Live?.At("spec", "partitions")?.GetInt32() != topic.Spec.Partitions)
+            comparison = comparison with { Block = comparison.Block ?? CheckReportedPartitionCount(difference, topic) };
         return policy.Plan(
             difference,
             comparison with
