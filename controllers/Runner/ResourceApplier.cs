@@ -91,9 +91,16 @@ internal sealed class ResourceApplier(IKubernetesApi kubernetes, ObjectWriter wr
     }
 
     private static Outcome.Superseded? FindSuperseded(ChangeRun run, ObservedState observed) =>
-        UnmanagedResources.IsSuperseded(run.Desired, observed)
+        UnmanagedResources.IsSuperseded(run.Desired, observed) || IsCreationOfBlocked(run, observed)
             ? new Outcome.Superseded(0)
             : run.Resource.FindNewerCommit(run.Request);
+
+    /// <summary>Such a request comes from a cache that lacks the resource, so it was not checked as an update.</summary>
+    private static bool IsCreationOfBlocked(ChangeRun run, ObservedState observed) =>
+        run.Request.Operation == ChangeOperation.Create
+        && run.Resource.Live is { } live
+        && ReportedBlock.Of(live)?.Since < run.Request.PublishedAt
+        && PlanWrite(run, observed) is not null;
 
     private static Effect.ApplyObject? PlanWrite(ChangeRun run, ObservedState observed) =>
         ResourceWrite.Plan(run.Desired, run.Request.Cause.ActiveCommit, observed, run.Request.ChangeId);
