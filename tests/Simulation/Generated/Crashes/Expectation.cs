@@ -75,6 +75,13 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
             .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
             .Where(difference => !(IsInterrupted && TimingDifferences.IsWithdrawal(difference, outcome)))
+            .Where(difference =>
+                !(
+                    IsInterrupted
+                    && difference.Path.Length > 0
+                    && TimingDifferences.IsDetachment(difference.Name, difference.Path, outcome)
+                )
+            )
             .Where(difference => !(HasCrash && TimingDifferences.IsApproval(difference)))
             .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
             .Where(difference => !(HasOldMetadata && TimingDifferences.IsNextRevision(difference)))
@@ -97,6 +104,8 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
             var sort = ObjectName.Parse(lifecycle.Name).Sort;
             var isSplit = HasOldMetadata && lifecycle.Verb == "add-acls";
             var limit = expected.Max() * (sort == "Pod" ? RestartFactor : 1) * (isSplit ? 2 : 1);
+            if (IsInterrupted && TimingDifferences.IsDetachment(lifecycle.Name, path: "", outcome))
+                limit++;
             var fewest = IsOptional(lifecycle) ? 0 : expected.Min();
             if (count >= fewest && count <= limit)
                 continue;

@@ -64,6 +64,23 @@ internal static partial class TimingDifferences
                 .Snapshot.Get(ObjectName.Of(ResourceKey.Parse(record.Text("spec", "resource")!)))
                 .Text("metadata", "annotations", MetadataKeys.Commit);
 
+    /// <summary>
+    /// Returns whether an object shows that pods were detached. A revert does that while it removes a volume that they
+    /// have not mounted yet, and the budget of detached pods has another name.
+    /// </summary>
+    public static bool IsDetachment(string name, string path, RunOutcome outcome) =>
+        ObjectName.Parse(name).Sort switch
+        {
+            "Pod" => path.StartsWith("metadata.ownerReferences[", StringComparison.Ordinal)
+                && outcome
+                    .Snapshot.Get(name)
+                    .Items("metadata", "ownerReferences")
+                    .Exists(owner => owner.Text("kind") == "StatefulSet" && owner.Text("controller") == "true"),
+            "PodDisruptionBudget" => path.Length == 0,
+            _ => false,
+        }
+        && outcome.Snapshot.Objects.Values.Count(record => record.Text("spec", "type") == "volume-removal") > 1;
+
     /// <summary>A reset needs an approval if the reconciler that saw its commit arrive has ended.</summary>
     public static bool IsApproval(SnapshotDifference difference) =>
         difference.Left is null

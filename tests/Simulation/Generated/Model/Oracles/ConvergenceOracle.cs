@@ -51,11 +51,13 @@ internal static class ConvergenceOracle
 
     /// <summary>
     /// Returns whether an installation reports that it cannot create a subject or a mirrored topic. A platform with a
-    /// history still has those from an earlier commit.
+    /// history still has those from an earlier commit, and may have stopped waiting for the topic of a reset.
     /// </summary>
     private static bool IsIncomplete(StepRecord fresh) =>
         fresh.After.Objects.Values.Any(json =>
-            RestOracle.LacksReferencedSchema(json) || json.Condition("CaughtUp").Text("reason") == "TargetTopicMissing"
+            RestOracle.LacksReferencedSchema(json)
+            || json.Condition("CaughtUp").Text("reason") == "TargetTopicMissing"
+            || json.Condition("Reconciling").Text("reason") == "InvalidReset"
         );
 
     /// <summary>
