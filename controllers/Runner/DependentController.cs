@@ -37,7 +37,16 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
             return denied;
         var earlier = await TryObserveFirstAsync(run, cancellationToken);
         if (earlier is not null && await resources.CheckAsync(run, earlier, cancellationToken) is { } blocked)
+        {
+            // This change has superseded an unfinished one, whose step would otherwise stay in the status.
+            if (
+                blocked is StepResult.Failed { IsRetried: false } failure
+                && run.Resource.Live?.FindTrueCondition("Reconciling") is not null
+            )
+                await ReportAsync(run, new Health.Stalled(failure.Reason, failure.Message), cancellationToken);
             return blocked;
+        }
+
         if (await resources.ApplyAsync(run, cancellationToken) is { } obsolete)
             return obsolete;
         resources.AcceptIfApplied(run);
