@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
@@ -18,9 +19,13 @@ internal static partial class TimingDifferences
         if (isInterrupted && PartialResult().IsMatch(difference.Category))
             return difference is { Left: not null, Right: not null };
 
-        // The next commit must scale from the brokers that exist, and it takes over a scaling that has not started.
+        // The next commit takes over an operation that has not started.
+        if (isInterrupted && difference.Category == "KafkaOperation spec.commit")
+            return string.CompareOrdinal(difference.Left, difference.Right) < 0;
+
+        // The next commit must scale from the brokers that exist.
         if (isInterrupted && difference.Name.Contains("/scaling-", StringComparison.Ordinal))
-            return difference is { Path: "", Left: null } or { Path: "spec.commit" };
+            return difference is { Path: "", Left: null };
 
         // While a machine is lost, a change alternates between waiting and having given up.
         var ready = reference.Get(difference.Name).Condition("Ready").Text("message") ?? "";
@@ -31,11 +36,14 @@ internal static partial class TimingDifferences
         if (difference is { Category: "topic isr[][]", Left: not null, Right: not null })
             return true;
 
-        // An interrupted graceful rotation discards its staged password, which no client has seen. In any other
-        // rotation, a further revision would be a second rotation.
+        // An interrupted graceful rotation discards its staged password, which no client has seen. A provided
+        // password is written again unchanged. In any other case, a further revision would be a second rotation.
         if (
             PasswordRevision().IsMatch(difference.Path)
-            && reference.Objects.Values.Any(live => live.Text("status", "credentials", "activeUserName") is not null)
+            && reference.Objects.Values.Any(live =>
+                live.Text("status", "credentials", "activeUserName") is not null
+                || live.Field("spec", "authentication", "password").Exists()
+            )
             && int.TryParse(difference.Left, out var revision)
         )
             return difference.Right == $"{revision + 1}";
@@ -50,6 +58,10 @@ internal static partial class TimingDifferences
         // A backup stores checkpoints on a timer, and records a commit only after the worker has first reached its pod.
         if (difference.Category == "KafkaBackup status.firstRecoverablePoint.commit")
             return difference.Left is null || difference.Right is null;
+
+        // The source reports a denied duplicate as missing, and the baseline of its server does not list it.
+        if (difference.Category is "ConfigMap data.status" or "ConfigMap data.baseline.v1")
+            return reference.Objects.Keys.Any(name => IsDuplicate(name, reference));
 
         return IsDuplicate(difference.Name, reference);
     }
@@ -81,14 +93,31 @@ internal static partial class TimingDifferences
         }
         && outcome.Snapshot.Objects.Values.Count(record => record.Text("spec", "type") == "volume-removal") > 1;
 
-    /// <summary>A reset needs an approval if the reconciler that saw its commit arrive has ended.</summary>
+    /// <summary>A reset needs an approval if the process that knew its history has ended.</summary>
     public static bool IsApproval(SnapshotDifference difference) =>
-        difference.Left is null
+        difference is { Left: null } or { Left: "1", Right: "2" }
         && ObjectName.Parse(difference.Name).Name.Split('-') is ["group", "reset", _] or ["connector", "offsets", _]
         && difference.Category
             is "KafkaOperation status.approvalReason"
                 or "KafkaOperation status.approvedBy"
+                or "KafkaOperation status.attempt"
                 or "KafkaOperation metadata.annotations.gitopskafka.io/approve";
+
+    /// <summary>
+    /// Returns whether a difference is left by a change that a refused one has superseded. The status must then report
+    /// the refusal as the reason why the resource is not ready.
+    /// </summary>
+    public static bool AwaitsAcceptedManifest(SnapshotDifference difference, RunOutcome outcome)
+    {
+        if (difference.Category == "StatefulSet status.updatedReplicas")
+            return WriteMatching
+                .OwnersInKubernetes(outcome.Snapshot, difference.Name)
+                .Any(owner => outcome.Snapshot.Get(ObjectName.Of(owner)).HasCondition("Stalled"));
+        var resource = outcome.Snapshot.Get(difference.Name);
+        return ProgressCondition().IsMatch(difference.Path)
+            && resource.Condition("Blocked").Text("reason") is { } reason
+            && resource.Condition("Stalled").Text("reason") == reason;
+    }
 
     /// <summary>Returns whether a removal belongs to a server that the run deletes too.</summary>
     public static bool PrecedesDeletionOfServer(Lifecycle lifecycle, RunOutcome reference) =>
@@ -140,7 +169,9 @@ internal static partial class TimingDifferences
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
         reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";
 
-    [GeneratedRegex(@"^(topic replicas|subject versions|Schema status\.(version|id|conditions\[\]\.message))")]
+    [GeneratedRegex(
+        @"^(topic replicas|subject versions|Schema status\.(version|id|conditions\[\]\.message)|SchemaRegistry status\.highestIds\[\]\.version)"
+    )]
     private static partial Regex PartialResult();
 
     [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled|Reconciling|RetryPending)\]")]
