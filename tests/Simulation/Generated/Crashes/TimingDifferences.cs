@@ -68,7 +68,7 @@ internal static partial class TimingDifferences
 
     /// <summary>Returns whether a difference is the result of an operation that the next commit has withdrawn.</summary>
     public static bool IsWithdrawal(SnapshotDifference difference, RunOutcome outcome) =>
-        difference.Category is "KafkaOperation status.phase" or "KafkaOperation status.message"
+        difference.Category.StartsWith("KafkaOperation status.", StringComparison.Ordinal)
         && outcome.Snapshot.Get(difference.Name) is var record
         && record.Text("status", "phase") == "Withdrawn"
         && record.Text("spec", "commit")

@@ -60,8 +60,8 @@ internal static class NodeOperations
                 After = OperatedCluster.FilesOf($"{Controllers}, {Three}"),
             },
             Of("voter-change", $"{Controllers}, {Three}", "add-voter KafkaCluster", cluster =>
-                cluster.Live.At("status", "voters").Items().Count() == 3
-            ) with
+                // A revert can remove the voters again before they are observed.
+                cluster.Platform.Writes.Count(write => write is { Detail: "add-voter", HadEffect: true }) >= 2) with
             {
                 After = OperatedCluster.FilesOf($"{Controllers.Replace("replicas: 1", "replicas: 3")}, {Three}"),
             },
