@@ -159,6 +159,18 @@ internal sealed class CommitPlatform(PlatformSetup setup) : IAsyncDisposable
             .Union([Workload.Namespace, Floor.Namespace])
             .Select(name => $"apiVersion: v1\nkind: Namespace\nmetadata: {{name: {name}}}\n");
         (await Kubectl.ApplyAsync(string.Join("---\n", namespaces), cancellationToken)).EnsureSuccess();
+
+        // Every installation has this ConfigMap, in which the reconciler reports the status of its repository.
+        var repository = $"""
+            apiVersion: v1
+            kind: ConfigMap
+            metadata:
+              name: gitopskafka-repository
+              namespace: {Workload.Namespace}
+              labels:
+                gitopskafka.io/cluster: repository.gitopskafka
+            """;
+        (await Kubectl.ApplyAsync(repository, cancellationToken)).EnsureSuccess();
     }
 
     private async Task StartKafkaAsync(CancellationToken cancellationToken)
@@ -191,6 +203,7 @@ internal sealed class CommitPlatform(PlatformSetup setup) : IAsyncDisposable
         _gitArguments =
         [
             $"--Git:MaxFiles={setup.MaxFiles}",
+            $"--Git:Namespace={Workload.Namespace}",
             $"--repository={repository.HttpsUrl}",
             $"--ca-file={git.CaFile}",
             $"--hook-secret-file={_folder.File("hook-secret")}",
