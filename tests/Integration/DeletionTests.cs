@@ -16,7 +16,11 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
     public Task Cluster_deleted_by_commit_leaves_only_its_retained_pvcs() =>
         RunOnPlatformAsync(async () =>
         {
-            await Platform.PushAsync(Files(("parcels/cluster.yaml", Cluster("parcels"))), "Create parcels");
+            // The second cluster stays, because nothing is deleted for a commit that empties the repository.
+            await Platform.PushAsync(
+                Files(("parcels/cluster.yaml", Cluster("parcels")), ("lockers/cluster.yaml", Cluster("lockers"))),
+                "Create parcels and lockers"
+            );
             await WaitForReadyAsync("KafkaCluster", "parcels");
             Assert.Contains(
                 "gitopskafka.io/teardown",
