@@ -33,7 +33,7 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
             _command = _client.CreateCommand("git-upload-pack " + QuoteForShell(server.Path));
             cancellationToken.Register(Dispose);
             _ = _command.ExecuteAsync(CancellationToken.None);
-            _input = _command.CreateInputStream();
+            _input = OpenInput(_command);
             return new SshResponseStream(_command);
         }
         catch (SshAuthenticationException failure)
@@ -69,6 +69,19 @@ internal sealed class SshRemote(GitAccess access) : IGitRemote
         {
             _command?.Dispose();
             _client?.Dispose();
+        }
+    }
+
+    private static Stream OpenInput(SshCommand command)
+    {
+        try
+        {
+            return command.CreateInputStream();
+        }
+        catch (InvalidOperationException ended) when (ended is not ObjectDisposedException)
+        {
+            // The command has already ended, for example without the repository. Its response has the reason.
+            return Stream.Null;
         }
     }
 
