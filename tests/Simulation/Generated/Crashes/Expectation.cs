@@ -82,7 +82,6 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
                     && TimingDifferences.IsDetachment(difference.Name, difference.Path, outcome)
                 )
             )
-            .Where(difference => !(IsInterrupted && TimingDifferences.AwaitsAcceptedManifest(difference, outcome)))
             .Where(difference => !(HasCrash && TimingDifferences.IsApproval(difference)))
             .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
             .Where(difference => !(HasOldMetadata && TimingDifferences.IsNextRevision(difference)))

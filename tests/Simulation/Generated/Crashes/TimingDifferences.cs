@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 
@@ -18,10 +17,6 @@ internal static partial class TimingDifferences
         // An operation that is reverted halfway has moved other replicas, or has deleted only some of the subjects.
         if (isInterrupted && PartialResult().IsMatch(difference.Category))
             return difference is { Left: not null, Right: not null };
-
-        // The next commit takes over an operation that has not started.
-        if (isInterrupted && difference.Category == "KafkaOperation spec.commit")
-            return string.CompareOrdinal(difference.Left, difference.Right) < 0;
 
         // The next commit must scale from the brokers that exist.
         if (isInterrupted && difference.Name.Contains("/scaling-", StringComparison.Ordinal))
@@ -102,22 +97,6 @@ internal static partial class TimingDifferences
                 or "KafkaOperation status.approvedBy"
                 or "KafkaOperation status.attempt"
                 or "KafkaOperation metadata.annotations.gitopskafka.io/approve";
-
-    /// <summary>
-    /// Returns whether a difference is left by a change that a refused one has superseded. The status must then report
-    /// the refusal as the reason why the resource is not ready.
-    /// </summary>
-    public static bool AwaitsAcceptedManifest(SnapshotDifference difference, RunOutcome outcome)
-    {
-        if (difference.Category == "StatefulSet status.updatedReplicas")
-            return WriteMatching
-                .OwnersInKubernetes(outcome.Snapshot, difference.Name)
-                .Any(owner => outcome.Snapshot.Get(ObjectName.Of(owner)).HasCondition("Stalled"));
-        var resource = outcome.Snapshot.Get(difference.Name);
-        return ProgressCondition().IsMatch(difference.Path)
-            && resource.Condition("Blocked").Text("reason") is { } reason
-            && resource.Condition("Stalled").Text("reason") == reason;
-    }
 
     /// <summary>Returns whether a removal belongs to a server that the run deletes too.</summary>
     public static bool PrecedesDeletionOfServer(Lifecycle lifecycle, RunOutcome reference) =>
