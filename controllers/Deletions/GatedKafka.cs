@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
@@ -20,6 +21,8 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
 
     private sealed class Admin(IKafkaAdmin inner, ResourceKey cluster, DeletionGate gate) : DelegatingKafkaAdmin
     {
+        private static DateTimeOffset? ConfirmedAt => WriteScope.Current?.Run?.ConfirmedAt;
+
         public override async Task<bool> DeleteTopicAsync(string name, CancellationToken cancellationToken)
         {
             var target = new Destruction(DestructibleType.Topic, name, cluster);
@@ -47,8 +50,11 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
             CancellationToken cancellationToken
         )
         {
+            var confirmedBefore = ConfirmedAt;
             await gate.RequireForConfigAsync(name, cancellationToken);
             await gate.RequireForSettingsAsync(changes.Keys, cancellationToken);
+            if (ConfirmedAt != confirmedBefore && changes.ContainsKey(MoveThrottle.MinInSyncReplicas))
+                await RequireInSyncReplicasAsync(name, cancellationToken);
             await inner.AlterTopicConfigAsync(name, changes, cancellationToken);
         }
 
@@ -84,5 +90,20 @@ internal sealed class GatedKafka(IKafkaAdminProvider inner, DeletionGate gate) :
             Func<IKafkaAdmin, Task<T>> invoke,
             CancellationToken cancellationToken
         ) => invoke(inner);
+
+        /// <summary>
+        /// A new <c>min.insync.replicas</c> leaves a partition without an in-sync replica offline for good. The
+        /// controller has ruled that out, but a broker may have stopped while the gate waited for the reconciler.
+        /// </summary>
+        private async Task RequireInSyncReplicasAsync(string topic, CancellationToken cancellationToken)
+        {
+            var views = await inner.DescribeTopicsAsync([topic], cancellationToken);
+            if (views.Values.SelectMany(view => view.Partitions).Any(partition => partition.InSyncReplicas.IsEmpty))
+                throw new DeletionDeniedException(
+                    $"the eligible leader replicas of topic {topic}",
+                    "a partition has no in-sync replica",
+                    new StepResult.Replan()
+                );
+        }
     }
 }

@@ -164,7 +164,17 @@ internal sealed class DynamicSettingsStep(
             CleanupWrites.DeletesSooner(change, run.Cluster, run.Request.Deltas)
         );
         if (run.DeletesRecordsSooner && !effect.Changes.All(IsMinIsr))
+        {
             await gate.RequireAsync(EffectClass.BrokerCleanup, cancellationToken);
+
+            // A broker may have stopped while the gate waited for the reconciler.
+            if (
+                effect.Changes.Any(IsMinIsr)
+                && await FindMinIsrWaitReasonAsync(run.Cluster, snapshot, cancellationToken) is not null
+            )
+                return new ClusterStepResult.Replan();
+        }
+
         try
         {
             await writer.WriteAsync(run.Cluster.Key, effect, cancellationToken);
