@@ -63,7 +63,8 @@ internal sealed class ConvergenceChecker(SimulationEnvironment environment)
                 + $"{change.Blocked?.Explanation} "
                 + $"{string.Join("; ", change.Effects.Select(effect => effect.Describe()))}";
         return revision
-            .Resources.Values.Select(desired => FindReadinessProblem(desired, observed))
+            .Resources.Values.Where(desired => !IsUnconfirmable(desired, plan, observed))
+            .Select(desired => FindReadinessProblem(desired, observed))
             .FirstOrDefault(problem => problem is not null)
             ?? plan.Changes.Where(change => change.IsBlockUnreported)
                 .Select(change =>
@@ -175,6 +176,14 @@ internal sealed class ConvergenceChecker(SimulationEnvironment environment)
             && applied.Resource == cluster
             && applied.Effects.Any(effect => effect.StartsWith("finalize", StringComparison.Ordinal))
         );
+
+    /// <summary>
+    /// Returns whether a cluster reports that an earlier update was not confirmed. A blocked manifest confirms nothing
+    /// that deletes records, because it may contain the revert.
+    /// </summary>
+    private static bool IsUnconfirmable(DesiredResource desired, Plan plan, ObservedState observed) =>
+        plan.Changes.Any(change => change.Key == desired.Key && change.Blocked?.Code == MetadataTooNew)
+        && observed.Find(desired.Manifest.Key)?.FindTrueCondition("Stalled")?.Reason == FailedAttempt.UpdateUnconfirmed;
 
     private static string? FindReadinessProblem(DesiredResource desired, ObservedState observed)
     {
