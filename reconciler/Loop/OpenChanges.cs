@@ -1,8 +1,10 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Reconciler.Loop;
 
@@ -163,6 +165,30 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
         && _changes.GetValueOrDefault(change.Key) is { Blocked: null } last
         && time.GetElapsedTime(last.ActiveAt) < PropagationTime
         && !OpenChange.WritesObjects(change);
+
+    /// <summary>
+    /// Returns whether the webhook will deny the new manifest of a cluster whose last change is still running. Its
+    /// request would supersede that change, and nothing would complete the restarts or the moves.
+    /// </summary>
+    public bool WouldAbandonChange(Change change, AdmissionPreview admission)
+    {
+        if (
+            change is not { Blocked: null, Key.Kind: KafkaCluster.KindName }
+            || !AdmissionPreview.IsUpdateFromGit(change)
+            || FindLive(change.Key) is not { } live
+        )
+            return false;
+        var isQueued =
+            _changes.GetValueOrDefault(change.Key) is { Blocked: null, DesiredHash: { } requested } open
+            && requested != change.Desired!.Hash
+            && requested != live.Annotation(MetadataKeys.DesiredHash)
+            && !open.Violations.Any(IsDenial)
+            && time.GetElapsedTime(open.PublishedAt) < RequestLog.WorkerDeadline;
+        return (isQueued || ReportedProgress.Of(live).State == ProgressState.Applying)
+            && admission.Of(change).Any(IsDenial);
+
+        static bool IsDenial(Violation violation) => violation.Severity == Severity.Deny;
+    }
 
     /// <summary>Returns the change as it must be published.</summary>
     public ChangeAttempt ToAttempt(Change change, AdmissionPreview admission)

@@ -103,6 +103,8 @@ internal sealed class Reconciler(
         if (leadership?.Term is null)
             _open.WithdrawInherited(plan, revision);
         var due = plan.Changes.Where(IsDue).Concat(_open.Withdrawals).ToList();
+        var admission = new AdmissionPreview(plan, observed, revision.Commit.Time);
+        due.RemoveAll(change => _open.WouldAbandonChange(change, admission));
         Unconfirmed = due.FindAll(_open.IsUnconfirmedDrift);
         due = [.. due.Except<Change>(Unconfirmed, ReferenceEqualityComparer.Instance)];
         if (WithholdsDeletions)
@@ -114,7 +116,6 @@ internal sealed class Reconciler(
             .ToList();
         if (due.Count + endedBlocks.Count > 0 || revision.Commit.Sequence > _lastPublished.Sequence)
             TracePlan(plan, due.Count);
-        var admission = new AdmissionPreview(plan, observed, revision.Commit.Time);
         // The first batch also reports the revision and the ended blocks, so it is needed even without changes.
         foreach (var batch in due.Chunk(MaxBatchChanges).DefaultIfEmpty([]))
         {
