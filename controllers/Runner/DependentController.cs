@@ -43,7 +43,7 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
                 blocked is StepResult.Failed { IsRetried: false } failure
                 && run.Resource.Live?.FindTrueCondition("Reconciling") is not null
             )
-                await ReportAsync(run, new Health.Stalled(failure.Reason, failure.Message), cancellationToken);
+                await SettleAsync(run, earlier, new Health.Stalled(failure.Reason, failure.Message), cancellationToken);
             return blocked;
         }
 
@@ -96,6 +96,15 @@ internal abstract class DependentController(ResourceApplier resources, CachedRea
         ObservedState earlier,
         CancellationToken cancellationToken
     ) => ObserveAsync(run, cancellationToken);
+
+    /// <summary>Reports the end of an unfinished change that a blocked one has superseded.</summary>
+    /// <param name="unfinished">The health unless the server is known to have the last accepted manifest.</param>
+    protected virtual Task SettleAsync(
+        ChangeRun run,
+        ObservedState observed,
+        Health unfinished,
+        CancellationToken cancellationToken
+    ) => ReportAsync(run, unfinished, cancellationToken);
 
     /// <summary>Returns whether the state of the servers can block a change. By default, only external ones can.</summary>
     protected virtual bool MayBeBlockedByServer(DesiredResource desired) =>

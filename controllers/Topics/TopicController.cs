@@ -95,6 +95,31 @@ internal sealed class TopicController(
         return observed.WithView(cluster, earlier.Topics[cluster]);
     }
 
+    protected override Task SettleAsync(
+        ChangeRun run,
+        ObservedState observed,
+        Health unfinished,
+        CancellationToken cancellationToken
+    )
+    {
+        // A change of the replication factor can leave a throttle, which only its own steps find.
+        if (
+            UnmanagedResources.DesiredOf(run.Resource.Live!) is { Value: KafkaTopic topic } accepted
+            && observed.Topics.GetValueOrDefault(topic.ClusterKey)?.GetValueOrDefault(topic.TopicName) is { } view
+            && view.ReplicationFactor == run.Resource.Live!.Status.Number("replicationFactor")
+            && !ServerPolicy.Of(topic.ClusterKey, observed).IsReadOnly
+            && Planner.PlanOne(accepted, run.Request.Cause.ActiveCommit, observed) is var rest
+            && rest?.Blocked is null
+            && rest?.Effects.OfType<TopicEffect>().Any() != true
+        )
+            return status.WriteAsync(
+                run.Resource,
+                live => TopicStatus.UpToDate(live, view, factor: null, status.Now),
+                cancellationToken
+            );
+        return ReportAsync(run, unfinished, cancellationToken);
+    }
+
     /// <summary>A topic in any cluster can have more partitions than its manifest.</summary>
     protected override bool MayBeBlockedByServer(DesiredResource desired) => true;
 
