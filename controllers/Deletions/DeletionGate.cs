@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -34,6 +35,11 @@ internal sealed class DeletionGate(
         // The canary's topic belongs to no resource, and it holds only the worker's own probes.
         if (scope is null && target.Type == DestructibleType.Topic && target.Name == CanaryTopic.Name)
             return;
+        if (scope?.Operation is { } record)
+        {
+            RequirePostponedRemoval(record, target);
+            return;
+        }
 
         var owner = scope switch
         {
@@ -111,6 +117,13 @@ internal sealed class DeletionGate(
             (false, false) => Task.CompletedTask,
             _ => writes.RequireAsync(EffectClass.SensitiveSetting, cancellationToken),
         };
+
+    /// <summary>The finalizer of the user has made the other checks before it stored the record.</summary>
+    private static void RequirePostponedRemoval(KafkaOperation record, Destruction target)
+    {
+        if (target != new Destruction(DestructibleType.Credential, record.Spec.Target, record.Parent))
+            throw new DeletionDeniedException($"{target}", $"{record.Key} does not request it");
+    }
 
     private static bool IsAboutCleanup(string setting) =>
         setting.Split('.').Any(word => word is "retention" or "cleanup" or "compaction");

@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Controllers.Operations;
 
@@ -22,6 +23,16 @@ internal abstract class OperationHandler
 
     /// <summary>Whether the state of a finished record never expires, because later changes read it.</summary>
     public virtual bool KeepsState => false;
+
+    /// <summary>Whether the operation needs no resource, so that <see cref="AdvanceAsync"/> replaces its change.</summary>
+    public virtual bool OutlivesResource => false;
+
+    /// <summary>Takes the next step of an unfinished operation that outlives its resource.</summary>
+    public virtual Task AdvanceAsync(
+        TrackedOperation operation,
+        ObservedState cached,
+        CancellationToken cancellationToken
+    ) => throw new NotSupportedException($"only a change advances an operation of the type {Type}");
 
     /// <summary>Returns whether a change of the live resource would still advance the operation.</summary>
     public abstract bool IsRequested(KafkaOperation record, KubeObject live);

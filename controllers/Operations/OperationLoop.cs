@@ -10,7 +10,7 @@ namespace GitOpsKafka.Controllers.Operations;
 
 /// <summary>
 /// Maintains the records that no change advances: it ends the withdrawn ones, publishes what a crash has left
-/// unpublished, and expires the finished ones. It writes to no server.
+/// unpublished, and expires the finished ones. Only an operation that outlives its resource writes to a server.
 /// </summary>
 internal sealed class OperationLoop(
     IEnumerable<OperationHandler> handlers,
@@ -68,6 +68,11 @@ internal sealed class OperationLoop(
         var handler = handlers.FirstOrDefault(candidate => candidate.Type == record.Spec.Type);
         if (handler is null || record.IsFinished)
             return;
+        if (handler.OutlivesResource)
+        {
+            await handler.AdvanceAsync(operation, cached, cancellationToken);
+            return;
+        }
 
         var key = ResourceKinds.ObjectOf(record.Resource);
         if (cached.Find(key) is { } resource && IsRequestedBy(resource))

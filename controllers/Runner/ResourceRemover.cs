@@ -41,6 +41,7 @@ internal abstract class ResourceRemover(
             return true;
         }
 
+        var isRemoved = false;
         if (ConfirmedDeletions.IsAwaited(live))
         {
             // The reconciler answers with a change, which marks the resource or releases it.
@@ -50,16 +51,26 @@ internal abstract class ResourceRemover(
             )
                 return true;
         }
-        else if (await TryRemoveFromClusterAsync(live, cluster, cancellationToken) is { } error)
+        else
         {
-            await ReportHealthAsync(
-                live,
-                new Health.Retrying("Deleting", $"failed to remove the resource from {cluster}: {error}"),
-                cancellationToken
-            );
-            return false;
+            try
+            {
+                isRemoved = await TryRemoveFromClusterAsync(live, cluster, cancellationToken);
+            }
+            catch (ServerApiException failure)
+            {
+                // No later attempt could succeed in a terminating cluster. See DependentRemovals.
+                if (!await observer.IsBeingDeletedAsync(cluster, cancellationToken))
+                {
+                    var message = $"failed to remove the resource from {cluster}: {failure.Message}";
+                    await ReportHealthAsync(live, new Health.Retrying("Deleting", message), cancellationToken);
+                    return false;
+                }
+            }
         }
 
+        if (!isRemoved)
+            await PostponeAsync(live, cluster, cancellationToken);
         await kubernetes.RemoveFinalizerAsync(live, MetadataKeys.TeardownFinalizer, cancellationToken);
         return true;
     }
@@ -82,29 +93,22 @@ internal abstract class ResourceRemover(
 
     protected abstract Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Tries the removal. If the cluster does not exist or is terminating, the removal counts as done, because
-    /// no later attempt could succeed. See <see cref="DependentRemovals"/>.
-    /// </summary>
-    /// <returns>The error message; null if the removal is done.</returns>
-    private async Task<string?> TryRemoveFromClusterAsync(
+    /// <summary>Runs before the finalizer is removed from a resource whose removal has not reached the cluster.</summary>
+    protected virtual Task PostponeAsync(KubeObject live, ResourceKey cluster, CancellationToken cancellationToken) =>
+        Task.CompletedTask;
+
+    /// <returns>False if the cluster does not exist, or if it must keep the user or connector.</returns>
+    private async Task<bool> TryRemoveFromClusterAsync(
         KubeObject live,
         ResourceKey cluster,
         CancellationToken cancellationToken
     )
     {
-        try
-        {
-            if (!await MustRemoveAsync(live, cluster, cancellationToken))
-                return null;
-            await RemoveFromClusterAsync(live, cluster, cancellationToken);
-            if (delays is not null)
-                await delays.CompleteAsync(live, cancellationToken);
-            return null;
-        }
-        catch (ServerApiException failure)
-        {
-            return await observer.IsBeingDeletedAsync(cluster, cancellationToken) ? null : failure.Message;
-        }
+        if (!await MustRemoveAsync(live, cluster, cancellationToken))
+            return false;
+        await RemoveFromClusterAsync(live, cluster, cancellationToken);
+        if (delays is not null)
+            await delays.CompleteAsync(live, cancellationToken);
+        return true;
     }
 }

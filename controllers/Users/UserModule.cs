@@ -25,6 +25,7 @@ internal static class UserModule
             .AddSingleton<BrokerPropagation>()
             .AddSingleton<CertificateNames>()
             .AddOperation<UserHistories>()
+            .AddOperation<PostponedRemovals>()
             .AddSingleton<UserOwnership>()
             .AddSingleton<UserReader>()
             .AddSingleton<UserWriter>()

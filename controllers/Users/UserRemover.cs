@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
@@ -23,6 +24,7 @@ internal sealed class UserRemover(
     UserWriter users,
     UserHistories histories,
     UserOwnership ownership,
+    PostponedRemovals postponed,
     PolicyReader policies,
     RecentRejections rejections,
     StatusWriter status,
@@ -87,6 +89,30 @@ internal sealed class UserRemover(
             return await base.MustRemoveAsync(live, cluster, cancellationToken);
         logger.UserLeftInKafka(ResourceKinds.ResourceOf(live.Key), reason);
         return false;
+    }
+
+    protected override async Task PostponeAsync(
+        KubeObject live,
+        ResourceKey cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            live.Status.UserName is not { } userName
+            || DeletionProtection.IsEnabled(live)
+            || ServerPolicy.IsExternal(cluster)
+            || await identities.IsHandedOverAsync(live, cancellationToken)
+        )
+            return;
+
+        // Without the cluster, the grant of a tenant is unknown, but the status shows that the user was its own.
+        if (
+            await tenants.GetClusterAsync(cluster, cancellationToken) is { } server
+            && (!server.IsTerminating || await tenants.FindReasonToKeepAsync(live, cancellationToken) is not null)
+        )
+            return;
+        var names = RotationNames.Recorded(userName, CredentialsStatus.Read(live)).Union([userName]);
+        await postponed.RecordAsync(live, cluster, names, PrincipalOf(live) is not null, cancellationToken);
     }
 
     protected override Task ReportHealthAsync(KubeObject live, Health health, CancellationToken cancellationToken) =>

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Writes;
@@ -28,6 +29,9 @@ internal sealed class WriteScope : IDisposable
     /// <summary>The change that the writes belong to; null for those of a loop.</summary>
     public Run? Run { get; }
 
+    /// <summary>The record that requests the writes after its resource was deleted; otherwise null.</summary>
+    public KafkaOperation? Operation { get; private init; }
+
     /// <summary>Whether the writes belong to a change, whose request and outcome already record them.</summary>
     public bool IsChange => Run is not null;
 
@@ -35,6 +39,9 @@ internal sealed class WriteScope : IDisposable
 
     /// <summary>Begins the writes for one resource, so that those who may read it can see their events.</summary>
     public static WriteScope Begin(ResourceKey resource) => new(resource, run: null);
+
+    public static WriteScope BeginOperation(KafkaOperation record) =>
+        new(record.Resource, run: null) { Operation = record };
 
     public void Dispose() => Ambient.Value = _outer;
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
@@ -47,6 +48,36 @@ public sealed class RetainedAccessTests
         Assert.True(isDeletedInTheEnd);
     }
 
+    [Theory]
+    [InlineData(false, "Succeeded")]
+    [InlineData(true, "Withdrawn")]
+    public void User_of_a_lost_cluster_is_removed_from_its_successor(bool returns, string phase)
+    {
+        var written = new WrittenHistory("secured").Edit(Cluster.Kind, cluster =>
+            cluster["spec"]!["brokers"]!["storage"]!["reclaimPolicy"] = "Retain"
+        );
+        var user = written.Manifests.Keys.Single(key => key.Kind == "KafkaUser");
+        var next = returns ? written.Manifests : written.Manifests.Without(user);
+
+        var (hasPassword, after) = SimulatedPlatform.Run(1, async platform =>
+        {
+            await HistoryRunner.RecordAsync(written.Build(), platform);
+            await platform.CauseAsync(new Incident.MachineLost(Cluster.Namespace, "orders-brokers-0"));
+            await DeleteLostClusterAsync(platform);
+
+            // The simulated volumes keep no metadata.
+            var kafka = platform.Environment.Kafka.Cluster(Cluster);
+            kafka.Users.SetPassword(user.Name, Password.Create(), 4096);
+            await platform.PushAsync(new HistoryStep("recreate", next.ToFiles()));
+            await platform.WaitAsync(TimeSpan.FromMinutes(10));
+            return (kafka.HasPassword(user.Name), await platform.SnapshotAsync());
+        });
+
+        Assert.Equal(returns, hasPassword);
+        var record = Assert.Single(after.Objects.Values, live => live.Text("spec", "type") == "user-removal");
+        Assert.Equal(phase, record.Text("status", "phase"));
+    }
+
     [Fact]
     public void Protected_cluster_without_brokers_is_removed_as_the_manual_describes()
     {
@@ -59,15 +90,20 @@ public sealed class RetainedAccessTests
         var left = SimulatedPlatform.Run(1, async platform =>
         {
             await HistoryRunner.RecordAsync(history, platform);
-            await platform.PushAsync(new HistoryStep("remove all", Baselines.Get("source").Manifests.ToFiles()));
-            await platform.WaitAsync(TimeSpan.FromMinutes(3));
-            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Cascade, "true"));
-            await platform.CauseAsync(new Incident.ResourceDeleted(Cluster));
-            await platform.CauseAsync(new Incident.PodReplaced(Cluster.Namespace, "orders-brokers-0"));
-            await platform.WaitAsync(TimeSpan.FromMinutes(10));
+            await DeleteLostClusterAsync(platform);
             return ResourceSet.Of(await platform.SnapshotAsync()).Keys.Select(key => key.Kind).ToList();
         });
 
         Assert.Equal(["GitSource"], left);
+    }
+
+    private static async Task DeleteLostClusterAsync(SimulatedPlatform platform)
+    {
+        await platform.PushAsync(new HistoryStep("remove all", Baselines.Get("source").Manifests.ToFiles()));
+        await platform.WaitAsync(TimeSpan.FromMinutes(3));
+        await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Cascade, "true"));
+        await platform.CauseAsync(new Incident.ResourceDeleted(Cluster));
+        await platform.CauseAsync(new Incident.PodReplaced(Cluster.Namespace, "orders-brokers-0"));
+        await platform.WaitAsync(TimeSpan.FromMinutes(10));
     }
 }
