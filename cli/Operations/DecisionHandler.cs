@@ -51,10 +51,7 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
         {
             if (OperationType.Of(operation)?.WayOut is not null)
                 return Fail("cannot be canceled; see its remedy");
-            var change = operation.Spec.Commit is { } commit
-                ? $"commit {commit}"
-                : $"the change of {operation.Resource}";
-            return Fail($"follows from the spec, so it cannot be canceled; to end it, revert {change}");
+            return Fail($"follows from the spec, so it cannot be canceled; to end it, revert {operation.RequestInGit}");
         }
 
         if (

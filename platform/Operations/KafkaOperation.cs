@@ -89,6 +89,15 @@ public sealed record KafkaOperation
     public string ApproveCommand =>
         $"gitopskafka operations approve {Key.Name} -n {Key.Namespace} --attempt {Status.Attempt}";
 
+    /// <summary>
+    /// What a person must revert, to follow that verb. A worker receives only the last of several edits of a manifest.
+    /// </summary>
+    [JsonIgnore]
+    public string RequestInGit =>
+        Spec.Commit is { } commit
+            ? $"commit {commit}, or the earlier edit of {Resource} with the request if both were applied together"
+            : $"the change of {Resource}";
+
     /// <returns>Null if the object is not a valid record, or if its name is not the one of its key.</returns>
     public static KafkaOperation? Read(KubeObject live)
     {

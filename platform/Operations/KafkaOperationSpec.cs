@@ -32,7 +32,7 @@ public sealed record KafkaOperationSpec
     [Description("The origin of the request: commit, kubectl, drift or automatic.")]
     public string Cause { get; init; } = "";
 
-    [Description("The SHA of the commit that made the request, if it is known.")]
+    [Description("The SHA of the last commit that edited the manifest before the request was applied, if it is known.")]
     public string? Commit { get; init; }
 
     [Description("The author of that commit, the field managers of a manual request, or why it is automatic.")]

@@ -75,9 +75,8 @@ public sealed class OperationItem(KafkaOperation operation)
             OperationPhase.Rejected => "Correct or remove the request.",
             OperationPhase.Expired => "Remove the request, or make a new one.",
             OperationPhase.Canceled when operation.ResourceUid is not null && Cause != "commit" => null,
-            _ when Commit is not null => $"To withdraw the request from Git, review and revert commit {Commit}. "
-                + "If several commits were applied together, an earlier one may have the request.",
-            _ when Cause == "commit" => $"To withdraw the request from Git, revert the change of {Resource}.",
+            _ when Commit is not null || Cause == "commit" =>
+                $"To withdraw the request from Git, revert {operation.RequestInGit}.",
             _ => null,
         };
 

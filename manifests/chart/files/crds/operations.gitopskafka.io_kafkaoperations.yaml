@@ -54,7 +54,7 @@ spec:
                 description: "The origin of the request: commit, kubectl, drift or automatic."
                 type: string
               commit:
-                description: The SHA of the commit that made the request, if it is known.
+                description: The SHA of the last commit that edited the manifest before the request was applied, if it is known.
                 type: string
               description:
                 description: What the operation does.

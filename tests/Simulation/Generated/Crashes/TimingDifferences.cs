@@ -18,6 +18,10 @@ internal static partial class TimingDifferences
         if (isInterrupted && PartialResult().IsMatch(difference.Category))
             return difference is { Left: not null, Right: not null };
 
+        // A record names the last of the edits that were applied together.
+        if (isInterrupted && difference is { Category: "KafkaOperation spec.commit", Left: { } first, Right: { } last })
+            return string.CompareOrdinal(first, last) < 0;
+
         // The next commit must scale from the brokers that exist.
         if (isInterrupted && difference.Name.Contains("/scaling-", StringComparison.Ordinal))
             return difference is { Path: "", Left: null };
