@@ -11,8 +11,11 @@ internal sealed record KafkaEndpoint(string Bootstrap, KafkaCredentials? Credent
     /// <summary>Whether GitOpsKafka does not run the cluster.</summary>
     public bool IsExternal => External is not null;
 
+    /// <summary>Whether this is the internal listener of a managed cluster, whose spec decides on TLS.</summary>
+    public bool IsInternal { get; init; }
+
     /// <summary>Whether the endpoint comes from Secrets or from a spec, which can change at any time.</summary>
-    public bool CanChange => IsExternal || Credentials is not null;
+    public bool CanChange => IsExternal || IsInternal || Credentials is not null;
 
     public ResolvedConnection Connection => External ?? new ResolvedConnection(Bootstrap, OperatorTls());
 

@@ -29,13 +29,28 @@ internal sealed class KafkaEndpointResolver(IKubernetesApi kubernetes, KafkaAdmi
         if (!options.Bootstrap.TryGetValue(cluster.ToString(), out var configured))
             return options.Listener is { } listener
                 ? await ResolveListenerAsync(cluster, listener, cancellationToken)
-                : await WithInternalTlsAsync(ClusterRenderer.BrokersAddress(cluster));
+                : await ResolveInternalAsync(cluster, bootstrap: null, cancellationToken);
         return configured.StartsWith(TlsPrefix, StringComparison.OrdinalIgnoreCase)
-            ? await WithInternalTlsAsync(configured[TlsPrefix.Length..])
+            ? await ResolveInternalAsync(cluster, configured[TlsPrefix.Length..], cancellationToken)
             : new KafkaEndpoint(configured);
+    }
 
-        async Task<KafkaEndpoint> WithInternalTlsAsync(string bootstrap) =>
-            new(bootstrap, await _credentials.FindAsync(cluster, cancellationToken));
+    /// <param name="bootstrap">Null for the address of the brokers' Service.</param>
+    private async Task<KafkaEndpoint> ResolveInternalAsync(
+        ResourceKey cluster,
+        string? bootstrap,
+        CancellationToken cancellationToken
+    )
+    {
+        // Without the resource, the brokers can still be running.
+        var listener = ClusterRenderer.OperatorListener(await FindClusterAsync(cluster, cancellationToken) ?? new());
+        return new KafkaEndpoint(
+            bootstrap ?? ClusterRenderer.BrokersAddress(cluster, listener.Port),
+            listener.UsesTls ? await _credentials.ReadAsync(cluster, cancellationToken) : null
+        )
+        {
+            IsInternal = true,
+        };
     }
 
     private async Task<KafkaEndpoint> ResolveListenerAsync(
@@ -44,7 +59,8 @@ internal sealed class KafkaEndpointResolver(IKubernetesApi kubernetes, KafkaAdmi
         CancellationToken cancellationToken
     )
     {
-        var live = await GetClusterAsync(cluster, cancellationToken);
+        var live = await FindClusterAsync(cluster, cancellationToken)
+            ?? throw ConnectFailure(cluster, "the resource does not exist");
         if (
             live.Spec.Listeners.FirstOrDefault(listener => listener.Name == name)
             is not { Tls: false, Authentication: null }
@@ -57,14 +73,14 @@ internal sealed class KafkaEndpointResolver(IKubernetesApi kubernetes, KafkaAdmi
             : throw ConnectFailure(cluster, $"listener \"{name}\" has no address yet");
     }
 
-    private async Task<KafkaCluster> GetClusterAsync(ResourceKey cluster, CancellationToken cancellationToken)
+    private async Task<KafkaCluster?> FindClusterAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
         try
         {
             return await kubernetes.GetAsync(ResourceKinds.ObjectOf(cluster), cancellationToken) is { } live
                 ? ResourceJson.TryRead<KafkaCluster>(live.Json)
                     ?? throw ConnectFailure(cluster, "the live resource does not match the schema of its kind")
-                : throw ConnectFailure(cluster, "the resource does not exist");
+                : null;
         }
         catch (KubernetesApiException failure)
         {

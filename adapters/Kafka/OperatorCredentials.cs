@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -13,9 +12,8 @@ namespace GitOpsKafka.Adapters.Kafka;
 internal sealed class OperatorCredentials(IKubernetesApi kubernetes)
 {
     /// <summary>Returns the operator's credentials for the cluster.</summary>
-    /// <returns>Null if the cluster does not use internal TLS or does not exist.</returns>
     /// <exception cref="ServerApiException">The credentials do not exist yet or cannot be read.</exception>
-    public async Task<KafkaCredentials?> FindAsync(ResourceKey cluster, CancellationToken cancellationToken)
+    public async Task<KafkaCredentials> ReadAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
         var secret = new ObjectKey(
             ResourceType.Secrets,
@@ -24,8 +22,6 @@ internal sealed class OperatorCredentials(IKubernetesApi kubernetes)
         );
         try
         {
-            if (!await HasInternalTlsAsync(cluster, cancellationToken))
-                return null;
             return
                 await kubernetes.GetAsync(secret, cancellationToken) is { } live
                 && OperatorSecret.Read(live) is { } credentials
@@ -45,16 +41,4 @@ internal sealed class OperatorCredentials(IKubernetesApi kubernetes)
             );
         }
     }
-
-    private async Task<bool> HasInternalTlsAsync(ResourceKey cluster, CancellationToken cancellationToken) =>
-        await kubernetes.GetAsync(ResourceKinds.ObjectOf(cluster), cancellationToken) is { } live
-        && (
-            ResourceJson.TryRead<KafkaCluster>(live.Json)
-            ?? throw new ServerApiException(
-                isRejection: false,
-                $"connect to {cluster}: the live resource does not match the schema of its kind"
-            )
-        )
-            .Spec
-            .InternalTls;
 }

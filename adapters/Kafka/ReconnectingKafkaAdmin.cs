@@ -9,7 +9,7 @@ namespace GitOpsKafka.Adapters.Kafka;
 /// Thread-safe.
 /// </summary>
 /// <param name="resolveEndpoint">
-/// Resolves the endpoint. The plaintext endpoint of a managed cluster is resolved again only after a failure.
+/// Resolves the endpoint. A configured plaintext endpoint is resolved again only after a failure.
 /// </param>
 /// <param name="connect">Creates a client, which this instance then owns.</param>
 /// <param name="refreshInterval">How long credentials are used before they are read again.</param>

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Clusters.Security;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -8,9 +9,13 @@ namespace GitOpsKafka.Controllers.Clusters;
 
 /// <summary>
 /// Stops an update that admission denies, if other writes would precede that of the resource. Those are the record of a
-/// scaling operation and the certificates, and they would outlast a revert.
+/// scaling or of a security change, and the certificates, and they would outlast a revert.
 /// </summary>
-internal sealed class AdmissionCheckStep(ObjectWriter writer, ScalingAnnotationStep recordScaling) : IClusterStep
+internal sealed class AdmissionCheckStep(
+    ObjectWriter writer,
+    ScalingAnnotationStep recordScaling,
+    SecurityRecordStep recordSecurity
+) : IClusterStep
 {
     public async Task<ClusterStepResult> ExecuteAsync(
         ClusterRun run,
@@ -27,12 +32,14 @@ internal sealed class AdmissionCheckStep(ObjectWriter writer, ScalingAnnotationS
         // The webhook does not record a dry run in the audit log, so the denial must come from the write itself.
         await writer.ApplyAsync(update, cancellationToken);
         run.RecordOnce(update);
-        // The denial has ended in between. The next plan no longer knows the previous number of brokers.
+        // The denial has ended in between. The next plan no longer knows the previous spec.
+        await recordSecurity.ExecuteAsync(run, snapshot, cancellationToken);
         await recordScaling.ExecuteAsync(run, snapshot, cancellationToken);
         return new ClusterStepResult.Replan();
     }
 
     private static bool WritesEarlier(ClusterRun run, ClusterSnapshot snapshot) =>
         snapshot.FindEffect<ClusterEffect.MovePartitions>() is { Scaling.IsRecorded: false }
+        || snapshot.FindEffect<ClusterEffect.ConvertSecurity>() is not null
         || !ClusterCertificates.TlsNodes(run.Cluster).IsEmpty;
 }

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -96,7 +97,10 @@ internal sealed class ApplyObjectsStep(
         CancellationToken cancellationToken
     )
     {
-        if (!run.Cluster.Spec.InternalTls || snapshot.FindEffect<ClusterEffect.RestartNodes>() is not { } restart)
+        if (
+            snapshot.FindEffect<ClusterEffect.RestartNodes>() is not { } restart
+            || !ClusterLayout.AddTo(run.Cluster, snapshot.Observed).Spec.InternalTls
+        )
             return;
         var revisions = snapshot
             .Observed.InNamespace(ResourceType.StatefulSets, run.Cluster.Metadata.Namespace)

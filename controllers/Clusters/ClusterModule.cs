@@ -13,6 +13,7 @@ using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Replication;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Clusters.Security;
 using GitOpsKafka.Controllers.Clusters.Teardowns;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Clusters.Volumes;
@@ -70,6 +71,11 @@ internal static class ClusterModule
             .AddSingleton<RollingRestartStep>()
             .AddSingleton<LeaderElectionStep>()
             .AddSingleton<RebalanceStep>()
+            .AddSingleton<SecurityWriter>()
+            .AddSingleton<SecurityRecordStep>()
+            .AddSingleton<SecurityStep>()
+            .AddSingleton<OpenAclWriter>()
+            .AddLoop<OpenAclLoop>()
             .AddSingleton<MigrationWriter>()
             .AddSingleton<MigrationStep>()
             .AddSingleton<MigrationRollbackStep>()

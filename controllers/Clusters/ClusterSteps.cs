@@ -10,6 +10,7 @@ using GitOpsKafka.Controllers.Clusters.Quorums;
 using GitOpsKafka.Controllers.Clusters.Replication;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Controllers.Clusters.Scaling;
+using GitOpsKafka.Controllers.Clusters.Security;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Clusters.Volumes;
 
@@ -27,6 +28,7 @@ internal sealed class ClusterSteps(
     PreflightStep checkObjects,
     AdmissionCheckStep checkAdmission,
     ScalingAnnotationStep recordScaling,
+    SecurityRecordStep recordSecurity,
     BootstrapRestartStep recordBootstrapRestarts,
     LogLevelMarkStep markLogLevels,
     ApplyObjectsStep applyObjects,
@@ -45,6 +47,7 @@ internal sealed class ClusterSteps(
     LeaderElectionStep electLeaders,
     CertificateCleanupStep deleteCertificates,
     RebalanceStep rebalance,
+    SecurityStep convertSecurity,
     MigrationStep migrate,
     FinalizeUpgradeStep finalizeUpgrade,
     FinalizeProtocolStep finalizeProtocol
@@ -65,6 +68,8 @@ internal sealed class ClusterSteps(
         checkAdmission,
         // The previous broker count cannot be derived after the StatefulSet has been updated.
         recordScaling,
+        // Neither can the previous security after the resource has been updated.
+        recordSecurity,
         // The controllers that the brokers know cannot be derived after the ConfigMaps have been updated.
         recordBootstrapRestarts,
         // The levels with which a pod has started cannot be derived after the resource has been updated.
@@ -98,7 +103,8 @@ internal sealed class ClusterSteps(
         deleteCertificates,
         // Partitions move to new brokers only when all nodes are ready, so that no restart interrupts a copy.
         rebalance,
-        // A migration enters its next phase when all other work is done.
+        // A security change or a migration enters its next phase when all other work is done.
+        convertSecurity,
         migrate,
         // Finalizing prevents a downgrade, so it requires that every node runs the new release. Only one of these
         // steps applies to a cluster: the first to KRaft and the second to ZooKeeper.

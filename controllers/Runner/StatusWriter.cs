@@ -302,6 +302,7 @@ internal sealed class StatusWriter(
             "highestIds",
             IdLossAcceptances.Field,
             "internalTopics",
+            "security",
         ];
         if (ExternalReasons.ShowObserveMode(Conditions.Of(patch)))
             fields = [.. fields, "onlyObserved"];

@@ -2,6 +2,8 @@ using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users.Rotations;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -117,7 +119,7 @@ internal sealed class UserController(
         try
         {
             var result = await WriteAsync((UserRun)run, change, observed, policy, cancellationToken);
-            if (result is StepResult.Requeue)
+            if (result is StepResult.Requeue && WaitForAuthorizer(user) is null)
                 await revoker.RevokeAsync(run, change, cancellationToken);
             return result;
         }
@@ -173,6 +175,9 @@ internal sealed class UserController(
         var live = run.Resource.Live!;
         run.IsFirst |= live.Status.UserName is null;
         var rotatesGracefully = policy.HasManagedSecurity && await BeginAsync(run, observed, access, cancellationToken);
+        var authorizer = WaitForAuthorizer(user);
+        if (rotatesGracefully && authorizer is not null)
+            return authorizer;
         var inKafka = await reader.ReadPasswordsAsync(run, observed, cancellationToken);
         var isGenerated = user.Spec.Authentication is { Password: null };
         if (isGenerated && !policy.HasManagedSecurity && propagation.AllowForLag(run, inKafka) is { } lag)
@@ -190,6 +195,8 @@ internal sealed class UserController(
         // The rotator has already written to Kafka, because it must order those writes around the Secret.
         foreach (var effect in rotatesGracefully ? [] : change.Effects)
         {
+            if (effect is UserEffect.AlterAcls && authorizer is not null)
+                return authorizer;
             if (IsProvisioned(effect) || await users.WriteAsync(user.ClusterKey, effect, cancellationToken))
                 run.RecordOnce(effect);
         }
@@ -237,6 +244,20 @@ internal sealed class UserController(
             );
         return run.Complete(observed);
     }
+
+    /// <inheritdoc cref="SecurityPhases.AwaitsAuthorizer"/>
+    private StepResult.Requeue? WaitForAuthorizer(KafkaUser user) =>
+        user.Spec.Acls.Count > 0
+        && !ServerPolicy.IsExternal(user.ClusterKey)
+        && Cache.TryGet(ResourceKinds.ObjectOf(user.ClusterKey), out var cluster)
+        && cluster is not null
+        && ReadableClusters.Contains(cluster)
+        && SecurityPhases.AwaitsAuthorizer(ReadableClusters.Read(cluster))
+            ? new(ExternalReasons.WaitingForKafka, $"the ACLs wait until {user.ClusterKey} has its authorizer")
+            {
+                Progress = "authorizer",
+            }
+            : null;
 
     /// <summary>Prepares the writes for a user of a KafkaCluster.</summary>
     /// <returns>Whether the user needs the rotator, because it has or gets further names.</returns>

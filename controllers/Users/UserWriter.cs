@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -94,7 +95,9 @@ internal sealed class UserWriter(IKafkaAdminProvider kafka)
         CancellationToken cancellationToken
     )
     {
-        var acls = reported.Acls.Union(declared is null ? [] : AclBinding.Of(declared));
+        var acls = reported
+            .Acls.Union(declared is null ? [] : AclBinding.Of(declared))
+            .Except(OpenAcls.Among(user, reported.Acls));
         if (!acls.IsEmpty)
             await SendRemovalAsync(!reported.Acls.IsEmpty, () => admin.RemoveAclsAsync(user, acls, cancellationToken));
     }

@@ -44,7 +44,34 @@ internal static class QuorumMessage
         response.ReadInt32(); // leader epoch
         var highWatermark = response.ReadInt64();
         var quorum = ToQuorumView(leader, ReadReplicas(version, ref response), ReadReplicas(version, ref response));
-        return quorum with { HighWatermark = highWatermark };
+        response.SkipTaggedFields(); // of the partition
+        response.SkipTaggedFields(); // of the topic
+        return quorum with
+        {
+            HighWatermark = highWatermark,
+            Listeners = version >= 2 ? ReadListeners(ref response) : [],
+        };
+    }
+
+    private static ImmutableDictionary<int, ImmutableArray<string>> ReadListeners(ref ResponseReader response)
+    {
+        var nodes = ImmutableDictionary.CreateBuilder<int, ImmutableArray<string>>();
+        for (var count = response.ReadArrayLength(); count > 0; count--)
+        {
+            var (id, names) = (response.ReadInt32(), new List<string>());
+            for (var listeners = response.ReadArrayLength(); listeners > 0; listeners--)
+            {
+                names.Add(response.ReadString() ?? "");
+                response.ReadString(); // host
+                response.ReadInt16(); // port
+                response.SkipTaggedFields();
+            }
+
+            response.SkipTaggedFields();
+            nodes[id] = [.. names];
+        }
+
+        return nodes.ToImmutable();
     }
 
     private static void ReadErrorAndThrow(short version, ref ResponseReader response) =>

@@ -67,6 +67,9 @@ spec:
                     type: string
                     minLength: 1
                     maxLength: 512
+                  permissiveUntilApproved:
+                    description: If true, a running KRaft cluster that gets the simple authorizer allows every client everything until you approve the enforcement or remove this field. It never opens a new cluster or one that enforces ACLs.
+                    type: boolean
                   principalBuilderClass:
                     description: Java class of a KafkaPrincipalBuilder that the authorizer needs. It must apply ssl.principal.mapping.rules, which name the nodes and GitOpsKafka. Immutable.
                     type: string
@@ -1667,7 +1670,7 @@ spec:
                 type: string
                 maxLength: 512
               internalTls:
-                description: If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can connect to the internal listeners. Immutable.
+                description: If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can connect to the internal listeners. A change restarts each node five times, and needs KRaft.
                 default: false
                 type: boolean
               isolateInternalPrincipals:
@@ -3703,6 +3706,28 @@ spec:
                 description: Current number of the brokers in spec.brokers. Used by the scale subresource.
                 type: integer
                 format: int32
+              security:
+                description: The change of internalTls or authorization. Absent if none is in progress.
+                type: object
+                properties:
+                  phase:
+                    description: The current phase. In each of them, every client that can connect may still do everything.
+                    type: string
+                    enum:
+                    - Plaintext
+                    - AddingTemporaryPorts
+                    - UsingTemporaryPorts
+                    - SecuringRegularPorts
+                    - UsingRegularPorts
+                    - InternalTls
+                    - StartingAuthorizer
+                    - AllowingEveryone
+                    - Permissive
+                    - Enforced
+                  since:
+                    description: When the phase began.
+                    type: string
+                    format: date-time
               selector:
                 description: Label selector for the broker pods. Used by the scale subresource.
                 type: string

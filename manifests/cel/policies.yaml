@@ -185,8 +185,8 @@ spec:
     messageExpression: "'spec.controllers.storage: Forbidden: cannot change from \"%s\" [KC-030]'.format([has(oldObject.spec.controllers.storage) ? 'persistent' : 'ephemeral'])"
   - expression: "!has(object.spec.zookeeper) || !has(oldObject.spec.zookeeper) || has(object.spec.zookeeper.storage) == has(oldObject.spec.zookeeper.storage)"
     messageExpression: "'spec.zookeeper.storage: Forbidden: cannot change from \"%s\" [KC-030]'.format([has(oldObject.spec.zookeeper.storage) ? 'persistent' : 'ephemeral'])"
-  - expression: object.spec.internalTls == oldObject.spec.internalTls
-    message: "spec.internalTls: Forbidden: cannot change after creation; create a new cluster and move the data [KC-102]"
+  - expression: "object.spec.internalTls == oldObject.spec.internalTls || !has(object.spec.zookeeper) && !has(oldObject.spec.zookeeper)"
+    message: "spec.internalTls: Forbidden: cannot change with ZooKeeper; migrate to KRaft first [KC-102]"
   - expression: "!has(object.spec.zookeeper) || !has(oldObject.spec.zookeeper) || object.spec.zookeeper.replicas == oldObject.spec.zookeeper.replicas"
     messageExpression: "'spec.zookeeper.replicas: Invalid value: cannot change from %d: servers of a running ensemble cannot be added or removed yet [KC-113]'.format([oldObject.spec.zookeeper.replicas])"
   - expression: "has(object.spec.zookeeper) || !has(oldObject.spec.zookeeper) || has(object.spec.controllers) && has(object.spec.controllers.storage) && object.spec.version.startsWith('3.')"

@@ -55,7 +55,10 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
 
     /// <summary>Its request may be old, because it waits for a soak time.</summary>
     public static EffectClass Finalization { get; } =
-        new("Finalize an upgrade", Irreversible | Blocker.UnknownHead | Blocker.Unconfirmed) { IsFinalization = true };
+        new("Finalize an upgrade, or enforce ACLs", Irreversible | Blocker.UnknownHead | Blocker.Unconfirmed)
+        {
+            IsFinalization = true,
+        };
 
     public static EffectClass MigrationFinalization { get; } =
         new("Finalize a migration to KRaft", Finalization.StoppedBy | Blocker.StaleRequest) { IsFinalization = true };

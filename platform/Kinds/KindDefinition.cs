@@ -203,7 +203,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>
     /// Applies the checks that need other resources, which only a full plan observes. By default there are none.
     /// </summary>
-    internal virtual Change CheckInFullPlan(Change change, ObservedState observed) => change;
+    /// <param name="desired">The changes of the resources in the revision.</param>
+    internal virtual Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed) =>
+        change;
 
     /// <summary>
     /// Blocks a change that must follow a deletion of the same plan, because changes have no order. By default, no

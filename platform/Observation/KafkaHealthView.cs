@@ -46,6 +46,9 @@ public sealed record QuorumView(int? Leader, ImmutableArray<VoterView> Voters)
     /// </summary>
     public ImmutableArray<VoterView> Observers { get; init; } = [];
 
+    /// <summary>The names of the listeners that the leader knows, by voter. Empty before Kafka 3.9.</summary>
+    public ImmutableDictionary<int, ImmutableArray<string>> Listeners { get; init; } = [];
+
     /// <summary>The offset after the last committed record of the metadata log.</summary>
     public long HighWatermark { get; init; }
 }

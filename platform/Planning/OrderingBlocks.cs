@@ -14,6 +14,13 @@ public static class OrderingBlocks
 
     public const string HandoverPending = nameof(HandoverPending);
 
+    public const string UserChangePending = nameof(UserChangePending);
+
     public static bool Contain(BlockReason reason) =>
-        reason.Code is ParentChangePending or DependentDeletionPending or TenantDeletionPending or HandoverPending;
+        reason.Code
+            is ParentChangePending
+                or DependentDeletionPending
+                or TenantDeletionPending
+                or HandoverPending
+                or UserChangePending;
 }

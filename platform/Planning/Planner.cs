@@ -80,7 +80,7 @@ public static class Planner
             .Select(change => DeletionDelays.OrderUpdate(change, deletions, observed))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckAgainstDeletions(change, deletions, observed))
             .Select(change => ManifestRisks.Rate(change, handovers.PredecessorOf(change.Key), risks))
-            .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, observed));
+            .Select(change => ResourceKinds.Get(change.Key.Kind).CheckInFullPlan(change, desiredChanges, observed));
         var changes = new PolicyPlanning(revision, observed)
             .Apply(rated)
             .Select(change => Suspension.Apply(change, sourceBlock, observed))

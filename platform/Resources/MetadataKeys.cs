@@ -62,6 +62,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the <see cref="Scaling"/> annotation.</summary>
     public const string ScalingManager = "gitopskafka-scaling";
 
+    /// <summary>The field manager of the record of a change of a cluster's security.</summary>
+    public const string SecurityManager = "gitopskafka-security";
+
     /// <summary>The field manager of requests from the CLI. The audit log records it as the requester.</summary>
     public const string CliManager = "gitopskafka-cli";
 

@@ -31,6 +31,7 @@ public static class ReasonClasses
         {
             "Progressing"
             or "ConnectorNotTaken"
+            or "Converting"
             or "JobRunning"
             or "Migrating"
             or "MutationQuotaExceeded"

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -142,7 +143,7 @@ public sealed class ClusterQuery(
             UsesZooKeeper = cluster.Spec.Zookeeper is not null,
             MetadataVersion = cluster.Status?.MetadataVersion,
             ClusterId = cluster.Status?.ClusterId,
-            HasAuthorizer = cluster.Spec.Authorization is not null,
+            HasAuthorizer = cluster.Spec.Authorization is not null && !SecurityPhases.IsStillOpen(cluster),
             Listeners = cluster.Status?.Listeners ?? [],
             Facts = ClusterFacts.Of(entry.Live),
             Progress = ClusterProgressReader.Read(cluster, entry.Live, pods, state, running),

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
@@ -60,7 +61,7 @@ public sealed class TopicAccessQuery(LiveResources resources, KafkaStatePoller k
     {
         if (cluster is null)
             return AccessMode.Unknown;
-        if (cluster.Spec.Authorization is null)
+        if (cluster.Spec.Authorization is null || SecurityPhases.IsStillOpen(cluster))
             return AccessMode.NoAuthorizer;
         var setting = cluster.Spec.Config.GetValueOrDefault(AllowEveryone)?.Text;
         var allowsEveryone = bool.TryParse(setting, out var value) && value;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Observation;
@@ -65,7 +66,9 @@ public sealed class UserQuery(ResourceViewQuery views, LiveResources resources, 
             Connect = scope is null ? null : ConnectQuery.ForUser(scope, user, listener),
             SecretName = user.Status?.Secret,
             Credentials = user.Status?.Credentials,
-            HasAuthorizer = cluster is null ? null : cluster.Spec.Authorization is not null,
+            HasAuthorizer = cluster is null
+                ? null
+                : cluster.Spec.Authorization is not null && !SecurityPhases.IsStillOpen(cluster),
             IsSuperUser = scope is { IsWhole: false }
                 ? null
                 : cluster?.Spec.Authorization?.SuperUsers.Contains(user.UserName, StringComparer.Ordinal),

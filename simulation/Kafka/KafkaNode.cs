@@ -30,4 +30,11 @@ internal sealed record KafkaNode(int Id, string Role, string Host, string? Versi
 
     /// <summary>Empty with ephemeral storage.</summary>
     public ImmutableArray<MountedVolume> Volumes { get; init; } = [];
+
+    /// <summary>Returns a value in <see cref="Properties"/>, or null if it has none.</summary>
+    public string? FindSetting(string name) =>
+        Properties
+            ?.Split('\n')
+            .LastOrDefault(line => line.StartsWith($"{name}=", StringComparison.Ordinal))
+            ?[(name.Length + 1)..];
 }

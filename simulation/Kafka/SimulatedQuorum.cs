@@ -22,6 +22,8 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
 
     private readonly Dictionary<int, short> _lostDisks = [];
 
+    private ImmutableDictionary<int, ImmutableArray<string>> _listeners = [];
+
     /// <summary>
     /// How often the caught-up majority was lost. The latest metadata changes may then be lost, or stall until another
     /// voter has replicated them.
@@ -56,7 +58,11 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
             .Where(node => node.Value is not null && !IsVoter(node.Key))
             .Select(node => View(node.Key, node.Value <= now));
         return new Observed<QuorumView>.Known(
-            new QuorumView(voters.FirstOrDefault(voter => voter.Lag == 0)?.Id, voters) { Observers = [.. observers] }
+            new QuorumView(voters.FirstOrDefault(voter => voter.Lag == 0)?.Id, voters)
+            {
+                Observers = [.. observers],
+                Listeners = _listeners,
+            }
         );
     }
 
@@ -97,6 +103,8 @@ internal sealed class SimulatedQuorum(TimeSpan catchUpTime)
     {
         if (node.Role is not ("controller" or "combined"))
             return;
+        if (node.FindSetting("controller.listener.names") is { } names)
+            _listeners = _listeners.SetItem(node.Id, [.. names.Split(',')]);
         var isKnown = _caughtUpAt.TryGetValue(node.Id, out var before);
         if (isKnown ? (before is not null) == isReady : !isReady)
             return;

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -67,7 +68,10 @@ internal sealed class CertificateReconciler(
         CancellationToken cancellationToken
     )
     {
-        if (await ReadLiveAsync(cluster, cancellationToken) is not var (live, annotatedCluster))
+        if (
+            await ReadLiveAsync(ClusterLayout.AddTo(cluster, observed), cancellationToken)
+            is not var (live, annotatedCluster)
+        )
             return null;
         var desired = ClusterCertificates.Desired(annotatedCluster, observed, times)!;
         if (desired.Nodes.Any(nodes => !nodes.Listeners.IsEmpty))
@@ -96,7 +100,10 @@ internal sealed class CertificateReconciler(
         CancellationToken cancellationToken
     )
     {
-        if (await ReadLiveAsync(cluster, cancellationToken) is not var (live, annotatedCluster))
+        if (
+            await ReadLiveAsync(ClusterLayout.AddTo(cluster, observed), cancellationToken)
+            is not var (live, annotatedCluster)
+        )
             return null;
         if (generation is not null && generation != live.Generation)
             return null;

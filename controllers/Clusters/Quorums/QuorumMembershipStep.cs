@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -81,7 +82,7 @@ internal sealed class QuorumMembershipStep(
         var live = observed.Find(run.Desired.Manifest.Key)!;
         var quorum = await kafka.For(run.Cluster.Key).DescribeQuorumAsync(cancellationToken);
         metadataCache.Set(live.Uid, quorum);
-        var decision = VoterDecision.Next(run.Cluster, quorum);
+        var decision = VoterDecision.Next(ClusterLayout.AddTo(run.Cluster, observed), quorum);
         run.VotersDoneAt = decision is VoterAction.Done ? run.VotersDoneAt ?? time.GetTimestamp() : null;
         if (await voterWriter.WriteAsync(run.Cluster, live, observed, decision, cancellationToken) is { } description)
         {

@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -55,7 +56,7 @@ internal sealed class VoterRestorer(
                     cluster,
                     live,
                     observed,
-                    VoterDecision.NextRepair(cluster, quorum),
+                    VoterDecision.NextRepair(ClusterLayout.AddTo(cluster, observed), quorum),
                     cancellationToken
                 )
                     is not null;

@@ -26,6 +26,12 @@ public sealed record Authorization
     )]
     public string? PrincipalBuilderClass { get; init; }
 
+    [Description(
+        "If true, a running KRaft cluster that gets the simple authorizer allows every client everything until you "
+            + "approve the enforcement or remove this field. It never opens a new cluster or one that enforces ACLs."
+    )]
+    public bool? PermissiveUntilApproved { get; init; }
+
     [MaxLength(64), Description("Principals that are allowed all operations, without the \"User:\" prefix.")]
     public IReadOnlyList<string> SuperUsers { get; init; } = [];
 }

@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -267,6 +268,26 @@ public abstract record ClusterEffect : Effect
         public override IEnumerable<string> ListRestartedPods() => MigrationText.ListRestartedPods(this);
 
         public override int CountRestarts() => MigrationText.CountRestarts(this);
+    }
+
+    /// <summary>Takes the remaining phases of a change of <c>internalTls</c> or <c>authorization</c>.</summary>
+    public sealed record ConvertSecurity(SecurityConversion Conversion) : ClusterEffect
+    {
+        public ImmutableArray<string> Pods { get; init; } = [];
+
+        public ImmutableArray<string> VoterPods { get; init; } = [];
+
+        /// <inheritdoc cref="SecurityConversion.AwaitsEnforcement"/>
+        public bool IsEnforcement => Conversion.AwaitsEnforcement;
+
+        public override string Describe() => SecurityText.Of(this);
+
+        public override RiskClass Risk => IsEnforcement ? RiskClass.AccessLoss : RiskClass.Restart;
+
+        public override IEnumerable<string> ListRestartedPods() =>
+            SecurityText.ListLaterRestarts(this).Distinct(StringComparer.Ordinal);
+
+        public override int CountRestarts() => SecurityText.ListLaterRestarts(this).Count();
     }
 
     /// <summary>Performs a rolling restart of the nodes, in the given order.</summary>

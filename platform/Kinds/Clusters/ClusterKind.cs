@@ -13,6 +13,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -88,6 +89,7 @@ public sealed class ClusterKind
     public override ImmutableArray<string> WorkerAnnotations { get; } =
     [
         MetadataKeys.Scaling,
+        SecurityRecord.Annotation,
         ManagedQuotas.Annotation,
         NodeReplacement.Annotation,
         ClusterRequest.Grow.Annotation,
@@ -103,6 +105,7 @@ public sealed class ClusterKind
         new ReplicationOperation(),
         new VolumeRemovalOperation(),
         new MigrationOperation(),
+        new SecurityOperation(),
         FinalizationOperation.Instance,
         CaRotationOperation.Instance,
     ];
@@ -111,6 +114,7 @@ public sealed class ClusterKind
     public override ImmutableArray<string> AllowedAnnotations { get; } =
     [
         MetadataKeys.Scaling,
+        SecurityRecord.Annotation,
         ManagedQuotas.Annotation,
         .. ClusterRequest.All.SelectMany(request => new[] { request.Annotation, request.ReasonAnnotation }),
         NodeReplacement.Annotation,
@@ -282,11 +286,13 @@ public sealed class ClusterKind
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         reason.Code == FinalizePlanning.NotApproved
         && (
-            FinalizePlanning.IsAwaitingApproval(live, observed) || MigrationPlanning.IsAwaitingApproval(live, observed)
+            FinalizePlanning.IsAwaitingApproval(live, observed)
+            || MigrationPlanning.IsAwaitingApproval(live, observed)
+            || SecurityPlanning.IsAwaitingApproval(live, observed)
         );
 
-    internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
-        UpgradeWaves.Apply(change, observed);
+    internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed) =>
+        SecurityPlanning.AwaitUsers(UpgradeWaves.Apply(change, observed), desired, observed);
 
     internal override IEnumerable<Hazard> RateRecreation(Resource desired, ObservedState observed) =>
         observed

@@ -47,8 +47,15 @@ internal static class ClusterRisks
             [
                 "the restart of the only broker, which must learn of the new controllers",
             ],
+            _ when previous.BrokerCount() == 1 && IsConverted(previous.Spec, cluster.Spec) =>
+            [
+                "each restart of the only broker for the change of its security",
+            ],
             _ => [],
         };
+
+    private static bool IsConverted(KafkaClusterSpec previous, KafkaClusterSpec spec) =>
+        previous.InternalTls != spec.InternalTls || (previous.Authorization is null && spec.Authorization is not null);
 
     private static IEnumerable<string> FindLostAccess(KafkaClusterSpec previous, KafkaClusterSpec spec)
     {

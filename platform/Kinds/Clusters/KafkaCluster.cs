@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -120,7 +121,7 @@ public sealed record KafkaClusterSpec
     [DefaultValue(false)]
     [Description(
         "If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can "
-            + "connect to the internal listeners. Immutable."
+            + "connect to the internal listeners. A change restarts each node five times, and needs KRaft."
     )]
     public bool InternalTls { get; init; }
 
@@ -402,6 +403,9 @@ public sealed record KafkaClusterStatus
             + "minutes after the worker starts."
     )]
     public DiskForecast? DiskForecast { get; init; }
+
+    [Description("The change of internalTls or authorization. Absent if none is in progress.")]
+    public SecurityStatus? Security { get; init; }
 
     [Description("The migration from ZooKeeper to KRaft, or its rollback. Absent if neither is in progress.")]
     public MigrationStatus? Migration { get; init; }

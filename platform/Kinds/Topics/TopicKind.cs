@@ -158,7 +158,7 @@ public sealed class TopicKind
             ? !IsServerObserved(live, observed)
             : ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
-    internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
+    internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed) =>
         KeptSettings.AddTo(change, observed, "config");
 
     internal override IEnumerable<KeyValuePair<ResourceKey, BlockReason>> CheckSharedLimits(

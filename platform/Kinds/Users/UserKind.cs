@@ -117,7 +117,7 @@ public sealed class UserKind
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
-    internal override Change CheckInFullPlan(Change change, ObservedState observed) =>
+    internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed) =>
         KeptSettings.AddTo(change, observed, "quotas");
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>

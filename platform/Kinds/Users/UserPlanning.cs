@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -185,11 +186,12 @@ internal static class UserPlanning
     internal static IEnumerable<Effect> PlanPermissions(KafkaUser user, UserView view, bool keepsOtherQuotas = false)
     {
         var desired = AclBinding.Of(user).ToImmutableHashSet();
-        if (!desired.SetEquals(view.Acls))
+        var actual = view.Acls.Except(OpenAcls.Among(user.UserName, view.Acls).Except(desired));
+        if (!desired.SetEquals(actual))
             yield return new UserEffect.AlterAcls(
                 user.UserName,
-                Sorted(desired.Except(view.Acls)),
-                Sorted(view.Acls.Except(desired))
+                Sorted(desired.Except(actual)),
+                Sorted(actual.Except(desired))
             );
         var (declared, kept) = (ToLimits(user.Spec.Quotas), keepsOtherQuotas ? view.Quotas : QuotaLimits.None);
         var limits = kept with

@@ -162,13 +162,16 @@ public sealed class PolicyTests(ITestOutputHelper output)
             TestDependencies.Current.ModernApiServerSkipReason
         );
         await using var server = await CelServer.StartAsync(CelTests.Crds);
+        var servers = new ZooKeeperNodes { Replicas = 3, Storage = Samples.Prod.Spec.Controllers!.Storage };
+        var spec = Samples.Prod.Spec with { Version = "3.9.2", Controllers = null, Zookeeper = servers };
         var applied = Samples.Prod with
         {
+            Spec = spec,
             Metadata = Samples.Prod.Metadata with
             {
                 Annotations = new Dictionary<string, string>
                 {
-                    [MetadataKeys.AppliedSpec] = JsonSerializer.Serialize(Samples.Prod.Spec, ResourceJson.Options),
+                    [MetadataKeys.AppliedSpec] = JsonSerializer.Serialize(spec, ResourceJson.Options),
                 },
             },
         };

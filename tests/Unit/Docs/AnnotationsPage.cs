@@ -66,7 +66,8 @@ internal static class AnnotationsPage
             "KafkaCluster",
             "The version whose [upgrade](../guides/upgrades.md) may be finalized if `spec.upgrade.finalize` is "
                 + "`Manual`. During a [migration](../guides/zookeeper.md#migrate-to-kraft) to KRaft, `kraft` approves "
-                + "the finalization, and `zookeeper` forces a rollback without the controllers.",
+                + "the finalization, and `zookeeper` forces a rollback without the controllers. "
+                + "`authorization` ends a [permissive phase](../guides/listeners.md#secure-a-running-cluster).",
         ],
         [
             "gitopskafka.io/hold",
@@ -307,6 +308,11 @@ internal static class AnnotationsPage
                 + "`kept=0,2;all=0,1,2`.",
         ],
         [
+            "gitopskafka.io/security",
+            "KafkaCluster",
+            "The current and the previous phase of a change of `internalTls` or `authorization`, as JSON.",
+        ],
+        [
             "gitopskafka.io/sequence",
             "Resource",
             "The sequence number of the last applied commit. Workers drop older requests. The number counts "
@@ -415,6 +421,7 @@ internal static class AnnotationsPage
         ],
         ["gitopskafka-pending-config", "The annotation `gitopskafka.io/pending-config`."],
         ["gitopskafka-scaling", "The annotation `gitopskafka.io/scaling`."],
+        ["gitopskafka-security", "The annotation `gitopskafka.io/security`."],
         ["gitopskafka-status", "The status of resources."],
         ["gitopskafka-validation", "The annotation `gitopskafka.io/rejected-config`."],
         [

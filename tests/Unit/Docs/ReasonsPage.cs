@@ -18,6 +18,7 @@ internal static class ReasonsPage
             "NodesNotReady",
             "The generated objects are up to date, but some pods are not ready. If this persists, check the" + " pods.",
         ],
+        ["Converting", "The cluster is changing its internal TLS or its authorization."],
         ["Migrating", "The cluster is migrating to KRaft, or returning to ZooKeeper."],
         ["NodesOutdated", "Some nodes have not restarted with the current spec yet."],
         ["NotMadeYet", "The generated objects, quotas or log levels have not been requested yet."],
@@ -349,8 +350,8 @@ internal static class ReasonsPage
         [
             "FinalizeNotApproved",
             "All nodes run the new Kafka version, but `spec.upgrade.finalize` is `Manual`, so the metadata "
-                + "version is not raised yet.",
-            "Set the annotation `gitopskafka.io/finalize` to the new version. See [Kafka "
+                + "version is not raised yet. The end of a migration or of a permissive phase can wait in the same way.",
+            "Set the annotation `gitopskafka.io/finalize` as the message says. See [Kafka "
                 + "upgrades](../guides/upgrades.md#delay-finalization).",
         ],
         [
@@ -371,8 +372,8 @@ internal static class ReasonsPage
         ],
         [
             "InternalTlsChange",
-            "The commit changes `spec.internalTls` of a running cluster.",
-            "Revert the change, or create a new cluster and migrate the data.",
+            "The commit changes `spec.internalTls` of a cluster with ZooKeeper, or a listener has port 9088 or 9089.",
+            "Complete the migration to KRaft, or move the listener, in an earlier commit.",
         ],
         [
             "InUse",
@@ -464,7 +465,7 @@ internal static class ReasonsPage
         ],
         [
             "StaticQuorum",
-            "The commit changes the number of controllers, but `kraft.version` is 0.",
+            "The commit changes the controllers or `spec.internalTls`, but `kraft.version` is 0.",
             "Upgrade `kraft.version` with `kafka-features.sh`, or revert the change.",
         ],
         [
@@ -506,6 +507,11 @@ internal static class ReasonsPage
             "The replicas of a removed volume do not fit on the other volumes of their broker.",
             "Commit a larger size or another volume. "
                 + "See [Storage](../guides/storage.md#replace-add-or-remove-a-volume).",
+        ],
+        [
+            "UserChangePending",
+            "The cluster allows every client everything until each of its users has its ACLs.",
+            "None. If the block lasts, fix or remove the user that the message names.",
         ],
         [
             "VoterChange",
@@ -730,6 +736,12 @@ internal static class ReasonsPage
             "`ConfigurationHealthy=False`",
             "Nodes have a fault that only a restart corrects.",
             "Run the command in the message, which starts a rolling restart.",
+        ],
+        [
+            "AuthorizationNotEnforced",
+            "`ConfigurationHealthy=False`",
+            "The spec has `authorization`, but every client may still do everything.",
+            "Wait for the change, or approve it. See [Secure a running cluster](../guides/listeners.md#secure-a-running-cluster).",
         ],
         [
             "InternalTopicsNotReplicated",

@@ -46,7 +46,7 @@ internal static class BackupFiles
     public static IEnumerable<V1VolumeProjection> Projections(BackupIdentity identity, BackupInputs inputs)
     {
         yield return Projection(BackupToken.KeyOf(identity.Key).Name, (BackupToken.DataKey, Token));
-        if (inputs.Cluster is KafkaCluster { Spec.InternalTls: true })
+        if (inputs.Cluster is KafkaCluster cluster && ClusterRenderer.OperatorListener(cluster).UsesTls)
         {
             yield return Projection(
                 CertificateSecrets.OperatorSecretName(inputs.Cluster.Metadata.Name),

@@ -118,8 +118,12 @@ public static class BackupJobs
             };
         }
 
-        var plaintext = new KafkaConnection { Bootstrap = ClusterRenderer.BrokersAddress(identity.ClusterKey) };
-        if (cluster is not KafkaCluster { Spec.InternalTls: true })
+        var listener = ClusterRenderer.OperatorListener((KafkaCluster)cluster);
+        var plaintext = new KafkaConnection
+        {
+            Bootstrap = ClusterRenderer.BrokersAddress(identity.ClusterKey, listener.Port),
+        };
+        if (!listener.UsesTls)
             return plaintext;
 
         return plaintext with

@@ -131,7 +131,7 @@ public static class BackupRenderer
         return NetworkPolicyRenderer.Render(
             identity.Metadata($"{identity.Name}-kafka"),
             kafka.Selector(kafka.Brokers.Label),
-            [NetworkPolicyRenderer.Rule([NodeRoleView.ReplicationPort], pods)]
+            [NetworkPolicyRenderer.Rule([ClusterRenderer.OperatorListener(cluster).Port], pods)]
         );
     }
 }

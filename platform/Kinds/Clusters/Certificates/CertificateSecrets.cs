@@ -53,7 +53,7 @@ public static class CertificateSecrets
     public static string OperatorSecretName(string cluster) => LeafSecretName(OperatorGroupName(cluster));
 
     /// <summary>Returns the name that the operator certificate uses in place of a StatefulSet name.</summary>
-    internal static string OperatorGroupName(string cluster) => $"{cluster}-operator";
+    public static string OperatorGroupName(string cluster) => $"{cluster}-operator";
 
     /// <summary>
     /// Returns the name of the file with one node's key and chain, which is a Kafka keystore of type PEM.

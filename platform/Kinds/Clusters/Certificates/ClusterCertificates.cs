@@ -25,7 +25,8 @@ public static class ClusterCertificates
     /// <returns>Null if the cluster does not use TLS.</returns>
     public static DesiredCertificates? Desired(KafkaCluster cluster, ObservedState observed, CertificateTimes times)
     {
-        var identity = new ClusterIdentity(ClusterLayout.AddTo(cluster, observed), "");
+        cluster = ClusterLayout.AddTo(cluster, observed);
+        var identity = new ClusterIdentity(cluster, "");
         ImmutableArray<CertificateGroup> nodes =
         [
             .. identity.Roles.Where(role => role.HasCertificates).Select(role => DesiredGroup(role, observed)),
@@ -153,13 +154,15 @@ public static class ClusterCertificates
 
     private static IEnumerable<TlsListener> TlsListeners(NodeRoleView role)
     {
-        var hasInternalTls = role.Identity.Cluster.Spec.InternalTls;
         // The replication listener comes first, because a reload is requested through a broker's first listener, and
         // the controller listener cannot reload.
-        if (hasInternalTls && role.IsBroker)
-            yield return new TlsListener("replication", NodeRoleView.ReplicationPort);
-        if (hasInternalTls && role.IsVoter)
-            yield return new TlsListener("controller", NodeRoleView.ControllerPort);
+        var (replication, controller) = (role.Identity.ReplicationListeners, role.Identity.ControllerListeners);
+        foreach (var listener in replication.AddRange(controller).Intersect(role.InternalListeners))
+        {
+            if (listener.UsesTls)
+                yield return new TlsListener(listener.Name.ToLowerInvariant(), listener.Port);
+        }
+
         foreach (var listener in role.ClientListeners.Where(listener => listener.Spec.Tls))
             yield return new TlsListener(
                 listener.Name.ToLowerInvariant(),

@@ -21,11 +21,14 @@ public static class MigrationEndpoints
     public static ImmutableArray<BrokerView> ControllersOf(KafkaCluster cluster, ObservedState observed) =>
         new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").Voters
             is { IsVoter: true, IsBroker: false } voters
-            ? AddressesOf(voters, NodeRoleView.ControllerPort)
+            ? AddressesOf(voters, voters.Identity.ControllerListeners[0].Port)
             : [];
 
-    public static QuorumAddress QuorumOf(KafkaCluster cluster, string clusterId, ObservedState observed) =>
-        new(clusterId, ListenerSettings.Controller, cluster.Spec.InternalTls, ControllersOf(cluster, observed));
+    public static QuorumAddress QuorumOf(KafkaCluster cluster, string clusterId, ObservedState observed)
+    {
+        var listener = new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").ControllerListeners[0];
+        return new(clusterId, listener.Name, listener.UsesTls, ControllersOf(cluster, observed));
+    }
 
     private static ImmutableArray<BrokerView> AddressesOf(NodeRoleView role, int port) =>
         [

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Planning;
@@ -34,7 +35,7 @@ internal static class ClusterGuards
             ?? PoolGuard.Check(cluster, observed)
             ?? VolumeGuard.Check(identity, observed)
             ?? CheckVolumeExpansion(objects.Pvcs, observed)
-            ?? CheckInternalTlsChange(cluster, previous)
+            ?? SecurityPlanning.Check(cluster, previous, observed)
             ?? CheckIsolationChange(cluster, previous)
             ?? CheckVoterCount(identity, previous, observed)
             ?? QuorumGrowth.CheckRetainedVolumes(cluster, observed)
@@ -65,19 +66,6 @@ internal static class ClusterGuards
 
     private static bool CannotExpand(PvcExpansion pvc, ObservedState observed) =>
         pvc.StorageClass is null || new LiveRelatedResources(observed).AllowsVolumeExpansion(pvc.StorageClass) == false;
-
-    /// <summary>
-    /// Blocks a change of internal TLS. In a rolling restart, the first restarted node would be cut off from the
-    /// others.
-    /// </summary>
-    private static BlockReason? CheckInternalTlsChange(KafkaCluster cluster, KafkaCluster? previous) =>
-        previous is not null && previous.Spec.InternalTls != cluster.Spec.InternalTls
-            ? new BlockReason(
-                "InternalTlsChange",
-                "nodes with and without internalTls cannot connect to each other: "
-                    + "revert the change to spec.internalTls, or create a new cluster and migrate the data"
-            )
-            : null;
 
     /// <summary>
     /// Blocks a change of the internal principals. In a rolling restart, a controller would deny the requests of the

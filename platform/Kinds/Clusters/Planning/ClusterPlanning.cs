@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
@@ -34,6 +35,7 @@ internal static class ClusterPlanning
         var replication = InternalTopics.Plan(cluster, difference.Live);
         var repairs = RepairPlanning.EffectsOf(difference.Live, observed);
         var migration = MigrationPlanning.Plan(cluster);
+        var security = SecurityPlanning.Plan(cluster);
         var runtime = RuntimePlan.Of(difference, cluster, observed);
         if (
             !difference.MustApply
@@ -44,6 +46,7 @@ internal static class ClusterPlanning
             && voters is null
             && replication is null
             && migration is null
+            && security is null
         )
             return PlanForCurrentNodes(difference, cluster, repairs, runtime, observed);
 
@@ -72,7 +75,7 @@ internal static class ClusterPlanning
                 .. MoveEffects(difference, cluster, scale, observed),
                 .. new Effect?[] { replication, restarts, voters }.OfType<Effect>(),
                 .. volumes,
-                .. migration is null ? Array.Empty<Effect>() : [migration],
+                .. new Effect?[] { security, migration }.OfType<Effect>(),
             ],
             (
                 difference.IsManifestApplied
@@ -86,6 +89,7 @@ internal static class ClusterPlanning
                 .With(voters)
                 .With(replication)
                 .With(migration)
+                .With(security)
                 .With(repairs.FirstOrDefault()),
             ClusterGuards.Check(
                 cluster,
@@ -178,6 +182,9 @@ internal static class ClusterPlanning
     {
         var finalization = MigrationPlanning.PlanFinalization(difference, cluster, observed)
             ?? FinalizePlanning.Plan(difference, cluster, observed);
+        if (SecurityPlanning.PlanEnforcement(difference, cluster, observed) is { } enforcement)
+            finalization =
+                enforcement.Blocked is not null && finalization is { Blocked: null } ? finalization : enforcement;
         return finalization is { Blocked: null }
             ? finalization
             : RebalancePlanning.Plan(difference, cluster, observed) ?? finalization;

@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -8,8 +9,8 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
 /// <summary>
-/// Makes an upgrade or a migration final. The target is the Kafka version or <see cref="MigrationPlanning.Approval"/>,
-/// which is also the value of the annotation that approves it.
+/// Makes an upgrade or a migration final, or enforces ACLs. The target is the value of the annotation that approves it:
+/// the Kafka version, <see cref="MigrationPlanning.Approval"/> or <see cref="SecurityPlanning.Approval"/>.
 /// </summary>
 public sealed class FinalizationOperation : OperationType
 {
@@ -41,6 +42,16 @@ public sealed class FinalizationOperation : OperationType
             };
         }
 
+        if (SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true })
+        {
+            var needsApproval =
+                cluster.Spec.Authorization!.PermissiveUntilApproved == true && approved != SecurityPlanning.Approval;
+            yield return new DueOperation(SecurityPlanning.Approval, "enforce the ACLs")
+            {
+                ApprovalReason = needsApproval ? "spec.authorization.permissiveUntilApproved is true" : null,
+            };
+        }
+
         if (
             KafkaVersions.Find(cluster.Spec.Version) is { } version
             && FinalizePlanning.TargetMetadataVersion(version, live) is { } metadataVersion
@@ -68,6 +79,13 @@ public sealed class FinalizationOperation : OperationType
                 : OperationResult.Withdrawn("the spec declares ZooKeeper again");
         }
 
+        if (record.Spec.Target == SecurityPlanning.Approval)
+        {
+            return SecurityPhases.OfLive(cluster) == SecurityPhase.Enforced
+                ? OperationResult.Succeeded
+                : OperationResult.Withdrawn("the spec no longer declares Kafka's authorizer");
+        }
+
         // A status that was lost shows nothing.
         if (MetadataVersions.LevelOf(live.Status.MetadataVersion) is not { } level)
             return null;
@@ -79,9 +97,12 @@ public sealed class FinalizationOperation : OperationType
     }
 
     internal override string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
-        operation.Target == MigrationPlanning.Approval
-            ? new MigrationOperation().FindUnfinished(live, observed)?.Spec.Commit
-            : base.FindCommit(operation, live, observed);
+        operation.Target switch
+        {
+            MigrationPlanning.Approval => new MigrationOperation().FindUnfinished(live, observed)?.Spec.Commit,
+            SecurityPlanning.Approval => new SecurityOperation().FindUnfinished(live, observed)?.Spec.Commit,
+            _ => base.FindCommit(operation, live, observed),
+        };
 
     private sealed record Goal(string MetadataVersion);
 }

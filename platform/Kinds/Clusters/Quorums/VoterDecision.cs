@@ -86,11 +86,11 @@ public static class VoterDecision
                     id,
                     observer.Directory!,
                     [
-                        new VoterEndpoint(
-                            ListenerSettings.Controller,
+                        .. identity.ControllerListeners.Select(listener => new VoterEndpoint(
+                            listener.Name,
                             identity.Voters.Host(pod),
-                            NodeRoleView.ControllerPort
-                        ),
+                            listener.Port
+                        )),
                     ]
                 )
             )

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
@@ -90,6 +91,14 @@ internal sealed class ClusterIdentity
     public NodeRoleView? Ensemble => Roles.FirstOrDefault(role => role.IsZooKeeper);
 
     public MigrationRecord? Migration => Cluster.Layout.Migration;
+
+    public SecurityPhase Security => Cluster.Layout.Security?.Phase ?? SecurityPhases.DeclaredBy(Cluster.Spec);
+
+    /// <inheritdoc cref="InternalListener.ForVoters"/>
+    public ImmutableArray<InternalListener> ControllerListeners => InternalListener.ForVoters(Security);
+
+    /// <inheritdoc cref="InternalListener.ForBrokers"/>
+    public ImmutableArray<InternalListener> ReplicationListeners => InternalListener.ForBrokers(Security);
 
     /// <summary>Whether the brokers are configured for ZooKeeper mode.</summary>
     public bool UsesZooKeeper => Migration?.HasZooKeeperBrokers ?? Cluster.Spec.Zookeeper is not null;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -37,8 +38,15 @@ public static class ClusterRenderer
     /// Returns the in-cluster bootstrap address of the inter-broker listener, which is the only listener that every
     /// cluster has.
     /// </summary>
-    public static string BrokersAddress(ResourceKey cluster) =>
-        $"{new ClusterIdentity(new KafkaCluster { Metadata = new ResourceMetadata { Name = cluster.Name, Namespace = cluster.Namespace } }, "").BootstrapHost}:{NodeRoleView.ReplicationPort}";
+    public static string BrokersAddress(ResourceKey cluster, int port = NodeRoleView.ReplicationPort)
+    {
+        var metadata = new ResourceMetadata { Name = cluster.Name, Namespace = cluster.Namespace };
+        return $"{new ClusterIdentity(new KafkaCluster { Metadata = metadata }, "").BootstrapHost}:{port}";
+    }
+
+    /// <summary>Returns the listener through which GitOpsKafka reaches the brokers of a live cluster.</summary>
+    public static InternalListener OperatorListener(KafkaCluster live) =>
+        InternalListener.ForBrokers(SecurityPhases.OfLive(live))[0];
 
     /// <summary>Returns the objects in apply order. Objects that nodes need at startup come first.</summary>
     /// <param name="uid">The UID of the live KafkaCluster, which owns the objects.</param>

@@ -14,6 +14,8 @@ internal static class ListenerSettings
     /// </summary>
     public const string AdvertisedPlaceholder = "@ADVERTISED@";
 
+    public const string ProtocolMap = "listener.security.protocol.map";
+
     /// <summary>The listener for traffic to the controllers.</summary>
     public const string Controller = "CONTROLLER";
 
@@ -24,7 +26,7 @@ internal static class ListenerSettings
     {
         var settings = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            ["listener.security.protocol.map"] = string.Join(',', Protocols(role)),
+            [ProtocolMap] = string.Join(',', Protocols(role)),
             ["listeners"] = string.Join(
                 ',',
                 InternalPorts(role)
@@ -34,10 +36,13 @@ internal static class ListenerSettings
             ["advertised.listeners"] = string.Join(',', AdvertisedListeners(role)),
         };
         if (role.JoinsQuorum)
-            settings["controller.listener.names"] = Controller;
+            settings["controller.listener.names"] = string.Join(
+                ',',
+                role.Identity.ControllerListeners.Select(listener => listener.Name)
+            );
         // During a migration, the active controller sends requests to the brokers that are in ZooKeeper mode.
         if (role.IsBroker || role.IsMigrating)
-            settings["inter.broker.listener.name"] = Replication;
+            settings["inter.broker.listener.name"] = role.Identity.ReplicationListeners[0].Name;
         // Without this setting, Kafka needs a restart to load a certificate that drops a name, as happens when a node's
         // address changes.
         if (role.HasCertificates)
@@ -53,10 +58,9 @@ internal static class ListenerSettings
 
     private static IEnumerable<string> Protocols(NodeRoleView role)
     {
-        var internalProtocol = role.Identity.Cluster.Spec.InternalTls ? "SSL" : "PLAINTEXT";
-        if (role.JoinsQuorum)
-            yield return $"{Controller}:{internalProtocol}";
-        yield return $"{Replication}:{internalProtocol}";
+        var controllers = role.JoinsQuorum ? role.Identity.ControllerListeners : [];
+        foreach (var listener in controllers.AddRange(role.Identity.ReplicationListeners))
+            yield return $"{listener.Name}:{(listener.UsesTls ? "SSL" : "PLAINTEXT")}";
         foreach (var listener in role.ClientListeners)
             yield return $"{listener.Name}:{listener.Protocol}";
     }
@@ -73,13 +77,8 @@ internal static class ListenerSettings
     }
 
     /// <summary>Returns the ports for traffic between nodes.</summary>
-    private static IEnumerable<(string Name, int Number)> InternalPorts(NodeRoleView role)
-    {
-        if (role.IsVoter)
-            yield return (Controller, NodeRoleView.ControllerPort);
-        if (role.IsBroker)
-            yield return (Replication, NodeRoleView.ReplicationPort);
-    }
+    private static IEnumerable<(string Name, int Number)> InternalPorts(NodeRoleView role) =>
+        role.InternalListeners.Select(listener => (listener.Name, listener.Port));
 
     private static (string Name, int Number) Port(ListenerView listener) => (listener.Name, listener.Spec.Port);
 
@@ -93,17 +92,17 @@ internal static class ListenerSettings
     /// </summary>
     private static IEnumerable<KeyValuePair<string, string>> InternalTls(NodeRoleView role)
     {
-        if (!role.Identity.Cluster.Spec.InternalTls)
-            return [];
+        var (controller, replication) = (role.Identity.ControllerListeners, role.Identity.ReplicationListeners);
         // A broker also connects to the controllers, so it needs the configuration of their listener although it does
         // not listen on it.
-        string[] listeners = role switch
+        var listeners = role switch
         {
-            { JoinsQuorum: false } => [Replication],
-            { IsBroker: true } or { IsMigrating: true } => [Controller, Replication],
-            _ => [Controller],
+            { JoinsQuorum: false } => replication,
+            { IsBroker: true } or { IsMigrating: true } => controller.AddRange(replication),
+            _ => controller,
         };
-        return listeners.SelectMany(name =>
+        var names = listeners.Where(listener => listener.UsesTls).Select(listener => listener.Name);
+        return names.SelectMany(name =>
             TlsSettings(
                     name,
                     CertificatePaths.NodeKeystore,

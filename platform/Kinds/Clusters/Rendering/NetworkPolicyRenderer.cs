@@ -78,10 +78,10 @@ internal static class NetworkPolicyRenderer
         }
 
         if (role.IsVoter)
-            yield return Rule([NodeRoleView.ControllerPort], nodes, OperatorPeer());
+            yield return Rule(PortsOf(identity.ControllerListeners), nodes, OperatorPeer());
         if (role.IsBroker)
         {
-            yield return Rule([NodeRoleView.ReplicationPort], nodes, OperatorPeer());
+            yield return Rule(PortsOf(identity.ReplicationListeners), nodes, OperatorPeer());
             foreach (var rule in ClientRules(role))
                 yield return rule;
         }
@@ -120,12 +120,15 @@ internal static class NetworkPolicyRenderer
             ? ZooKeeperConfig.Ports.Select(port => port.Number)
             :
             [
-                NodeRoleView.ControllerPort,
-                NodeRoleView.ReplicationPort,
+                .. PortsOf(role.Identity.ControllerListeners),
+                .. PortsOf(role.Identity.ReplicationListeners),
                 .. role
                     .ClientListeners.Where(listener => listener.HasNetworkPolicyPeers)
                     .Select(listener => listener.Spec.Port),
             ];
+
+    public static IEnumerable<int> PortsOf(IEnumerable<InternalListener> listeners) =>
+        listeners.Select(listener => listener.Port).OrderDescending();
 
     /// <summary>Returns the ports that sidecars declare, such as a metrics port.</summary>
     public static IEnumerable<int> SidecarPorts(PodTemplate? template) =>

@@ -81,6 +81,10 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
     /// <summary>The port that accepts connections once the node is serving.</summary>
     public int ProbePort => IsBroker ? ReplicationPort : ControllerPort;
 
+    /// <summary>The listeners on which the nodes serve other nodes.</summary>
+    public ImmutableArray<InternalListener> InternalListeners =>
+        [.. IsVoter ? Identity.ControllerListeners : [], .. IsBroker ? Identity.ReplicationListeners : []];
+
     /// <summary>The listeners for clients. Controllers have none.</summary>
     public ImmutableArray<ListenerView> ClientListeners => IsBroker ? Identity.Listeners : [];
 

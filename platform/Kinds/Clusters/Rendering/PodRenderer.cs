@@ -116,7 +116,7 @@ internal static class PodRenderer
             Enumerable
                 .Range(0, count)
                 .Select(ordinal =>
-                    $"{voters.IdOffset + ordinal}@{voters.Host($"{voters.Name}-{ordinal}")}:{NodeRoleView.ControllerPort}:{identity.DirectoryId(voters.IdOffset + ordinal)}"
+                    $"{voters.IdOffset + ordinal}@{voters.Host($"{voters.Name}-{ordinal}")}:{identity.ControllerListeners[0].Port}:{identity.DirectoryId(voters.IdOffset + ordinal)}"
                 )
         );
     }
@@ -140,29 +140,20 @@ internal static class PodRenderer
                 };
         }
 
-        if (role.IsVoter)
+        foreach (var listener in role.InternalListeners)
             yield return new V1ContainerPort
             {
-                Name = "controller",
-                ContainerPort = NodeRoleView.ControllerPort,
+                Name = listener.PortName,
+                ContainerPort = listener.Port,
                 Protocol = "TCP",
             };
-        if (role.IsBroker)
-        {
+        foreach (var listener in role.ClientListeners)
             yield return new V1ContainerPort
             {
-                Name = "replication",
-                ContainerPort = NodeRoleView.ReplicationPort,
+                Name = listener.Spec.Name,
+                ContainerPort = listener.Spec.Port,
                 Protocol = "TCP",
             };
-            foreach (var listener in role.ClientListeners)
-                yield return new V1ContainerPort
-                {
-                    Name = listener.Spec.Name,
-                    ContainerPort = listener.Spec.Port,
-                    Protocol = "TCP",
-                };
-        }
 
         if (role.ServesMetrics)
             yield return new V1ContainerPort

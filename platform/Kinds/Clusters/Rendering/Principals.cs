@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
+
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
 /// <summary>
@@ -10,6 +12,10 @@ internal static class Principals
 
     /// <summary>The principal of the worker and the reconciler, which use a certificate from the cluster CA.</summary>
     public const string Operator = "gitopskafka-operator";
+
+    public const string AuthorizerClass = "authorizer.class.name";
+
+    public const string AllowEveryone = "allow.everyone.if.no.acl.found";
 
     /// <summary>
     /// Maps a client certificate to its common name, except for the internal principals, which are super users. A
@@ -53,15 +59,23 @@ internal static class Principals
             : setting;
     }
 
+    /// <summary>Returns whether the nodes have an authorizer only so that the <see cref="OpenAcls"/> can be created.</summary>
+    public static bool AllowsEveryone(NodeRoleView role) => role.IsVoter && IsStartingAuthorizer(role.Identity);
+
     public static IEnumerable<KeyValuePair<string, string>> AuthorizerSettings(NodeRoleView role)
     {
         var identity = role.Identity;
-        if (identity.Cluster.Spec.Authorization is not { } authorization)
+        if (
+            identity.Cluster.Spec.Authorization is not { } authorization
+            || (IsStartingAuthorizer(identity) && !role.IsVoter)
+        )
             yield break;
+        if (AllowsEveryone(role))
+            yield return KeyValuePair.Create(AllowEveryone, "true");
         var builtIn = role.IsZooKeeperBroker
             ? "kafka.security.authorizer.AclAuthorizer"
             : "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
-        yield return KeyValuePair.Create("authorizer.class.name", authorization.ClassName ?? builtIn);
+        yield return KeyValuePair.Create(AuthorizerClass, authorization.ClassName ?? builtIn);
         if (authorization.PrincipalBuilderClass is { } builder)
             yield return KeyValuePair.Create("principal.builder.class", builder);
         yield return KeyValuePair.Create(
@@ -84,6 +98,9 @@ internal static class Principals
         identity.Cluster.Spec.Authorization is not null && identity.BrokerRoles.Any(role => role.Pool is not null)
             ? $"RULE:^CN={identity.Brokers.Name}-[-a-z0-9]+-[0-9]+$/{InternalName(identity, Node)}/,"
             : "";
+
+    private static bool IsStartingAuthorizer(ClusterIdentity identity) =>
+        identity.Security is SecurityPhase.StartingAuthorizer or SecurityPhase.AllowingEveryone;
 
     private static string InternalName(ClusterIdentity identity, string name) =>
         AreIsolated(identity.Cluster) ? IsolationPrefix + name : name;

@@ -47,4 +47,8 @@ internal static class QuorumScript
         fi
 
         """;
+
+    /// <summary>Returns the script that reads the certificates of the given listener.</summary>
+    public static string For(InternalListener listener) =>
+        Text.Replace("[.]controller[.]", $"[.]{listener.Name.ToLowerInvariant()}[.]", StringComparison.Ordinal);
 }

@@ -108,7 +108,7 @@ internal static class ServerProperties
     }
 
     private static string ControllerAddresses(ClusterIdentity identity) =>
-        string.Join(',', Addresses(identity.Voters, NodeRoleView.ControllerPort));
+        string.Join(',', Addresses(identity.Voters, identity.ControllerListeners[0].Port));
 
     private static string ZooKeeperAddresses(ClusterIdentity identity) =>
         $"{string.Join(',', Addresses(identity.Ensemble!, ZooKeeperConfig.ClientPort))}/{identity.Name}";
@@ -145,6 +145,7 @@ internal static class ServerProperties
         role
             .Identity.Cluster.DeclaredConfig()
             .Where(setting => TieredStorageSettings.AppliesTo(role, setting.Key))
+            .Where(setting => setting.Key != Principals.AllowEveryone || !Principals.AllowsEveryone(role))
             .Select(setting => KeyValuePair.Create(setting.Key, setting.Value.Text))
             .Concat(ListenerSettings.Custom(role));
 

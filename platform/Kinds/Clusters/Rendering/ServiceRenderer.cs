@@ -49,7 +49,7 @@ internal static class ServiceRenderer
                 Selector = identity.Selector(identity.Brokers.Label),
                 Ports =
                 [
-                    Port("replication", NodeRoleView.ReplicationPort),
+                    .. identity.ReplicationListeners.Select(listener => Port(listener.PortName, listener.Port)),
                     .. identity.Listeners.Where(listener => !listener.IsExternal).Select(Port),
                 ],
             }

@@ -33,7 +33,7 @@ internal static class StartScript
     public static string Render(NodeRoleView role) =>
         Compose(
             role,
-            FormatVolumesOf(role.Identity) + QuorumScript.Text,
+            FormatVolumesOf(role.Identity) + QuorumScript.For(role.Identity.ControllerListeners[0]),
             ReportFullVolume
                 + (role.Spec.Storage is null ? "" : VolumeScript.Text)
                 + (role.IsZooKeeperBroker ? "" : RejoinQuorum(role.Identity))

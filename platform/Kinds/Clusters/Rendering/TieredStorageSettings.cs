@@ -53,7 +53,7 @@ internal static class TieredStorageSettings
         if (spec is not { TieredStorage: not null, InternalTls: true } || !role.IsBroker)
             return [];
         var listener = spec.Config.GetValueOrDefault(MetadataListener)?.Text ?? ListenerSettings.Replication;
-        if (!listener.Equals(ListenerSettings.Replication, StringComparison.OrdinalIgnoreCase))
+        if (!listener.Equals(role.Identity.ReplicationListeners[0].Name, StringComparison.OrdinalIgnoreCase))
             return [];
         KeyValuePair<string, string>[] settings =
         [
@@ -63,6 +63,17 @@ internal static class TieredStorageSettings
             new($"{MetadataPrefix}common.client.ssl.truststore.location", CertificatePaths.ClusterTrust),
         ];
         return settings.Where(setting => !spec.Config.ContainsKey(setting.Key));
+    }
+
+    /// <summary>Returns <c>spec.config</c> in which the metadata manager follows the traffic between brokers.</summary>
+    public static IReadOnlyDictionary<string, ConfigValue> WithMetadataListener(KafkaCluster cluster, string listener)
+    {
+        var declared = cluster.DeclaredConfig().GetValueOrDefault(MetadataListener)?.Text;
+        return
+            listener != ListenerSettings.Replication
+            && ListenerSettings.Replication.Equals(declared, StringComparison.OrdinalIgnoreCase)
+            ? new Dictionary<string, ConfigValue>(cluster.Spec.Config) { [MetadataListener] = new(listener) }
+            : cluster.Spec.Config;
     }
 
     /// <summary>

@@ -10,7 +10,7 @@ internal static class AuthorizationRules
     private const string NeedsAuthentication = "requires at least one authenticated listener";
     private const string NeedsInternalTls = "requires internalTls: true, so that nodes can authenticate to each other";
     private const string MustBeName = "must be a name without the prefix \"User:\" and without ';'";
-    private const string CannotChange = "cannot change after creation; create a new cluster and move the data";
+    private const string CannotChange = "cannot change with ZooKeeper; migrate to KRaft first";
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -57,14 +57,15 @@ internal static class AuthorizationRules
         Rule.Transition<KafkaCluster>(
                 "KC-102",
                 Severity.Deny,
-                "internalTls is immutable",
-                "Nodes with and without TLS cannot communicate, so a rolling restart cannot apply the change.",
+                "internalTls is immutable with ZooKeeper",
+                "Nodes with and without TLS cannot communicate, and only KRaft nodes can be converted.",
                 CheckInternalTlsUnchanged
             )
             .InPolicy(
                 new CelConstraint(
                     "spec.internalTls",
-                    "self.spec.internalTls == oldSelf.spec.internalTls",
+                    "self.spec.internalTls == oldSelf.spec.internalTls || "
+                        + "!has(self.spec.zookeeper) && !has(oldSelf.spec.zookeeper)",
                     FieldErrorType.Forbidden,
                     CannotChange
                 )
@@ -136,7 +137,10 @@ internal static class AuthorizationRules
         RuleInput input
     )
     {
-        if (old.Spec.InternalTls != cluster.Spec.InternalTls)
+        if (
+            old.Spec.InternalTls != cluster.Spec.InternalTls
+            && (old.Spec.Zookeeper ?? cluster.Spec.Zookeeper) is not null
+        )
             yield return Finding.Forbidden(FieldPath.Spec.Field("internalTls"), CannotChange);
     }
 

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -41,9 +42,9 @@ internal static class ClusterAnnotationRules
         (
             MetadataKeys.Finalize,
             (value, _) =>
-                value is MigrationPlanning.Approval or MigrationPlanning.ForcedRollback
+                value is MigrationPlanning.Approval or MigrationPlanning.ForcedRollback or SecurityPlanning.Approval
                 || (System.Version.TryParse(value, out var version) && version is { Build: >= 0, Revision: < 0 }),
-            "must be a version such as 4.3.1, or kraft or zookeeper for a migration"
+            "must be a version such as 4.3.1, authorization, or kraft or zookeeper for a migration"
         ),
         (
             RotationRequests.Annotation,

@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -98,6 +99,9 @@ public static class ClusterStatus
             Sla = cluster.Canary() is null ? null : sla ?? cluster.Status?.Sla,
             Automation = AutomationReports.For(cluster, cluster.Status?.Automation),
             DiskForecast = cluster.Status?.DiskForecast,
+            Security = SecurityRecord.Of(cluster) is { } security
+                ? new SecurityStatus { Phase = security.Phase, Since = security.Since }
+                : null,
             Migration = identity.Migration is { IsOver: false } migration
                 ? new MigrationStatus { Phase = migration.Phase, Since = migration.Since }
                 : null,
@@ -168,7 +172,7 @@ public static class ClusterStatus
             && !AwaitsRuntimeSettings(cluster, live, observed)
             && VoterChange.Plan(cluster, live) is null
             && InternalTopics.Plan(cluster, live) is null
-            && FindMigration(cluster, observed) is null;
+            && FindPhasedWork(cluster, observed) is null;
     }
 
     /// <summary>
@@ -235,11 +239,11 @@ public static class ClusterStatus
             return new Health.Retrying(PendingSettings.Reason, Message) { IsRetryPending = true };
         }
 
-        if (FindMigration(cluster, observed) is { } migration)
+        if (FindPhasedWork(cluster, observed) is { } phased)
         {
             return FindTrueCondition(cluster, live, "Stalled") is { } failure
                 ? new Health.Stalled(failure.Reason, failure.Message)
-                : new Health.Progressing("Migrating", $"the migration is in the phase {migration.Record.Phase}");
+                : phased;
         }
 
         if (
@@ -361,8 +365,15 @@ public static class ClusterStatus
             .Select(problem => $", but {problem}")
             .FirstOrDefault("");
 
-    private static ClusterEffect.Migrate? FindMigration(KafkaCluster cluster, ObservedState observed) =>
-        MigrationPlanning.Plan(ClusterLayout.AddPoolsTo(cluster, observed));
+    private static Health.Progressing? FindPhasedWork(KafkaCluster cluster, ObservedState observed)
+    {
+        cluster = ClusterLayout.AddPoolsTo(cluster, observed);
+        if (MigrationPlanning.Plan(cluster) is { } migration)
+            return new Health.Progressing("Migrating", $"the migration is in the phase {migration.Record.Phase}");
+        return SecurityPlanning.Plan(cluster) is { Conversion: { IsStored: true } conversion }
+            ? new Health.Progressing("Converting", $"the change of the security is in the phase {conversion.Phase}")
+            : null;
+    }
 
     private static int CountReady(ClusterNodes nodes) => nodes.Roles.Sum(role => role.Ready);
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Planning;
 
@@ -29,6 +30,9 @@ public sealed record ClusterLayout
     /// <summary>The migration from ZooKeeper to KRaft, which may be over; null if there has been none.</summary>
     public MigrationRecord? Migration { get; init; }
 
+    /// <summary>The change of the security in progress, or null. The spec is then that of its current phase.</summary>
+    public SecurityConversion? Security { get; init; }
+
     /// <summary>The ZooKeeper servers or the controllers that the migration needs, and that the spec omits.</summary>
     internal NodeRole? UndeclaredRole { get; init; }
 
@@ -49,10 +53,12 @@ public sealed record ClusterLayout
         if (!ReferenceEquals(cluster.Layout, AsDeclared))
             return cluster;
         var pools = PoolRecord.FindRemoved(cluster, observed);
+        var conversion = SecurityConversion.Of(cluster, observed);
         if (LiveMigration.Of(cluster, observed) is { } migration)
             cluster = migration.IsOver
                 ? AfterMigration(cluster, migration, observed)
                 : WithMigration(cluster, migration, observed);
+        cluster = conversion?.ApplyTo(cluster) ?? cluster;
         return pools.IsEmpty ? cluster : cluster with { Layout = cluster.Layout with { RemovedPools = pools } };
     }
 

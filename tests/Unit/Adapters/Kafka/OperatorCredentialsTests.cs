@@ -75,7 +75,8 @@ public sealed class OperatorCredentialsTests
         Assert.Contains("does not match the schema of its kind", failure.Message, StringComparison.Ordinal);
     }
 
-    private Task<KafkaCredentials?> FindAsync() => new OperatorCredentials(_api).FindAsync(Orders, default);
+    private async Task<KafkaCredentials?> FindAsync() =>
+        (await new KafkaEndpointResolver(_api, new KafkaAdminOptions()).ResolveAsync(Orders, default)).Credentials;
 
     private Task<KubeObject> ApplyClusterAsync(bool hasInternalTls, string config = "{}") =>
         _api.ApplyAsync(

@@ -7,6 +7,8 @@ namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
 internal static class ListenerCases
 {
+    private static KafkaCluster OnZooKeeper => ZooKeeperCases.ZooKeeperCluster;
+
     private const string ExternalTypes = "nodeport, loadbalancer, ingress, cluster-ip, route, tlsroute";
 
     private static readonly Listener Plain = Listener.Plain;
@@ -481,9 +483,9 @@ internal static class ListenerCases
         ),
         Denies(
             "KC-102",
-            Update(Prod, Prod with { Spec = Prod.Spec with { InternalTls = true } }),
-            "spec.internalTls: Forbidden: cannot change after creation; create a new cluster and move the data",
-            Update(Prod, Prod)
+            Update(OnZooKeeper, OnZooKeeper with { Spec = OnZooKeeper.Spec with { InternalTls = true } }),
+            "spec.internalTls: Forbidden: cannot change with ZooKeeper; migrate to KRaft first",
+            Update(Prod, Prod with { Spec = Prod.Spec with { InternalTls = true } })
         ),
         Denies(
             "KC-103",

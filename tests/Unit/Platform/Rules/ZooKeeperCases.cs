@@ -6,7 +6,7 @@ namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 
 internal static class ZooKeeperCases
 {
-    private static readonly KafkaCluster ZooKeeperCluster = Prod with
+    public static readonly KafkaCluster ZooKeeperCluster = Prod with
     {
         Spec = Prod.Spec with { Version = "3.9.2", Controllers = null, Zookeeper = Servers(3) },
     };

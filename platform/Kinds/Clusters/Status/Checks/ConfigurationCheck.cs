@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Replication;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Status;
@@ -8,12 +9,14 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 
 /// <summary>
-/// Reports each <see cref="PendingFix"/>, with the command that restarts the affected nodes, and otherwise the internal
-/// topics that depend on one of several brokers. Pure.
+/// Reports the first of these: ACLs that are not enforced yet, each <see cref="PendingFix"/> with the command that restarts
+/// the affected nodes, and the internal topics that depend on one of several brokers. Pure.
 /// </summary>
 public static class ConfigurationCheck
 {
     public const string Type = "ConfigurationHealthy";
+
+    private const string NotEnforced = "AuthorizationNotEnforced";
 
     /// <param name="certificates">The state of the certificates, or null if they have not been read yet.</param>
     /// <returns>Null if no fault is known.</returns>
@@ -24,11 +27,19 @@ public static class ConfigurationCheck
         ObservedState observed
     )
     {
+        if (SecurityPhases.IsStillOpen(cluster))
+            return CheckResult.Unhealthy(
+                Type,
+                NotEnforced,
+                "every client that can connect may do everything, because spec.authorization is not enforced yet"
+            );
+
         // A worker that has just started must not clear the condition.
         if (
             certificates is null
             && cluster.Spec.InternalTls
-            && cluster.Status?.Conditions?.FirstOrDefault(condition => condition.Type == Type) is { } previous
+            && cluster.Status?.Conditions?.FirstOrDefault(condition => condition.Type == Type)
+                is { Reason: not NotEnforced } previous
         )
             return new CheckResult(Type, previous.Status, previous.Reason, previous.Message);
         var fixes = (certificates?.PendingFixes ?? []).Concat(TieringTimeoutFix.FindPending(cluster, observed));

@@ -148,7 +148,7 @@ public sealed class ClusterPlanningTests
     }
 
     [Fact]
-    public void Plan_blocks_a_change_of_internal_TLS()
+    public void Plan_lists_the_phases_of_a_change_of_internal_TLS()
     {
         var json = World.Cluster().Manifest.ToNode();
         json["spec"]!["internalTls"] = true;
@@ -162,7 +162,13 @@ public sealed class ClusterPlanningTests
                 .Changes
         );
 
-        Assert.Equal("InternalTlsChange", change.Blocked?.Code);
+        Assert.Null(change.Blocked);
+        Assert.Equal(
+            "convert the cluster to internal TLS in the phases AddingTemporaryPorts (6 restarts), UsingTemporaryPorts "
+                + "(6 restarts), SecuringRegularPorts (6 restarts), UsingRegularPorts (6 restarts), InternalTls "
+                + "(6 restarts); a revert rolls back from any phase",
+            change.Effects[^1].Describe()
+        );
     }
 
     [Fact]

@@ -1,0 +1,137 @@
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+
+namespace GitOpsKafka.Controllers.Clusters.Security;
+
+/// <summary>
+/// Starts the next phase of a security change when all nodes run the current one. It keeps no state, so the worker can
+/// be killed at any point.
+/// </summary>
+internal sealed class SecurityStep(
+    ClusterReader reader,
+    SecurityWriter writer,
+    OpenAclWriter openAcls,
+    CertificateCleanupStep certificates,
+    WatchCaches caches,
+    WriteGate gate,
+    TimeProvider time
+) : IClusterStep
+{
+    /// <summary>The other processes resolve the internal listener again within half of this time.</summary>
+    private static readonly TimeSpan ClientSwitchTime = TimeSpan.FromMinutes(1);
+
+    public async Task<ClusterStepResult> ExecuteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (snapshot.FindEffect<ClusterEffect.ConvertSecurity>()?.Conversion is not { } conversion)
+            return new ClusterStepResult.Continue(snapshot);
+
+        // A paused rolling restart lets the later steps run.
+        if (!snapshot.Nodes.IsSettled || snapshot.Change!.Effects.Any(IsUnfinishedWork))
+            return new ClusterStepResult.Wait($"the nodes to complete the security phase {conversion.Phase}");
+        try
+        {
+            if (await FindWaitReasonAsync(run.Cluster, snapshot, conversion, cancellationToken) is { } reason)
+                return new ClusterStepResult.Wait(reason);
+            await PrepareAsync(run, snapshot, conversion, cancellationToken);
+        }
+        catch (ServerApiException failure)
+        {
+            return new ClusterStepResult.Wait($"Kafka to respond ({failure.Message})");
+        }
+
+        return await writer.AdvanceAsync(run, snapshot, conversion, cancellationToken);
+    }
+
+    private static bool IsUnfinishedWork(Effect effect) =>
+        effect
+            is ClusterEffect.RestartNodes
+                or ClusterEffect.ChangeVoters
+                or Effect.ApplyObject
+                or Effect.ReplaceObject;
+
+    /// <returns>A phrase that follows "waiting for"; null if the next phase can begin.</returns>
+    private async Task<string?> FindWaitReasonAsync(
+        KafkaCluster cluster,
+        ClusterSnapshot snapshot,
+        SecurityConversion conversion,
+        CancellationToken cancellationToken
+    )
+    {
+        if (conversion.Next is not { } next)
+            return null;
+        var (record, current) = (conversion.Record, InternalListener.ForVoters(conversion.Phase)[0]);
+        if (
+            InternalListener.ForVoters(record.Previous)[0].Port != current.Port
+            && time.GetUtcNow() - record.Since < ClientSwitchTime
+        )
+            return "the backups and the other clients of the internal listener to use its new port";
+
+        // A broker without an authorizer does not show the ACLs that a user must remove.
+        if ((conversion.Phase, next) is (Permissive, AllowingEveryone))
+            return FindChangingUser(cluster.Key) is { } user ? $"the change of {user}" : null;
+
+        var listener = InternalListener.ForVoters(next)[0];
+        if (listener.Port == current.Port)
+            return null;
+
+        // A voter crashes if it switches before the leader knows the new listener.
+        var health = await reader.QueryHealthAsync(cluster, snapshot.Observed, cancellationToken);
+        return
+            health.Quorum is Observed<QuorumView>.Known { Value: var quorum }
+            && quorum.Voters.All(voter => quorum.Listeners.GetValueOrDefault(voter.Id, []).Contains(listener.Name))
+            ? null
+            : $"the quorum to report the listener {listener.Name} for each voter";
+    }
+
+    private async Task PrepareAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        SecurityConversion conversion,
+        CancellationToken cancellationToken
+    )
+    {
+        switch (conversion.Phase, conversion.Next)
+        {
+            case (AllowingEveryone, Permissive):
+                await openAcls.AddAsync(run.Cluster.Key, cancellationToken);
+                run.RecordOnce("allow every client everything");
+                break;
+            case (AllowingEveryone, _) or (Permissive, Enforced):
+                // Git may have reverted the authorization since this change was requested.
+                if (conversion.AwaitsEnforcement)
+                    await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
+                await openAcls.RemoveAsync(run.Cluster.Key, cancellationToken);
+                run.RecordOnce("remove the ACLs that allow every client everything");
+                break;
+            case (Plaintext, null):
+                var group = CertificateSecrets.OperatorGroupName(run.Cluster.Key.Name);
+                await certificates.DeleteAsync(run, snapshot, group, cancellationToken);
+                break;
+        }
+    }
+
+    private ResourceKey? FindChangingUser(ResourceKey cluster) =>
+        caches
+            .Of(ResourceKinds.Users)
+            .Snapshot.Values.Where(user =>
+                ResourceKinds.ParentOf(user) == cluster && ReportedProgress.Of(user).State == ProgressState.Applying
+            )
+            .Select(user => ResourceKinds.ResourceOf(user.Key))
+            .Min();
+}

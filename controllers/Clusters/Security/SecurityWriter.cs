@@ -1,0 +1,64 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters.Security;
+
+/// <summary>Writes the <see cref="SecurityRecord"/> of a cluster. Thread-safe.</summary>
+internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter reporter, TimeProvider time)
+{
+    private static readonly ApplyOptions Options = new(MetadataKeys.SecurityManager);
+
+    /// <summary>Reports the phase before it begins, so that a crash leaves none out of the audit log.</summary>
+    public Task<ClusterStepResult> EnterAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        SecurityRecord record,
+        CancellationToken cancellationToken
+    )
+    {
+        var now = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
+        var annotations = new JsonObject { [SecurityRecord.Annotation] = (record with { Since = now }).Serialize() };
+
+        // Each phase has its own rolling restart.
+        (run.RestartTotal, run.SettledAt, run.IsLeaderElectionDone) = (0, null, false);
+        var step = $"enter the security phase {record.Phase}";
+        return WriteAsync(run, snapshot, step, new JsonObject { ["annotations"] = annotations }, cancellationToken);
+    }
+
+    public Task<ClusterStepResult> AdvanceAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        SecurityConversion conversion,
+        CancellationToken cancellationToken
+    ) =>
+        conversion.Next is { } next and not SecurityPhase.Enforced
+            ? EnterAsync(
+                run,
+                snapshot,
+                conversion.Record with
+                {
+                    Phase = next,
+                    Previous = conversion.Phase,
+                },
+                cancellationToken
+            )
+            : WriteAsync(run, snapshot, $"complete the security phase {conversion.Target}", [], cancellationToken);
+
+    private async Task<ClusterStepResult> WriteAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        string step,
+        JsonObject metadata,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
+        await reporter.ReportProgressAsync(run.Request, live, step, 0, 1, cancellationToken);
+        await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
+        run.CompletedSteps.Add(step);
+        return new ClusterStepResult.Replan();
+    }
+}

@@ -1,0 +1,127 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+
+/// <summary>A change of <c>internalTls</c> or <c>authorization</c> on a running KRaft cluster. Immutable.</summary>
+/// <param name="Record">The current phase, which the live resource may not have yet.</param>
+/// <param name="Target">The last phase.</param>
+public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Target)
+{
+    public SecurityPhase Phase => Record.Phase;
+
+    public bool IsStored => Record.Since is not null;
+
+    /// <summary>The phase that follows; null if the current one is the last.</summary>
+    public SecurityPhase? Next => Phase == Target ? null : After(Phase, Target);
+
+    /// <summary>
+    /// Whether the next phase undoes the current one. It then need not wait for the nodes, which may be unable to start.
+    /// The phases with the <see cref="OpenAcls"/> always wait, because they need Kafka.
+    /// </summary>
+    public bool TurnsBack =>
+        Next is { } next
+        && (next > Phase) == (Record.Previous > Phase)
+        && Phase is not (AllowingEveryone or Permissive);
+
+    /// <summary>Whether only the removal of the <see cref="OpenAcls"/> remains after the restarts.</summary>
+    public bool AwaitsEnforcement => Next == Enforced;
+
+    /// <param name="cluster">The desired cluster, without its layout.</param>
+    /// <returns>Null if no conversion is in progress or requested.</returns>
+    public static SecurityConversion? Of(KafkaCluster cluster, ObservedState observed)
+    {
+        if (
+            observed.FindIfObserved(ResourceKinds.ObjectOf(cluster.Key)) is not { } stored
+            || ReadableClusters.TryRead(stored) is not { } live
+        )
+            return null;
+
+        // A custom authorizer may not store ACLs, so an ordinary restart adds it after the conversion.
+        var builtIn = cluster.Spec.Authorization is { ClassName: null } declared ? declared : null;
+        var target = SecurityPhases.DeclaredBy(cluster.Spec with { Authorization = builtIn });
+        if (SecurityRecord.Of(live) is { } record)
+            return new(record with { Authorization = builtIn ?? record.Authorization }, target);
+        return FindOrigin(cluster, live, target, observed) is { } origin
+            ? new(new SecurityRecord(After(origin, target), origin) { Authorization = builtIn }, target)
+            : null;
+    }
+
+    /// <summary>Returns the current phase and the later ones.</summary>
+    internal IEnumerable<SecurityPhase> RemainingPhases()
+    {
+        for (var phase = Phase; phase != Target; phase = After(phase, Target))
+            yield return phase;
+        yield return Target;
+    }
+
+    /// <summary>Returns the cluster with the spec that its nodes must have in the current phase.</summary>
+    internal KafkaCluster ApplyTo(KafkaCluster cluster)
+    {
+        var spec = cluster.Spec with
+        {
+            InternalTls = Phase > Plaintext,
+            Authorization = Phase >= StartingAuthorizer ? Record.Authorization : null,
+            Config = TieredStorageSettings.WithMetadataListener(cluster, InternalListener.ForBrokers(Phase)[0].Name),
+        };
+        return cluster with { Spec = spec, Layout = cluster.Layout with { Security = this } };
+    }
+
+    /// <summary>One restart can both change the temporary ports and add or remove the authorizer.</summary>
+    private static SecurityPhase After(SecurityPhase phase, SecurityPhase target) =>
+        (phase, target) switch
+        {
+            (UsingRegularPorts, Enforced) => StartingAuthorizer,
+            (Enforced, _) => UsingRegularPorts,
+            _ => target > phase ? phase + 1 : phase - 1,
+        };
+
+    /// <summary>
+    /// Returns the phase from which a new conversion starts. Both the accepted spec and the configuration of the nodes
+    /// must differ from the desired one, so that the repair of a manual edit never opens a cluster.
+    /// </summary>
+    private static SecurityPhase? FindOrigin(
+        KafkaCluster cluster,
+        KafkaCluster live,
+        SecurityPhase target,
+        ObservedState observed
+    )
+    {
+        var accepted = SecurityPhases.FindAcceptedSpec(live);
+        var declared = accepted is null ? (SecurityPhase?)null : SecurityPhases.DeclaredBy(accepted);
+        if (
+            (declared is { } known && !NeedsPhases(known, target))
+            || (cluster.Spec.Zookeeper ?? accepted?.Zookeeper) is not null
+            || LiveMigration.Of(cluster, observed) is { IsOver: false }
+        )
+            return null;
+
+        var brokers = new ClusterIdentity(cluster, "").Brokers;
+        if (FindConfigured(brokers, observed) is not { } configured)
+            return observed.FindIfObserved(brokers.StatefulSetKey) is null ? null : declared;
+        return NeedsPhases(configured, target) ? configured : null;
+    }
+
+    /// <summary>An ordinary restart removes an authorizer.</summary>
+    private static bool NeedsPhases(SecurityPhase from, SecurityPhase to) =>
+        from != to && (from, to) is not (Enforced, InternalTls);
+
+    private static SecurityPhase? FindConfigured(NodeRoleView brokers, ObservedState observed)
+    {
+        if (
+            !observed.Objects.ContainsKey(ResourceType.ConfigMaps)
+            || SettingFiles.FindLiveLine(brokers, ListenerSettings.ProtocolMap, observed) is not { } protocols
+        )
+            return null;
+        if (protocols.Contains($"{ListenerSettings.Replication}:PLAINTEXT", StringComparison.Ordinal))
+            return Plaintext;
+        return SettingFiles.FindLiveLine(brokers, Principals.AuthorizerClass, observed) is null
+            ? InternalTls
+            : Enforced;
+    }
+}

@@ -1,0 +1,38 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
+using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+
+/// <summary>Determines the <see cref="SecurityPhase"/> of a cluster. Pure.</summary>
+public static class SecurityPhases
+{
+    /// <summary>Returns the phase that a spec declares.</summary>
+    public static SecurityPhase DeclaredBy(KafkaClusterSpec spec) =>
+        spec switch
+        {
+            { InternalTls: false } => Plaintext,
+            { Authorization: null } => InternalTls,
+            _ => Enforced,
+        };
+
+    /// <summary>Returns the phase of the nodes, for a caller that has only the live resource.</summary>
+    public static SecurityPhase OfLive(KafkaCluster live) =>
+        SecurityRecord.Of(live)?.Phase ?? DeclaredBy(FindAcceptedSpec(live) ?? live.Spec);
+
+    /// <summary>Returns whether the spec declares ACLs that the nodes do not enforce yet.</summary>
+    public static bool IsStillOpen(KafkaCluster live) => live.Spec.Authorization is not null && OfLive(live) < Enforced;
+
+    /// <summary>Returns whether the ACL of a user must wait, because it would deny all other clients.</summary>
+    public static bool AwaitsAuthorizer(KafkaCluster live) =>
+        live.Spec.Authorization is not null && OfLive(live) < Permissive;
+
+    /// <summary>Returns the spec that the worker has last applied. Another tool stores a new one before that.</summary>
+    /// <returns>Null if it is unknown.</returns>
+    internal static KafkaClusterSpec? FindAcceptedSpec(KafkaCluster live) =>
+        live.Metadata.Labels.ContainsKey(MetadataKeys.Source)
+            ? live.Spec
+            : AnnotationJson.TryRead<KafkaClusterSpec>(
+                live.Metadata.Annotations.GetValueOrDefault(MetadataKeys.AppliedSpec)
+            );
+}

@@ -1,0 +1,147 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Gating;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+
+/// <summary>
+/// Plans a <see cref="SecurityConversion"/>. The enforcement of ACLs is a change of its own, so that the users of the
+/// same commit are applied before it. Pure.
+/// </summary>
+public static class SecurityPlanning
+{
+    /// <summary>The value of <see cref="MetadataKeys.Finalize"/> that approves the enforcement.</summary>
+    public const string Approval = "authorization";
+
+    private const string PhasePath = "status.security.phase";
+
+    /// <param name="cluster">The desired cluster with its layout.</param>
+    /// <returns>Null if no conversion is in progress, or if only the enforcement remains.</returns>
+    internal static ClusterEffect.ConvertSecurity? Plan(KafkaCluster cluster) =>
+        cluster.Layout.Security is { AwaitsEnforcement: false } conversion ? ToEffect(cluster, conversion) : null;
+
+    /// <returns>Null unless the nodes have their final configuration and no other change is being continued.</returns>
+    internal static Change? PlanEnforcement(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
+    {
+        if (
+            difference.Live is not { } live
+            || cluster.Layout.Security is not { AwaitsEnforcement: true } conversion
+            || !ClusterNodes.Of(cluster, observed).IsSettled
+        )
+            return null;
+        var id = Planner.Hash(["enforce", $"{cluster.Key}", live.Uid, $"{conversion.Record.Since:O}"]);
+        if (difference.ChangeId is { } currentId && currentId != id)
+            return null;
+        return new Change(
+            id,
+            cluster.Key,
+            ChangeOperation.Update,
+            difference.DesiredStateCause,
+            difference.Desired,
+            difference.Desired.Manifest.Json,
+            [new FieldDelta(PhasePath, ToJson(conversion.Phase), ToJson(conversion.Target))],
+            [ToEffect(cluster, conversion), .. RebalancePlanning.ConcurrentEffects(live, cluster, observed)],
+            CheckApproval(cluster, live, observed)
+        )
+        {
+            HasFixedId = true,
+            IsFinalization = true,
+        };
+    }
+
+    /// <summary>Holds an enforcement while a user of its cluster may lack its ACLs.</summary>
+    /// <param name="changes">The changes of the resources in the revision.</param>
+    internal static Change AwaitUsers(Change change, IReadOnlyList<Change> changes, ObservedState observed)
+    {
+        if (change is not { Blocked: null, Effects: [ClusterEffect.ConvertSecurity { IsEnforcement: true }, ..] })
+            return change;
+        var type = ResourceKinds.Get("KafkaUser").Type;
+        var unready = observed
+            .OfType(type)
+            .Values.Where(user => !user.IsTerminating && !(user.IsStatusCurrent && user.IsConditionTrue("Ready")));
+        var pending = changes
+            .Select(other => other.Desired?.Manifest)
+            .OfType<KubeObject>()
+            .Concat(unready)
+            .Where(user => user.Key.Type == type && ResourceKinds.ParentOf(user) == change.Key)
+            .Where(user => user.At("spec", "acls").Items().Any())
+            .MinBy(user => user.Key);
+        if (pending is null)
+            return change;
+        var message =
+            $"every client may still do everything, because {ResourceKinds.ResourceOf(pending.Key)} may lack its ACLs; "
+            + "if that user has failed, fix or remove it";
+        return change with { Blocked = new BlockReason(OrderingBlocks.UserChangePending, message) };
+    }
+
+    internal static bool IsAwaitingApproval(KubeObject live, ObservedState observed) =>
+        ReadableClusters.TryRead(live) is { } cluster
+        && SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true }
+        && CheckApproval(cluster, live, observed) is not null;
+
+    /// <summary>Blocks a conversion that could not be completed.</summary>
+    /// <param name="cluster">The desired cluster with its layout.</param>
+    internal static BlockReason? Check(KafkaCluster cluster, KafkaCluster? previous, ObservedState observed)
+    {
+        const string Code = "InternalTlsChange";
+        if (cluster.Layout.Security is not { } conversion)
+        {
+            var hasZooKeeper =
+                (cluster.Spec.Zookeeper ?? previous?.Spec.Zookeeper) is not null
+                || cluster.Layout.Migration is { IsOver: false };
+            return hasZooKeeper && previous is not null && previous.Spec.InternalTls != cluster.Spec.InternalTls
+                ? new BlockReason(Code, "spec.internalTls can change only after the migration to KRaft is finalized")
+                : null;
+        }
+
+        if (!conversion.RemainingPhases().Any(phase => InternalListener.ForBrokers(phase).Length > 1))
+            return null;
+        if (cluster.Spec.Listeners.FirstOrDefault(listener => InternalListener.IsTemporary(listener.Port)) is { } taken)
+            return new BlockReason(
+                Code,
+                $"a change of spec.internalTls needs port {taken.Port} while it runs: move listener {taken.Name} to "
+                    + "another port first"
+            );
+        return observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.QuorumVersion == 0
+            ? new BlockReason(
+                "StaticQuorum",
+                "kraft.version of the cluster is 0, so its voters cannot change their ports; upgrade kraft.version "
+                    + "with kafka-features.sh, or revert the change to spec.internalTls"
+            )
+            : null;
+    }
+
+    private static ClusterEffect.ConvertSecurity ToEffect(KafkaCluster cluster, SecurityConversion conversion)
+    {
+        var identity = new ClusterIdentity(cluster, "");
+        return new(conversion)
+        {
+            Pods = [.. identity.Roles.SelectMany(PodsOf)],
+            VoterPods = [.. PodsOf(identity.Voters)],
+        };
+
+        static IEnumerable<string> PodsOf(NodeRoleView role) => role.DesiredOrdinals.Select(role.PodName);
+    }
+
+    private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live, ObservedState observed)
+    {
+        if (
+            cluster.Spec.Authorization?.PermissiveUntilApproved != true
+            || FinalizationOperation.IsApproved(Approval, live, observed)
+        )
+            return null;
+        var missing =
+            "every client may still do everything, because spec.authorization.permissiveUntilApproved is true. "
+            + "To enforce the ACLs, remove that field in Git, or run: "
+            + $"kubectl annotate --overwrite kafkacluster {cluster.Metadata.Name} -n "
+            + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={Approval}";
+        var denial = EffectGate.Decide(EffectClass.Finalization, new() { MissingApproval = missing });
+        return denial?.ToBlock(FinalizePlanning.NotApproved);
+    }
+
+    private static JsonElement ToJson(SecurityPhase phase) => JsonSerializer.SerializeToElement($"{phase}");
+}

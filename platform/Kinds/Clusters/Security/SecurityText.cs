@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Rules;
+using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
+
+/// <summary>Lists what remains of a <see cref="SecurityConversion"/>, for plans and the audit log. Pure.</summary>
+internal static class SecurityText
+{
+    public static string GoalOf(SecurityPhase target) =>
+        target switch
+        {
+            Plaintext => "convert the cluster to plaintext between its nodes",
+            InternalTls => "convert the cluster to internal TLS",
+            _ => "convert the cluster to internal TLS with ACLs",
+        };
+
+    public static string Of(ClusterEffect.ConvertSecurity effect)
+    {
+        if (effect.IsEnforcement)
+            return "enforce the ACLs, which denies every client that has none";
+        var steps = StepsOf(effect)
+            .Select(step =>
+                step.Pods.IsEmpty ? $"{step.Phase}" : $"{step.Phase} ({Print.Count(step.Pods.Length, "restart")})"
+            );
+        var text = $"{GoalOf(effect.Conversion.Target)} in the phases {string.Join(", ", steps)}";
+        if (effect.Conversion.Target != Enforced)
+            return $"{text}; a revert rolls back from any phase";
+        var end = effect.Conversion.Record.Authorization?.PermissiveUntilApproved == true ? " and an approval" : "";
+        return $"{text}; a revert rolls back from any phase, and every client may do everything until the users' ACLs"
+            + $"{end} are in place";
+    }
+
+    /// <summary>Returns a pod for each restart of the later phases. The current phase has its own effect.</summary>
+    public static IEnumerable<string> ListLaterRestarts(ClusterEffect.ConvertSecurity effect) =>
+        StepsOf(effect).Skip(1).SelectMany(step => step.Pods);
+
+    private static IEnumerable<Step> StepsOf(ClusterEffect.ConvertSecurity effect)
+    {
+        var previous = effect.Conversion.Record.Previous;
+        foreach (var phase in effect.Conversion.RemainingPhases().Where(phase => phase != Enforced))
+        {
+            var (lower, higher) = previous < phase ? (previous, phase) : (phase, previous);
+            yield return new Step(
+                phase,
+                (lower, higher) switch
+                {
+                    (InternalTls, StartingAuthorizer) => effect.VoterPods,
+                    (StartingAuthorizer, AllowingEveryone) => [],
+                    _ => effect.Pods,
+                }
+            );
+            previous = phase;
+        }
+    }
+
+    private sealed record Step(SecurityPhase Phase, ImmutableArray<string> Pods);
+}

@@ -1,0 +1,215 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Simulation.Generated.Regressions;
+
+namespace GitOpsKafka.Tests.Simulation.Security;
+
+/// <summary>Tests that a running cluster gets internal TLS and ACLs, and loses them again, without an outage.</summary>
+public sealed class SecurityChangeTests
+{
+    private const string Dedicated = "dedicated";
+    private const string Combined = "combined";
+
+    private static readonly ResourceKey Cluster = SecurityMonitor.Cluster;
+    private static readonly ResourceKey User = ResourceKey.Of("KafkaUser", "streaming", "checkout");
+
+    public static TheoryData<SecurityPhase> Phases { get; } =
+    [
+        .. Enum.GetValues<SecurityPhase>()
+            .Except([
+                SecurityPhase.Plaintext,
+                SecurityPhase.InternalTls,
+                SecurityPhase.AllowingEveryone,
+                SecurityPhase.Enforced,
+            ]),
+    ];
+
+    [Theory]
+    [InlineData(Dedicated, 6 * 6)]
+    [InlineData(Combined, 6 * 3)]
+    public void One_commit_secures_a_cluster_although_the_worker_is_killed_in_each_phase(string layout, int restarts)
+    {
+        var secured = Secured(layout);
+        var expected = Run(secured, (_, monitor) => Task.FromResult(monitor.Files));
+
+        Run(Plain(layout), async (platform, monitor) =>
+        {
+            var before = monitor.Starts;
+            await PushAsync(platform, secured);
+            foreach (var phase in Phases)
+            {
+                await WaitAsync(platform, monitor, () => monitor.Phase == phase);
+                platform.Kill("worker");
+            }
+
+            await WaitForEndAsync(platform, monitor);
+
+            Assert.Equal(restarts, monitor.Starts - before);
+            Assert.Equal(expected, monitor.Files);
+            Assert.Equal(["checkout"], monitor.UsersWithAcls);
+            Assert.Equal(["finalization Succeeded", "security-change Succeeded"], await ListRecordsAsync(platform));
+            Assert.Empty(platform.Events.OfType<PlatformEvent.DriftDetected>());
+            return true;
+        });
+    }
+
+    [Theory, MemberData(nameof(Phases))]
+    public void Revert_restores_the_earlier_state(SecurityPhase phase) =>
+        Run(Plain(Combined), async (platform, monitor) =>
+        {
+            var before = monitor.Files;
+            await PushAsync(platform, Secured(Combined, isPermissive: true));
+            await WaitAsync(platform, monitor, () => monitor.Phase == phase);
+            var starts = monitor.Starts;
+            await WaitAsync(platform, monitor, () => monitor.Starts > starts);
+
+            await PushAsync(platform, Plain(Combined));
+            await WaitForEndAsync(platform, monitor);
+
+            Assert.Equal(before, monitor.Files);
+            Assert.Empty(monitor.UsersWithAcls);
+            return true;
+        });
+
+    [Fact]
+    public void Cluster_stays_open_and_says_so_until_an_approval() => Run(Plain(Combined), async (platform, monitor) =>
+        {
+            await PushAsync(platform, Secured(Combined, isPermissive: true));
+            await WaitAsync(platform, monitor, () => monitor.Live.FindTrueCondition("Blocked") is not null);
+            await platform.WaitAsync(TimeSpan.FromMinutes(15));
+
+            Assert.True(monitor.Admits("stranger"));
+            Assert.Equal(["*", "checkout"], monitor.UsersWithAcls);
+            Assert.True(monitor.Live.IsConditionTrue("Ready"));
+            Assert.Equal("AuthorizationNotEnforced", monitor.Live.FindCondition("ConfigurationHealthy")?.Reason);
+
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Finalize, "authorization"));
+            await WaitForEndAsync(platform, monitor);
+
+            Assert.False(monitor.Admits("stranger"));
+            Assert.Null(monitor.Live.FindCondition("ConfigurationHealthy"));
+            return true;
+        });
+
+    [Fact]
+    public void Secured_cluster_returns_to_plaintext()
+    {
+        var expected = Run(Plain(Dedicated), (_, monitor) => Task.FromResult(monitor.Files));
+
+        Run(Secured(Dedicated), async (platform, monitor) =>
+        {
+            await PushAsync(platform, Plain(Dedicated));
+            await platform.WaitAsync(TimeSpan.FromMinutes(30));
+
+            Assert.Equal(expected, monitor.Files);
+            Assert.Null(monitor.Phase);
+            return true;
+        });
+    }
+
+    [Fact]
+    public void Backup_follows_the_internal_listener()
+    {
+        var plain = Baselines.Get("backup").Manifests;
+        Run(plain, async (platform, monitor) =>
+        {
+            await PushAsync(platform, Edit(plain, Cluster, spec => spec["internalTls"] = true));
+
+            await WaitAsync(platform, monitor, () => monitor.Phase == SecurityPhase.SecuringRegularPorts);
+            Assert.Contains(".svc:9089", await ReadJobAsync(platform));
+            await WaitForEndAsync(platform, monitor);
+            Assert.Contains(".svc:9091", await ReadJobAsync(platform));
+            Assert.Contains("caFile", await ReadJobAsync(platform));
+            return true;
+        });
+
+        static async Task<string> ReadJobAsync(SimulatedPlatform platform) =>
+            (await platform.SnapshotAsync())
+                .Objects.Values.Single(live =>
+                    live.Text("kind") == "ConfigMap" && live.Text("metadata", "name")!.Contains("backup")
+                )
+                .GetRawText();
+    }
+
+    [Fact]
+    public void Open_acls_do_not_outlive_their_record() => Run(Secured(Combined), async (platform, monitor) =>
+        {
+            // A recreated KafkaCluster finds them on its retained volumes.
+            platform.Environment.Kafka.Cluster(Cluster).Users.AddAcls(OpenAcls.User, OpenAcls.All);
+            platform.Kill("worker");
+            await platform.WaitAsync(TimeSpan.FromMinutes(2));
+
+            Assert.Equal(["checkout"], monitor.UsersWithAcls);
+            return true;
+        });
+
+    private static ManifestSet Plain(string layout) => Edit(Baselines.Get("authenticated").Manifests, Cluster, spec =>
+        {
+            spec.Remove("internalTls");
+            spec["brokers"]!["replicas"] = 3;
+            if (layout == Dedicated)
+                spec["controllers"] = spec["brokers"]!.DeepClone();
+        });
+
+    private static ManifestSet Secured(string layout, bool isPermissive = false) =>
+        Edit(Plain(layout).With(Baselines.Get("secured").Manifests.Get(User)), Cluster, spec =>
+        {
+            spec["internalTls"] = true;
+            spec["authorization"] = new JsonObject { ["permissiveUntilApproved"] = isPermissive };
+        });
+
+    private static ManifestSet Edit(ManifestSet manifests, ResourceKey key, Action<JsonObject> edit)
+    {
+        var manifest = manifests.Get(key);
+        edit(manifest["spec"]!.AsObject());
+        return manifests.With(manifest);
+    }
+
+    private static T Run<T>(ManifestSet first, Func<SimulatedPlatform, SecurityMonitor, Task<T>> scenario) =>
+        SimulatedPlatform.Run(1, async platform =>
+        {
+            var monitor = new SecurityMonitor(platform);
+            await HistoryRunner.RecordAsync(new WrittenHistory("source").Commit(first).Build(), platform);
+            var result = await scenario(platform, monitor);
+            Assert.Empty(monitor.Faults);
+            Assert.Empty(platform.Violations);
+            return result;
+        });
+
+    private static Task<string> PushAsync(SimulatedPlatform platform, ManifestSet manifests) =>
+        platform.PushAsync(new HistoryStep("change the security", manifests.ToFiles()));
+
+    private static async Task WaitForEndAsync(SimulatedPlatform platform, SecurityMonitor monitor)
+    {
+        await WaitAsync(platform, monitor, () => monitor.Phase is null);
+        await platform.WaitAsync(TimeSpan.FromMinutes(2));
+        Assert.True(monitor.Live.IsConditionTrue("Ready"), $"{monitor.Live.At("status")}");
+        Assert.Null(monitor.Live.FindTrueCondition("Blocked"));
+    }
+
+    private static async Task WaitAsync(SimulatedPlatform platform, SecurityMonitor monitor, Func<bool> isDone)
+    {
+        var deadline = platform.Elapsed + TimeSpan.FromHours(1);
+        while (!isDone())
+        {
+            Assert.True(platform.Elapsed < deadline, $"{monitor.Live.At("status", "conditions")}");
+            await platform.WaitAsync(TimeSpan.FromSeconds(0.5));
+            monitor.CheckAccess();
+        }
+    }
+
+    private static async Task<IEnumerable<string>> ListRecordsAsync(SimulatedPlatform platform) =>
+        (await platform.SnapshotAsync())
+            .Objects.Values.Where(live =>
+                live.Text("kind") == "KafkaOperation" && live.Text("spec", "resource") == $"{Cluster}"
+            )
+            .Select(live => $"{live.Text("spec", "type")} {live.Text("status", "phase")}")
+            .Order();
+}
