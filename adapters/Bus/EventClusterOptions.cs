@@ -15,7 +15,7 @@ public sealed class EventClusterOptions
     /// </summary>
     public string? Namespace { get; set; }
 
-    /// <summary>The number of nodes: 3, or 1 for a cluster without replication. You cannot change it later.</summary>
+    /// <summary>The number of nodes: 3, or 1 for a cluster without replication. You can raise it later.</summary>
     /// <value>The default is 3.</value>
     [AllowedValues(1, 3, ErrorMessage = "{0} must be 3, or 1 for a cluster without replication.")]
     public int Replicas { get; set; } = 3;

@@ -71,6 +71,7 @@ internal static class ClusterModule
             .AddSingleton<RollingRestartStep>()
             .AddSingleton<LeaderElectionStep>()
             .AddSingleton<RebalanceStep>()
+            .AddSingleton<SplitRollbackStep>()
             .AddSingleton<SecurityWriter>()
             .AddSingleton<SecurityRecordStep>()
             .AddSingleton<SecurityStep>()

@@ -36,6 +36,7 @@ internal sealed class ClusterSteps(
     LogLevelStep setLogLevels,
     QuotaStep setQuotas,
     QuorumMembershipStep changeVoters,
+    SplitRollbackStep rollBackSplit,
     VolumeExpansionStep expandVolumes,
     DynamicSettingsStep applyDynamicSettings,
     BrokerDrainStep drainBrokers,
@@ -83,6 +84,8 @@ internal sealed class ClusterSteps(
         setQuotas,
         // A new controller must be running before it can vote, and restarts rely on the final quorum.
         changeVoters,
+        // The controllers of a reverted split may never become ready.
+        rollBackSplit,
         // A node whose volume is full cannot restart or receive replicas.
         expandVolumes,
         // Dynamic configuration needs no restart, so it does not wait for the slow steps.

@@ -173,12 +173,14 @@ spec:
   validations:
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || !has(oldObject.status) || !has(oldObject.status.quorumVersion) || oldObject.status.quorumVersion != 0"
     message: "spec.controllers.replicas: Forbidden: a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh [KC-007]"
-  - expression: has(object.spec.controllers) == has(oldObject.spec.controllers) || has(object.spec.zookeeper) != has(oldObject.spec.zookeeper)
-    message: "spec.controllers: Forbidden: would replace all voters at the same time; create a new cluster and move the data [KC-008]"
+  - expression: "!has(object.spec.controllers) || has(oldObject.spec.controllers) || has(oldObject.spec.zookeeper) || has(object.spec.controllers.storage) && has(object.spec.brokers.storage)"
+    message: "spec.controllers: Forbidden: can be added only if both the controllers and the brokers have storage [KC-008]"
+  - expression: "has(object.spec.controllers) || !has(oldObject.spec.controllers) || has(object.spec.zookeeper) || has(oldObject.status) && has(oldObject.status.voters) && oldObject.status.voters.exists(id, id < 1000)"
+    message: "spec.controllers: Forbidden: cannot be removed, because no broker is a voter; create a new cluster and move the data [KC-008]"
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || object.spec.controllers.replicas == oldObject.spec.controllers.replicas || has(object.spec.controllers.storage) || object.spec.controllers.replicas >= 3 && oldObject.spec.controllers.replicas >= 3"
     messageExpression: "'spec.controllers.replicas: Invalid value: cannot change from %d: without persistent storage, a quorum can be scaled only if it has at least three voters before and after [KC-008]'.format([oldObject.spec.controllers.replicas])"
-  - expression: has(object.spec.controllers) || has(oldObject.spec.controllers) || has(object.spec.zookeeper) || has(oldObject.spec.zookeeper) || object.spec.brokers.replicas == oldObject.spec.brokers.replicas
-    messageExpression: "'spec.brokers.replicas: Invalid value: cannot change from %d: each broker is also a voter; only a cluster with spec.controllers can be scaled [KC-008]'.format([oldObject.spec.brokers.replicas])"
+  - expression: "has(object.spec.controllers) || has(oldObject.spec.controllers) || has(object.spec.zookeeper) || has(oldObject.spec.zookeeper) || object.spec.brokers.replicas == oldObject.spec.brokers.replicas || has(object.spec.brokers.storage) || object.spec.brokers.replicas >= 3 && oldObject.spec.brokers.replicas >= 3"
+    messageExpression: "'spec.brokers.replicas: Invalid value: cannot change from %d: without persistent storage, combined nodes can be scaled only if there are at least three before and after [KC-008]'.format([oldObject.spec.brokers.replicas])"
   - expression: "!has(object.spec.brokers) || !has(oldObject.spec.brokers) || has(object.spec.brokers.storage) == has(oldObject.spec.brokers.storage)"
     messageExpression: "'spec.brokers.storage: Forbidden: cannot change from \"%s\" [KC-030]'.format([has(oldObject.spec.brokers.storage) ? 'persistent' : 'ephemeral'])"
   - expression: "!has(object.spec.controllers) || !has(oldObject.spec.controllers) || has(object.spec.controllers.storage) == has(oldObject.spec.controllers.storage)"

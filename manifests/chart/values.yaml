@@ -59,7 +59,7 @@ events:
   # keys such as `Bus__Kafka__sasl.oauthbearer.client.secret`.
   secretName: gitopskafka-bus
   cluster:
-    # The number of nodes of the event cluster: 3, or 1 for a cluster without replication. You cannot change it later.
+    # The number of nodes of the event cluster: 3, or 1 for a cluster without replication. You can raise it later.
     replicas: 3
     # The Kafka version. If it is empty, 4.3.1 is used. A higher version upgrades the cluster.
     version: ""

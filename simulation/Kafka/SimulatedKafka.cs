@@ -155,7 +155,7 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
             + (Pods.OrdinalOf(pod.Key.Name) ?? 0);
         return new KafkaNode(
             id,
-            pod.Label(MetadataKeys.Role) ?? "",
+            RoleOf(pod),
             $"{pod.Key.Name}.{pod.At("spec", "subdomain")?.GetString() ?? "nodes"}.{pod.Key.Namespace}.svc",
             pod.Annotation(NodeAnnotations.Version),
             EnvironmentVariable(pod, "FORMAT_ARGUMENTS") is not { } arguments
@@ -166,6 +166,14 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
             ClusterId = EnvironmentVariable(pod, "CLUSTER_ID"),
         };
     }
+
+    /// <summary>A broker beside combined nodes has their label.</summary>
+    private static string RoleOf(KubeObject pod) =>
+        (pod.Label(MetadataKeys.Role), EnvironmentVariable(pod, "FORMAT_ARGUMENTS")) switch
+        {
+            ("combined", "--no-initial-controllers") => "broker",
+            var (label, _) => label ?? "",
+        };
 
     /// <summary>Returns an environment variable of the pod's containers, or null if it is not set.</summary>
     internal static string? EnvironmentVariable(KubeObject pod, string name) =>

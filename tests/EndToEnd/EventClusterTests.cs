@@ -57,6 +57,45 @@ public sealed class EventClusterTests(ITestOutputHelper output)
             await AssertAuditLogIsCompleteAsync(cluster, commit);
         });
 
+    [SkippableFact]
+    public Task Single_node_grows_to_three_during_commits() => EmptyCluster.RunAsync(output, async cluster =>
+        {
+            string[] values = [$"source.url={cluster.Repository.GitUrl}", "source.interval=5s", "webhook.replicas=1"];
+            List<string> commits = [await PushTopicAsync(cluster, "topic-0", replicas: 1)];
+            await cluster.Helm.InstallAsync([.. values, "events.cluster.replicas=1"]);
+            await cluster.WaitForReadyAsync("kafkatopic/topic-0", Namespace);
+            cluster.LogStep("one node created");
+
+            await cluster.Helm.UpgradeAsync([.. values, "events.cluster.replicas=3"]);
+            var growth = cluster.WaitUntilAsync(
+                () => IsReplicatedAsync(cluster),
+                "three replicas",
+                TimeSpan.FromMinutes(8)
+            );
+            for (; !growth.IsCompleted; await Task.WhenAny(growth, Task.Delay(TimeSpan.FromSeconds(15))))
+                commits.Add(await PushTopicAsync(cluster, $"topic-{commits.Count}", replicas: 1));
+            await growth;
+            await cluster.WaitForReadyAsync($"kafkacluster/{Name}", Namespace);
+            await cluster.WaitForReadyAsync($"kafkatopic/topic-{commits.Count - 1}", Namespace);
+            cluster.LogStep($"three nodes ready after {commits.Count} commits");
+
+            var verify = await cluster.RunCliAsync("audit", "verify");
+            output.WriteLine(verify.Output);
+            verify.EnsureSuccess();
+            var changes = (await cluster.RunCliAsync("audit", "list")).EnsureSuccess().Output.Split('\n');
+            Assert.All(Enumerable.Range(0, commits.Count), index =>
+                Assert.Contains(changes, line => HasAll(line, $"KafkaTopic/{Namespace}/topic-{index} ", "applied"))
+            );
+            var voters = await cluster
+                .PodsIn(Namespace)
+                .RunAdminToolAsync($"{Name}-brokers-0", "kafka-metadata-quorum.sh", "describe", "--replication");
+            Assert.Equal(3, voters.Split('\n').Count(line => HasAll(line, "Leader") || HasAll(line, "Follower")));
+        });
+
+    private static async Task<bool> IsReplicatedAsync(EmptyCluster cluster) =>
+        (await cluster.FindAsync($"kafkatopic/{Name}", Namespace))?["status"]?["replicationFactor"]?.ToString() == "3"
+        && (await cluster.FindReadyConditionAsync($"kafkatopic/{Name}", Namespace))?["status"]?.ToString() == "True";
+
     /// <summary>Commits a node selector that no node matches, and deletes all pods once the first is replaced.</summary>
     private static async Task BreakEventClusterAsync(EmptyCluster cluster)
     {
@@ -157,7 +196,7 @@ public sealed class EventClusterTests(ITestOutputHelper output)
     private static async Task<IList<V1Pod>> ListPodsAsync(EmptyCluster cluster, string selector) =>
         (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Namespace, labelSelector: selector)).Items;
 
-    private static Task<string> PushTopicAsync(EmptyCluster cluster, string name) =>
+    private static Task<string> PushTopicAsync(EmptyCluster cluster, string name, int replicas = 3) =>
         cluster.PushAsync(
             $"{name}.yaml",
             $$"""
@@ -167,7 +206,7 @@ public sealed class EventClusterTests(ITestOutputHelper output)
             spec:
               clusterRef: {name: {{Name}} }
               partitions: 1
-              replicationFactor: 3
+              replicationFactor: {{replicas}}
             """
         );
 }

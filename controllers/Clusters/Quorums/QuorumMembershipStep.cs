@@ -33,9 +33,17 @@ internal sealed class QuorumMembershipStep(
             == true
         )
             return new ClusterStepResult.Wait(QuorumGrowth.WaitReason);
+        var cluster = ClusterLayout.AddTo(run.Cluster, snapshot.Observed);
         var isHeld =
             snapshot.Change?.Effects.Any(effect =>
-                VoterChange.MustDefer(effect, run.Cluster, snapshot.Observed, run.AreExtraVotersRemoved)
+                VoterChange.MustDefer(effect, cluster, snapshot.Observed, run.AreExtraVotersRemoved)
+                || (
+                    !run.AreExtraVotersRemoved
+                    && (
+                        effect is ClusterEffect.SplitNodes { IsRollback: true }
+                        || VoterChange.EndsCombinedNodes(effect, cluster)
+                    )
+                )
             ) == true;
         if (!isHeld && snapshot.FindEffect<ClusterEffect.ChangeVoters>() is null)
             return new ClusterStepResult.Continue(snapshot);
@@ -51,6 +59,11 @@ internal sealed class QuorumMembershipStep(
             : result;
     }
 
+    /// <summary>Combined nodes keep their votes until every broker has restarted with the addresses of the controllers.</summary>
+    private static bool MustKeepVotes(ClusterSnapshot snapshot) =>
+        snapshot.FindEffect<ClusterEffect.SplitNodes>() is { IsRollback: false }
+        && (snapshot.FindEffect<ClusterEffect.RestartNodes>() is not null || !snapshot.Nodes.IsSettled);
+
     /// <summary>
     /// Converts any Kafka error to a wait, including a rejection. The next pass observes whether the voter was already
     /// added or removed.
@@ -64,7 +77,7 @@ internal sealed class QuorumMembershipStep(
     {
         try
         {
-            return await ReconcileAsync(run, snapshot.Observed, isHeld, cancellationToken);
+            return await ReconcileAsync(run, snapshot, isHeld, cancellationToken);
         }
         catch (ServerApiException exception)
         {
@@ -74,15 +87,21 @@ internal sealed class QuorumMembershipStep(
 
     private async Task<ClusterStepResult> ReconcileAsync(
         ClusterRun run,
-        ObservedState observed,
+        ClusterSnapshot snapshot,
         bool isHeld,
         CancellationToken cancellationToken
     )
     {
+        var observed = snapshot.Observed;
         var live = observed.Find(run.Desired.Manifest.Key)!;
         var quorum = await kafka.For(run.Cluster.Key).DescribeQuorumAsync(cancellationToken);
         metadataCache.Set(live.Uid, quorum);
-        var decision = VoterDecision.Next(ClusterLayout.AddTo(run.Cluster, observed), quorum);
+        var cluster = ClusterLayout.AddTo(run.Cluster, observed);
+        var decision = MustKeepVotes(snapshot)
+            ? VoterDecision.NextRepair(cluster, quorum)
+            : VoterDecision.Next(cluster, quorum);
+        if (decision is VoterAction.Done && MustKeepVotes(snapshot))
+            return new ClusterStepResult.Wait("the brokers to restart with the addresses of the controllers");
         run.VotersDoneAt = decision is VoterAction.Done ? run.VotersDoneAt ?? time.GetTimestamp() : null;
         if (await voterWriter.WriteAsync(run.Cluster, live, observed, decision, cancellationToken) is { } description)
         {

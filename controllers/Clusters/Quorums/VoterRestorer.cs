@@ -41,7 +41,8 @@ internal sealed class VoterRestorer(
         // The cache only saves the request for a quorum that is complete.
         if (
             !assignment.Owns(key)
-            || VoterDecision.NextRepair(cached, quorum) is not (VoterAction.Add or VoterAction.Remove)
+            || VoterDecision.NextRepair(ClusterLayout.AddTo(cached, observed), quorum)
+                is not (VoterAction.Add or VoterAction.Remove)
         )
         {
             _failures.Clear(ResourceKinds.ObjectOf(key));

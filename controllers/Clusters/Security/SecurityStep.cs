@@ -62,6 +62,7 @@ internal sealed class SecurityStep(
         effect
             is ClusterEffect.RestartNodes
                 or ClusterEffect.ChangeVoters
+                or ClusterEffect.SplitNodes
                 or Effect.ApplyObject
                 or Effect.ReplaceObject;
 

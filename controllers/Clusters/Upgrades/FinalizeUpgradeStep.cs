@@ -105,9 +105,7 @@ internal sealed class FinalizeUpgradeStep(
             await admin.UpgradeFeaturesAsync(levels, validateOnly: false, cancellationToken);
         }
         catch (ServerApiException failure)
-            when (failure.Code == IKafkaFeatures.UnsupportedLevel
-                && run is { AreRemovedControllersRefreshed: false, Cluster.Spec.Controllers: not null }
-            )
+            when (failure.Code == IKafkaFeatures.UnsupportedLevel && !run.AreRemovedControllersRefreshed)
         {
             var clusterId = KnownClusterId.Of(run.Cluster, observed.Find(run.Desired.Manifest.Key)!.Uid, observed)!;
             var quorum = MigrationEndpoints.QuorumOf(run.Cluster, clusterId, observed);

@@ -207,6 +207,21 @@ public abstract record ClusterEffect : Effect
         public override RiskClass Risk => RiskClass.Safe;
     }
 
+    /// <summary>Completes a <see cref="Quorums.NodeSplit"/> after the voters have changed, or rolls it back.</summary>
+    /// <param name="Pods">The combined nodes.</param>
+    public sealed record SplitNodes(ImmutableArray<string> Pods, bool IsRollback) : ClusterEffect
+    {
+        public override string Describe() =>
+            IsRollback
+                ? "delete the controllers and their PVCs after they have left the quorum"
+                : $"restart {string.Join(", ", Pods)} without the controller role; a revert rolls back until the last of "
+                    + "them leaves the quorum, which is the point of no return";
+
+        public override RiskClass Risk => IsRollback ? RiskClass.Safe : RiskClass.Restart;
+
+        public override IEnumerable<string> ListRestartedPods() => IsRollback ? [] : Pods;
+    }
+
     /// <summary>Raises the replication of Kafka's own topics. The description is part of the change id.</summary>
     public sealed record ReplicateInternalTopics(ImmutableArray<InternalTopicGoal> Goals) : ClusterEffect
     {

@@ -233,7 +233,7 @@ public sealed class ClusterKind
 
     public DriftDetection? DriftDetectionOf(Resource resource) => ((KafkaCluster)resource).Spec.DriftDetection;
 
-    /// <summary>Returns false if the brokers are also voters, because such brokers cannot be scaled.</summary>
+    /// <summary>Returns false for combined nodes, because their number can change the quorum.</summary>
     public bool IsExternallyScalable(Resource resource) =>
         ((KafkaCluster)resource).Spec is not { Controllers: null, Zookeeper: null };
 

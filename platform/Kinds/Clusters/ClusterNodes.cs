@@ -17,6 +17,13 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
     /// <summary>Whether every desired node exists, is ready and was created from the newest template.</summary>
     public bool IsSettled => Roles.All(role => role.IsSettled);
 
+    /// <summary>The voters or, without any, the ZooKeeper servers.</summary>
+    public RoleNodes Voters
+    {
+        get => field ?? Roles[0];
+        private init;
+    }
+
     /// <summary>The ZooKeeper servers; null if the cluster has none.</summary>
     public RoleNodes? Ensemble => Roles.FirstOrDefault(role => role.IsZooKeeper);
 
@@ -33,7 +40,8 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
     {
         var nodes = ImmutableArray.CreateBuilder<ClusterNode>();
         var roles = ImmutableArray.CreateBuilder<RoleNodes>();
-        foreach (var role in new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").Roles)
+        var identity = new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "");
+        foreach (var role in identity.Roles)
         {
             var statefulSet = observed.Find(role.StatefulSetKey);
             var ofRole = statefulSet is null ? [] : NodesOf(role, statefulSet, observed);
@@ -52,7 +60,20 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
                 roles[^1] = roles[^1].Add(state);
         }
 
-        return new ClusterNodes(nodes.ToImmutable(), roles.ToImmutable());
+        var all = new ClusterNodes(nodes.ToImmutable(), roles.ToImmutable());
+        return identity.Voters.IsBroker ? all with { Voters = VotersAmong(roles[^1], identity.Voters) } : all;
+    }
+
+    private static RoleNodes VotersAmong(RoleNodes brokers, NodeRoleView role)
+    {
+        ImmutableArray<string> unready =
+        [
+            .. brokers.Unready.Intersect(
+                Enumerable.Range(0, role.VoterCount).Select(role.PodName),
+                StringComparer.Ordinal
+            ),
+        ];
+        return brokers with { Desired = role.VoterCount, Ready = role.VoterCount - unready.Length, Unready = unready };
     }
 
     private static List<ClusterNode> NodesOf(NodeRoleView role, KubeObject statefulSet, ObservedState observed) =>
@@ -66,7 +87,7 @@ public sealed record ClusterNodes(ImmutableArray<ClusterNode> Nodes, ImmutableAr
                 role.IsBroker
             )
             {
-                IsVoter = role.IsVoter,
+                IsVoter = role.HasVote(pod.Ordinal),
                 // This applies only to brokers, because the step that removes brokers waits for them to terminate.
                 IsBeingRemoved =
                     role.IsBroker

@@ -43,9 +43,20 @@ internal static class ClusterRisks
         (previous.Spec.Controllers?.Replicas, cluster.Spec.Controllers?.Replicas) switch
         {
             (> 1, 1) => ["the restart of the only remaining controller, which pauses all metadata changes"],
-            (1, > 1) when previous.BrokerCount() == 1 =>
+            (null, null)
+                when previous.Spec is { Zookeeper: null, Brokers.Replicas: > 1 }
+                    && cluster.Spec.Brokers.Replicas == 1 =>
+            [
+                "the restart of the only remaining voter, which pauses all metadata changes",
+            ],
+            (1, > 1) or (null, not null) when previous.BrokerCount() == 1 && previous.Spec.Zookeeper is null =>
             [
                 "the restart of the only broker, which must learn of the new controllers",
+            ],
+            (null, null)
+                when previous.Spec is { Zookeeper: null, Brokers.Replicas: 1 } && cluster.Spec.Brokers.Replicas > 1 =>
+            [
+                "the restart of the first node, which is the only replica of its partitions",
             ],
             _ when previous.BrokerCount() == 1 && IsConverted(previous.Spec, cluster.Spec) =>
             [

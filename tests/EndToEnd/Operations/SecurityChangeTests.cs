@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Operations;
 
-/// <summary>Tests that a cluster in use gets internal TLS and ACLs. See decision 0080.</summary>
+/// <summary>Tests that a cluster in use gets controllers, internal TLS and ACLs. See decisions 0080 and 0081.</summary>
 [Collection(RealPlatformCollection.Name)]
 [Trait("Category", "Soak")]
 public sealed class SecurityChangeTests(RealPlatform platform, ITestOutputHelper output)
@@ -23,22 +23,62 @@ public sealed class SecurityChangeTests(RealPlatform platform, ITestOutputHelper
 
     private static readonly TimeSpan PhaseTimeout = TimeSpan.FromMinutes(10);
 
-    private static readonly string[] TlsPhases =
+    private static readonly string[] Phases =
     [
         "AddingTemporaryPorts",
         "UsingTemporaryPorts",
         "SecuringRegularPorts",
         "UsingRegularPorts",
+        "StartingAuthorizer",
+        "Permissive",
     ];
 
     [SkippableFact]
-    public Task Combined_nodes_are_secured_by_one_commit() => SecureAsync("4.3.1", isCombined: true);
+    public Task One_commit_splits_and_secures_combined_nodes_and_a_later_upgrade_finalizes() =>
+        RunAsync("3.9.2", async express =>
+        {
+            var secret = await platform.Kubernetes.CoreV1.ReadNamespacedSecretAsync(
+                "stranger",
+                ExpressCluster.Namespace
+            );
+            var stranger = ClientConfigs.OfUser(secret, express.Bootstrap);
+            await express.Pods.RunAdminToolAsync(
+                "express-brokers-0",
+                "kafka-topics.sh",
+                "--create",
+                "--topic",
+                "probe"
+            );
+
+            await PushAsync(express, "3.9.2", isCombined: false, isSecured: true);
+            foreach (var phase in Phases)
+            {
+                await WaitForPhaseAsync(phase);
+                output.WriteLine($"{DateTime.UtcNow:T} {phase}");
+                await Task.WhenAll(platform.Worker.KillAndRestartAsync(), RestartQuorumLeaderAsync());
+            }
+
+            await WaitForAsync(ExpressCluster.Resource, "Blocked");
+            await WaitForAsync("kafkauser/courier", "Ready");
+            Assert.Equal(ErrorCode.NoError, await ProduceAsync(stranger));
+
+            await KubectlAsync("annotate", ExpressCluster.Resource, "gitopskafka.io/finalize=authorization");
+            await WaitForPhaseAsync(null);
+
+            var acls = await express.Pods.RunAdminToolAsync("express-brokers-0", "kafka-acls.sh", "--list");
+            Assert.Contains("User:courier", acls);
+            Assert.DoesNotContain("User:*", acls);
+            Assert.Equal(ErrorCode.TopicAuthorizationFailed, await ProduceAsync(stranger));
+            Assert.Equal([1000, 1001, 1002], (await express.GetVotersAsync()).Keys);
+            var events = await platform.Kubernetes.CoreV1.ListNamespacedEventAsync(ExpressCluster.Namespace);
+            output.WriteLine($"{events.Items.Count(found => found.Reason == "Killing")} pods were stopped");
+
+            await PushAsync(express, "4.3.1", isCombined: false, isSecured: true);
+            await express.WaitForMetadataVersionAsync("4.3-IV0");
+        });
 
     [SkippableFact]
-    public Task Dedicated_nodes_are_secured_by_one_commit() => SecureAsync("3.9.2", isCombined: false);
-
-    [SkippableFact]
-    public Task Revert_returns_to_plaintext() => RunAsync("4.3.1", isCombined: true, async express =>
+    public Task Revert_returns_to_plaintext() => RunAsync("4.3.1", async express =>
         {
             await PushAsync(express, "4.3.1", isCombined: true, isSecured: true);
             await WaitForPhaseAsync("SecuringRegularPorts");
@@ -103,60 +143,25 @@ public sealed class SecurityChangeTests(RealPlatform platform, ITestOutputHelper
         }
     }
 
-    private Task SecureAsync(string version, bool isCombined) => RunAsync(version, isCombined, async express =>
-        {
-            var voters = await express.GetVotersAsync();
-            var secret = await platform.Kubernetes.CoreV1.ReadNamespacedSecretAsync(
-                "stranger",
-                ExpressCluster.Namespace
-            );
-            var stranger = ClientConfigs.OfUser(secret, express.Bootstrap);
+    /// <summary>The status names the leader, whichever port the controllers use.</summary>
+    private async Task RestartQuorumLeaderAsync()
+    {
+        var cluster = await platform.FindAsync(ExpressCluster.Resource, ExpressCluster.Namespace);
+        if (Regex.Match($"{cluster}", @"the leader (express-controllers-\d)") is { Success: true } leader)
+            await KubectlAsync("delete", "pod", leader.Groups[1].Value, "--ignore-not-found", "--wait=false");
+    }
 
-            await PushAsync(express, version, isCombined, isSecured: true);
-            foreach (var phase in TlsPhases.Append("StartingAuthorizer").Append("Permissive"))
-            {
-                await WaitForPhaseAsync(phase);
-                await platform.Worker.KillAndRestartAsync();
-            }
+    private Task<string> KubectlAsync(params string[] arguments) =>
+        platform.Cluster.Kubectl.GetAsync(CancellationToken.None, [.. arguments, "-n", ExpressCluster.Namespace]);
 
-            await WaitForAsync(ExpressCluster.Resource, "Blocked");
-            await WaitForAsync("kafkauser/courier", "Ready");
-            await express.Pods.RunAdminToolAsync(
-                "express-brokers-0",
-                "kafka-topics.sh",
-                "--create",
-                "--topic",
-                "probe"
-            );
-            Assert.Equal(ErrorCode.NoError, await ProduceAsync(stranger));
-
-            await platform.Cluster.Kubectl.GetAsync(
-                CancellationToken.None,
-                [
-                    "annotate",
-                    ExpressCluster.Resource,
-                    "-n",
-                    ExpressCluster.Namespace,
-                    "gitopskafka.io/finalize=authorization",
-                ]
-            );
-            await WaitForPhaseAsync(null);
-
-            var acls = await express.Pods.RunAdminToolAsync("express-brokers-0", "kafka-acls.sh", "--list");
-            Assert.Contains("User:courier", acls);
-            Assert.DoesNotContain("User:*", acls);
-            Assert.Equal(ErrorCode.TopicAuthorizationFailed, await ProduceAsync(stranger));
-            Assert.Equal(voters, await express.GetVotersAsync());
-        });
-
-    private async Task RunAsync(string version, bool isCombined, Func<ExpressCluster, Task> change)
+    private async Task RunAsync(string version, Func<ExpressCluster, Task> change)
     {
         Skip.If(platform.SkipReason is not null, platform.SkipReason);
         await using var express = new ExpressCluster(platform) { IsProduction = true };
-        express.Edit = manifests => Rewrite(manifests, isCombined, isSecured: false);
+        express.Edit = manifests => Rewrite(manifests, isCombined: true, isSecured: false);
         await platform.RunWithDiagnosticsAsync(output, async () =>
         {
-            await express.StartAsync(version);
+            await express.StartAsync(version, nextVersion: "4.3.1");
             await change(express);
             await WaitForAsync(ExpressCluster.Resource, "Ready");
             await express.Load.WaitForProgressAsync();

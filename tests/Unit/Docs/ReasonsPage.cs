@@ -18,7 +18,10 @@ internal static class ReasonsPage
             "NodesNotReady",
             "The generated objects are up to date, but some pods are not ready. If this persists, check the" + " pods.",
         ],
-        ["Converting", "The cluster is changing its internal TLS or its authorization."],
+        [
+            "Converting",
+            "The cluster is changing its internal TLS or its authorization, or splitting its combined nodes.",
+        ],
         ["Migrating", "The cluster is migrating to KRaft, or returning to ZooKeeper."],
         ["NodesOutdated", "Some nodes have not restarted with the current spec yet."],
         ["NotMadeYet", "The generated objects, quotas or log levels have not been requested yet."],
@@ -515,8 +518,8 @@ internal static class ReasonsPage
         ],
         [
             "VoterChange",
-            "The commit changes the number of ZooKeeper servers or combined nodes, or resizes an ephemeral "
-                + "quorum from or to fewer than 3 voters, or recreates a quorum of which only one volume is left.",
+            "The commit changes the number of ZooKeeper servers, changes the voters of an ephemeral quorum, removes "
+                + "controllers that have taken over, or could start a second quorum beside existing volumes.",
             "Revert the change, or follow the message. See [Scaling](../guides/scaling.md#add-or-remove-controllers).",
         ],
     ];

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -130,7 +131,7 @@ public static class BackupRenderer
         var pods = new V1NetworkPolicyPeer { PodSelector = new V1LabelSelector { MatchLabels = identity.Selector } };
         return NetworkPolicyRenderer.Render(
             identity.Metadata($"{identity.Name}-kafka"),
-            kafka.Selector(kafka.Brokers.Label),
+            kafka.Selector(CombinedNodes.IsLabelOf(cluster) ? CombinedNodes.Label : kafka.Brokers.Label),
             [NetworkPolicyRenderer.Rule([ClusterRenderer.OperatorListener(cluster).Port], pods)]
         );
     }

@@ -51,7 +51,7 @@ public sealed record NodeObjects(
                 role.IdOffset + ordinal,
                 role.PodName(ordinal),
                 role.IsBroker,
-                role.IsVoter,
+                role.HasVote(ordinal),
                 pod,
                 [.. pvcs]
             ),

@@ -26,8 +26,10 @@ public static class MigrationEndpoints
 
     public static QuorumAddress QuorumOf(KafkaCluster cluster, string clusterId, ObservedState observed)
     {
-        var listener = new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "").ControllerListeners[0];
-        return new(clusterId, listener.Name, listener.UsesTls, ControllersOf(cluster, observed));
+        var identity = new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), "");
+        var listener = identity.ControllerListeners[0];
+        var nodes = identity.Roles.Where(role => role.IsVoter).SelectMany(role => AddressesOf(role, listener.Port));
+        return new(clusterId, listener.Name, listener.UsesTls, [.. nodes]);
     }
 
     private static ImmutableArray<BrokerView> AddressesOf(NodeRoleView role, int port) =>

@@ -43,7 +43,7 @@ internal static class AssumedCluster
                 {
                     Id = id,
                     Pod = identity.PodOf(id),
-                    Role = role.Label,
+                    Role = role.HasVote(id - role.IdOffset) ? CombinedNodes.Label : "broker",
                     Rack = cluster.Spec.Rack is null ? null : $"rack-{id}",
                 },
             ],

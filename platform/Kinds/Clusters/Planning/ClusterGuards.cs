@@ -37,6 +37,9 @@ internal static class ClusterGuards
             ?? CheckVolumeExpansion(objects.Pvcs, observed)
             ?? SecurityPlanning.Check(cluster, previous, observed)
             ?? CheckIsolationChange(cluster, previous)
+            ?? (
+                NodeSplit.FindProblem(cluster, observed) is { } problem ? new BlockReason("VoterChange", problem) : null
+            )
             ?? CheckVoterCount(identity, previous, observed)
             ?? QuorumGrowth.CheckRetainedVolumes(cluster, observed)
             ?? CheckDowngrade(cluster, observed);
@@ -86,43 +89,50 @@ internal static class ClusterGuards
         ObservedState observed
     )
     {
-        var desired = identity.Voters.Spec.Replicas;
         if (previous is null || identity.Migration is { IsOver: false })
             return null;
-        // The revert of a migration that has not begun follows a spec without ZooKeeper servers.
-        var current =
-            identity.UsesZooKeeper && previous.Spec.Zookeeper is null
-                ? LiveMigration.CountServers(identity.Cluster, observed)
-                : new ClusterIdentity(previous, "").Voters.Spec.Replicas;
-        if (current == desired)
+        var (cluster, voters) = (identity.Cluster, identity.Voters);
+        var desired = voters.IsBroker ? voters.VoterCount : voters.Spec.Replicas;
+        var current = CountVoters(identity, previous, observed) ?? desired;
+        if (current == desired && !NodeSplit.IsInProgress(cluster))
             return null;
-        return identity.UsesZooKeeper
-                ? new BlockReason(
-                    "VoterChange",
-                    $"the ensemble has {current} ZooKeeper servers, but the manifest specifies {desired}; "
-                        + "servers of a running ensemble cannot be added or removed yet"
-                )
-            : identity.Cluster.Spec.Controllers is null
-                ? new BlockReason(
-                    "VoterChange",
-                    $"the quorum has {current} voters, but the manifest specifies {desired}; "
-                        + "only dedicated controllers can be added or removed"
-                )
-            : VoterChange.NeedsStorage(identity.Cluster.Spec.Controllers, current)
-                ? new BlockReason(
-                    "VoterChange",
-                    $"the quorum has {current} voters, but the manifest specifies {desired}; without persistent "
-                        + $"storage, a quorum cannot be resized from or to fewer than {VoterChange.InitialVoterCount} "
-                        + "voters: revert the change to spec.controllers.replicas, or create a new cluster"
-                )
-            : observed.Find(ResourceKinds.ObjectOf(identity.Cluster.Key))?.Status.QuorumVersion == 0
-                ? new BlockReason(
-                    "StaticQuorum",
-                    $"kraft.version of the cluster is 0, so its {current} voters form a static quorum and "
-                        + "cannot change; upgrade kraft.version with kafka-features.sh, or revert the change to "
-                        + "spec.controllers.replicas"
-                )
+        if (identity.UsesZooKeeper)
+            return new BlockReason(
+                "VoterChange",
+                $"the ensemble has {current} ZooKeeper servers, but the manifest specifies {desired}; "
+                    + "servers of a running ensemble cannot be added or removed yet"
+            );
+        if (voters.IsBroker ? voters.Spec.Storage is null : VoterChange.NeedsStorage(voters.Spec, current))
+            return new BlockReason(
+                "VoterChange",
+                $"the quorum has {current} voters, but the manifest specifies {desired}; without persistent storage, "
+                    + (
+                        voters.IsBroker
+                            ? "combined nodes cannot gain or lose votes: revert the change to spec.brokers.replicas"
+                            : $"a quorum cannot be resized from or to fewer than {VoterChange.InitialVoterCount} "
+                                + "voters: revert the change to spec.controllers.replicas"
+                    )
+                    + ", or create a new cluster"
+            );
+        return observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.QuorumVersion == 0
+            ? new BlockReason(
+                "StaticQuorum",
+                $"kraft.version of the cluster is 0, so its {current} voters form a static quorum and "
+                    + "cannot change; upgrade kraft.version with kafka-features.sh, or revert the change to "
+                    + (voters.IsBroker ? "spec.brokers.replicas" : "spec.controllers.replicas")
+            )
             : null;
+    }
+
+    /// <returns>Null if the voters have not been created yet.</returns>
+    private static int? CountVoters(ClusterIdentity identity, KafkaCluster previous, ObservedState observed)
+    {
+        // The revert of a migration that has not begun follows a spec without ZooKeeper servers.
+        if (identity.UsesZooKeeper && previous.Spec.Zookeeper is null)
+            return LiveMigration.CountServers(identity.Cluster, observed);
+        return identity.Brokers.IsVoter
+            ? CombinedNodes.CountLiveVoters(identity.Cluster, observed)
+            : (previous.Spec.Controllers ?? previous.Spec.Zookeeper)?.Replicas;
     }
 
     /// <summary>

@@ -59,7 +59,7 @@ internal sealed record ClusterObjects(
     /// </summary>
     public static IEnumerable<Effect> PlanControllerAccess(KafkaCluster cluster, string uid, ObservedState observed)
     {
-        if (cluster.Spec.Controllers is null)
+        if (cluster.Spec.Zookeeper is not null)
             return [];
         var identity = new ClusterIdentity(cluster, uid);
         var rendered = NetworkPolicyRenderer.Render(identity, identity.Voters);

@@ -32,6 +32,7 @@ internal static class ClusterPlanning
         var settings = SettingPlanning.Plan(cluster, uid, observed);
         var restarts = NodeRestarts.Plan(cluster, uid, children, observed);
         var voters = VoterChange.Plan(cluster, difference.Live);
+        var split = NodeSplit.Plan(cluster);
         var replication = InternalTopics.Plan(cluster, difference.Live);
         var repairs = RepairPlanning.EffectsOf(difference.Live, observed);
         var migration = MigrationPlanning.Plan(cluster);
@@ -44,6 +45,7 @@ internal static class ClusterPlanning
             && restarts is null
             && scale.Effects.IsEmpty
             && voters is null
+            && split is null
             && replication is null
             && migration is null
             && security is null
@@ -73,7 +75,7 @@ internal static class ClusterPlanning
                 .. runtime.Effects,
                 .. settings is null ? Array.Empty<Effect>() : [settings],
                 .. MoveEffects(difference, cluster, scale, observed),
-                .. new Effect?[] { replication, restarts, voters }.OfType<Effect>(),
+                .. new Effect?[] { replication, restarts, voters, split }.OfType<Effect>(),
                 .. volumes,
                 .. new Effect?[] { security, migration }.OfType<Effect>(),
             ],
@@ -87,6 +89,7 @@ internal static class ClusterPlanning
                     : ExternalDifferences.None
             )
                 .With(voters)
+                .With(split)
                 .With(replication)
                 .With(migration)
                 .With(security)

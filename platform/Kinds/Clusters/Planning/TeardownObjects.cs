@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -81,7 +82,9 @@ internal sealed class TeardownObjects(KubeObject live, ObservedState observed)
         && !ForeignStatefulSets.Any(statefulSet => BelongsTo(statefulSet, role));
 
     private static bool BelongsTo(KubeObject generated, NodeRoleView role) =>
-        generated.Label(MetadataKeys.Role) == role.Label && generated.Label(MetadataKeys.Pool) == role.Pool?.Name;
+        generated.Label(MetadataKeys.Role) is var label
+        && (label == role.Label || (role.IsBroker && label == CombinedNodes.Label))
+        && generated.Label(MetadataKeys.Pool) == role.Pool?.Name;
 
     private IEnumerable<KubeObject> FindByRoleLabel(ResourceType type, Func<string, bool> matchesRole) =>
         from candidate in observed.InNamespace(type, live.Key.Namespace)

@@ -85,6 +85,7 @@ public static class UpdateForecast
             is ClusterEffect.RestartNodes
                 or ClusterEffect.MovePartitions
                 or ClusterEffect.RetireVolumes
+                or ClusterEffect.SplitNodes
                 or ClusterEffect.ConvertSecurity
                 or ClusterEffect.Migrate;
 

@@ -34,7 +34,8 @@ public static class FormedQuorum
     /// <returns>The object to apply; null if the quorum has not formed yet or the marker already exists.</returns>
     public static KubeObject? CreateMarker(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
-        var identity = new ClusterIdentity(ClusterLayout.AddPoolsTo(cluster, observed), live.Uid);
+        cluster = ClusterLayout.AddPoolsTo(cluster, observed);
+        var identity = new ClusterIdentity(cluster, live.Uid);
         // A migration leaves its first phase with controllers only after their quorum has formed.
         var hasFormed = identity.Migration is { IsOver: false } migration
             ? migration is { HasControllers: true, Phase: not MigrationPhase.StartingControllers }
@@ -57,13 +58,16 @@ public static class FormedQuorum
 
     /// <summary>
     /// Returns whether the quorum has formed. The initial voters are listed before they start, so readiness is checked
-    /// too: a ready controller has formatted its volume. Controllers that join a single voter wait for the marker.
+    /// too: a ready controller has formatted its volume. Controllers that join a single voter or combined nodes wait for
+    /// the marker. Combined nodes get it only when they grow.
     /// </summary>
     private static bool HasFormed(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
-        cluster is { Spec.Controllers.Storage: not null, Status: { Voters: not null, QuorumVersion: > 0 } }
+        cluster is { Spec.Zookeeper: null, Status: { Voters: not null, QuorumVersion: > 0 } }
+        && (cluster.Spec.Controllers ?? cluster.Spec.Brokers).Storage is not null
         && (
             VoterChange.Plan(cluster, live) is null
-                ? ClusterNodes.Of(cluster, observed).Roles[0].Unready.IsEmpty
+                ? cluster.Spec.Controllers is not null && ClusterNodes.Of(cluster, observed).Voters.Unready.IsEmpty
                 : cluster.Status.Voters is [_]
+                    || (NodeSplit.IsInProgress(cluster) && cluster.Spec.Controllers is not null)
         );
 }

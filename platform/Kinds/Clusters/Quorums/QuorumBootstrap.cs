@@ -19,12 +19,18 @@ public static class QuorumBootstrap
     /// </summary>
     internal static bool NeedsRestart(NodeRoleView role, ObservedState observed)
     {
-        var voters = role.Identity.Cluster.Spec.Controllers?.Replicas ?? 0;
-        return role.IsBroker
-            && voters > 1
-            && SettingFiles.FindLiveLine(role, ServerProperties.BootstrapServers, observed)?.Split(',').Length
-                is { } known
-            && known < voters
-            && voters - Math.Min(known, VoterChange.InitialVoterCount) > voters / 2;
+        var voters = role.Identity.Voters;
+        if (
+            !role.IsBroker
+            || !voters.IsVoter
+            || SettingFiles.FindLiveLine(role, ServerProperties.BootstrapServers, observed) is not { } servers
+        )
+            return false;
+
+        // A combined node finds no leader after its own removal unless it knows the controllers.
+        if (NodeSplit.IsInProgress(role.Identity.Cluster))
+            return !voters.IsBroker && !servers.Contains($"{voters.PodName(0)}.", StringComparison.Ordinal);
+        var (count, known) = (voters.VoterCount, servers.Split(',').Length);
+        return !role.IsVoter && known < count && count - Math.Min(known, VoterChange.InitialVoterCount) > count / 2;
     }
 }

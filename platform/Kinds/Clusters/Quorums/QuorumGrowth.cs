@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -15,7 +16,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 public static class QuorumGrowth
 {
     public const string WaitReason =
-        "the single controller to form its quorum before others start; if it cannot, revert spec.controllers.replicas";
+        "the current voters to form their quorum before others start; if they cannot, revert the change of the voters";
 
     /// <summary>The StatefulSet controller creates the PVCs of a new cluster within this time.</summary>
     private static readonly TimeSpan CreationSpread = TimeSpan.FromSeconds(10);
@@ -23,13 +24,21 @@ public static class QuorumGrowth
     /// <summary>Returns whether an effect would start new controllers before the marker exists.</summary>
     public static bool MustDefer(Effect effect, KafkaCluster cluster, ObservedState observed)
     {
-        if (cluster.Spec is not { Controllers.Replicas: >= VoterChange.InitialVoterCount, Zookeeper: null })
+        if (
+            cluster.Spec.Zookeeper is not null
+            || VoterChange.FindWritten(effect)?.Key is not { } key
+            || key.Type != ResourceType.StatefulSets
+        )
             return false;
-        var key = new ClusterIdentity(cluster, "").Voters.StatefulSetKey;
-        return VoterChange.FindWritten(effect)?.Key == key
+        cluster = ClusterLayout.AddPoolsTo(cluster, observed);
+        var voters = new ClusterIdentity(cluster, "").Voters;
+        var isSplit = NodeSplit.IsInProgress(cluster) && !voters.IsBroker;
+        return key == voters.StatefulSetKey
+            && (isSplit || voters.VoterCount >= VoterChange.InitialVoterCount)
             && observed.Find(ResourceKinds.ObjectOf(cluster.Key)) is { } live
             && (
-                live.Status.Voters is [_]
+                isSplit
+                || live.Status.Voters is [_]
                 || HasFewInitialVoters(observed.Find(key)?.At("spec", "template", "spec"))
                 || IsRecreatedAfterGrowth(cluster, observed)
             )
@@ -60,7 +69,7 @@ public static class QuorumGrowth
                 "VoterChange",
                 $"only {new ClusterIdentity(cluster, "").Voters.PodName(only)} has a volume, and the empty controllers "
                     + "could form a quorum without its metadata: if it was the only controller, set "
-                    + "spec.controllers.replicas to 1 until the cluster is ready; otherwise restore the other volumes, "
+                    + $"spec.{(cluster.Spec.Controllers is null ? "brokers" : "controllers")}.replicas to 1 until the cluster is ready; otherwise restore the other volumes, "
                     + "or delete all PVCs of the cluster to start empty"
             )
             : null;
@@ -71,7 +80,7 @@ public static class QuorumGrowth
         var role = new ClusterIdentity(cluster, "").Voters;
         var unbound =
             from ordinal in Enumerable.Range(0, VoterChange.InitialVoterCount)
-            let pvc = observed.Find(role.PvcKey(cluster.Spec.Controllers!.Storage!.Volumes[0].Id, ordinal))
+            let pvc = observed.Find(role.PvcKey(role.Spec.Storage!.Volumes[0].Id, ordinal))
             where pvc is not null && VolumeClaims.WasNeverBound(pvc)
             select (CreationOf(pvc) - CreationOf(bound))?.Duration();
         return unbound.Any(distance => distance <= CreationSpread);
@@ -82,7 +91,7 @@ public static class QuorumGrowth
     {
         var role = new ClusterIdentity(cluster, "").Voters;
         if (
-            cluster.Spec is not { Controllers: { Replicas: >= VoterChange.InitialVoterCount, Storage: { } storage } }
+            role is not { VoterCount: >= VoterChange.InitialVoterCount, Spec.Storage: { } storage }
             || cluster.Spec.Zookeeper is not null
             || observed.Find(role.StatefulSetKey) is not null
         )
@@ -101,13 +110,6 @@ public static class QuorumGrowth
     private static DateTimeOffset? CreationOf(KubeObject pvc) =>
         pvc.At("metadata", "creationTimestamp")?.GetDateTimeOffset();
 
-    private static bool HasFewInitialVoters(JsonElement? podSpec)
-    {
-        var lists =
-            from container in (podSpec?.At("containers")).Items()
-            from variable in container.At("env").Items()
-            where variable.Text("name") == PodRenderer.FormatArguments
-            select variable.Text("value") ?? "";
-        return lists.Any(list => list.Split(',').Length < VoterChange.InitialVoterCount);
-    }
+    private static bool HasFewInitialVoters(JsonElement? podSpec) =>
+        CombinedNodes.CountInitialVoters(podSpec) < VoterChange.InitialVoterCount;
 }

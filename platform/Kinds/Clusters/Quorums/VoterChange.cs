@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -13,6 +14,7 @@ public static class VoterChange
     /// <summary>The largest number of initial voters. For a smaller quorum, see <see cref="QuorumGrowth"/>.</summary>
     public const int InitialVoterCount = 3;
 
+    /// <param name="cluster">The desired cluster with its layout.</param>
     /// <returns>Null if nothing must change, or if the voters are not known.</returns>
     internal static ClusterEffect.ChangeVoters? Plan(KafkaCluster cluster, KubeObject? live)
     {
@@ -37,16 +39,27 @@ public static class VoterChange
     ) =>
         !isRemovalConfirmed
         && FindWritten(effect) is { } desired
-        && DesiredVoters(cluster) is not null
-        && desired.Key == StatefulSetKey(cluster)
-        && observed.Find(desired.Key)?.At("spec", "replicas")?.GetInt32() > cluster.Spec.Controllers!.Replicas;
+        && (
+            NodeSplit.EndsControllerRole(effect, ClusterLayout.AddPoolsTo(cluster, observed), observed)
+            || (
+                cluster.Spec is { Controllers: { } controllers, Zookeeper: null }
+                && desired.Key == StatefulSetKey(cluster)
+                && observed.Find(desired.Key)?.At("spec", "replicas")?.GetInt32() > controllers.Replicas
+            )
+        );
 
-    /// <summary>
-    /// Returns the ids of the desired voters in ascending order, or null if the cluster has no dedicated controllers.
-    /// </summary>
+    /// <summary>Returns whether an effect removes combined nodes, which Kafka must first confirm not to be voters.</summary>
+    public static bool EndsCombinedNodes(Effect effect, KafkaCluster cluster) =>
+        effect is ClusterEffect.EndBrokers
+        && DesiredVoters(cluster) is not null
+        && new ClusterIdentity(cluster, "").Brokers.IsVoter;
+
+    /// <summary>Returns the ids of the desired voters in ascending order.</summary>
+    /// <returns>Null with ZooKeeper, and for combined nodes without storage, whose votes never change.</returns>
     internal static ImmutableArray<int>? DesiredVoters(KafkaCluster cluster) =>
-        cluster.Spec is { Controllers: { } controllers, Zookeeper: null }
-            ? [.. Enumerable.Range(new ClusterIdentity(cluster, "").Voters.IdOffset, controllers.Replicas)]
+        cluster.Spec is { Zookeeper: null } and ({ Controllers: not null } or { Brokers.Storage: not null })
+        && new ClusterIdentity(cluster, "").Voters is var voters
+            ? [.. Enumerable.Range(voters.IdOffset, cluster.Spec.Controllers?.Replicas ?? voters.VoterCount)]
             : null;
 
     /// <summary>Returns whether a resize involves a small quorum that no marker can protect.</summary>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -5,23 +6,29 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 
-/// <summary>Adds or removes voters. The target is the desired number of controllers.</summary>
+/// <summary>Adds or removes voters. The target is the desired number of voters.</summary>
 internal sealed class VoterOperation() : OperationType("voter-change")
 {
     public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
     {
-        var cluster = ReadableClusters.Read(live);
-        if (VoterChange.Plan(cluster, live) is null)
+        var cluster = ClusterLayout.AddPoolsTo(ReadableClusters.Read(live), observed);
+        if (VoterChange.Plan(cluster, live) is null && !NodeSplit.IsInProgress(cluster))
             yield break;
-        var count = cluster.Spec.Controllers!.Replicas;
-        yield return new DueOperation($"{count}", $"bring the quorum to {Print.Count(count, "voter")}")
+        var noun = cluster.Spec.Controllers is null ? "combined voter" : "voter";
+        var count = VoterChange.DesiredVoters(cluster)?.Length ?? 0;
+        yield return new DueOperation(TargetOf(cluster), $"bring the quorum to {Print.Count(count, noun)}")
         {
             HasStarted = true,
         };
     }
 
     public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed) =>
-        $"{ReadableClusters.Read(live).Spec.Controllers?.Replicas}" == record.Spec.Target
+        TargetOf(ClusterLayout.AddPoolsTo(ReadableClusters.Read(live), observed)) == record.Spec.Target
             ? OperationResult.Succeeded
             : OperationResult.Withdrawn("the spec now has other controllers");
+
+    private static string TargetOf(KafkaCluster cluster) =>
+        cluster.Spec.Controllers is { } controllers
+            ? $"{controllers.Replicas}"
+            : $"{VoterChange.DesiredVoters(cluster)?.Length} combined";
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
@@ -32,15 +33,21 @@ internal sealed class ClusterIdentity
             roles.Add(new NodeRoleView(this, "controller", $"{Name}-controllers", controllers, ControllerIdOffset));
         if (Migration?.HasEnsemble != false && (cluster.Spec.Zookeeper ?? undeclared as ZooKeeperNodes) is { } ensemble)
             roles.Add(new NodeRoleView(this, "zookeeper", $"{Name}-zookeeper", ensemble, ZooKeeperIdOffset));
-        Roles = [.. roles, BrokerRole(roles.Count == 0 ? "combined" : "broker")];
-        Brokers = Roles[^1];
-        Roles = Roles.AddRange(
-            from pool in cluster.Pools().Concat(cluster.Layout.RemovedPools)
+        var combined = cluster.Layout.Combined
+            ?? (roles.Count == 0 ? new(CombinedNodes.VotersOf(cluster.Spec.Brokers.Replicas)) : null);
+        var label = combined is null ? "broker" : CombinedNodes.Label;
+        Brokers = new NodeRoleView(this, label, $"{Name}-brokers", cluster.Spec.Brokers, 0)
+        {
+            VoterCount = combined?.Voters ?? 0,
+        };
+        Roles =
+        [
+            .. roles,
+            Brokers,
+            .. from pool in cluster.Pools().Concat(cluster.Layout.RemovedPools)
             orderby pool.FirstId
-            select new NodeRoleView(this, "broker", $"{Brokers.Name}-{pool.Name}", pool, pool.FirstId)
-        );
-
-        NodeRoleView BrokerRole(string label) => new(this, label, $"{Name}-brokers", cluster.Spec.Brokers, 0);
+            select new NodeRoleView(this, label, $"{Brokers.Name}-{pool.Name}", pool, pool.FirstId),
+        ];
     }
 
     public KafkaCluster Cluster { get; }
@@ -75,8 +82,8 @@ internal sealed class ClusterIdentity
     /// </summary>
     public ImmutableArray<NodeRoleView> Roles { get; }
 
-    /// <summary>The role whose nodes form the metadata quorum.</summary>
-    public NodeRoleView Voters => Roles[0];
+    /// <summary>The role whose nodes form the metadata quorum, or will do so after a <see cref="NodeSplit"/>.</summary>
+    public NodeRoleView Voters => Brokers.IsVoter && Cluster.Spec.Controllers is null ? Brokers : Roles[0];
 
     /// <summary>The pool of <c>spec.brokers</c>, whose Service, NetworkPolicy and budget cover all pools.</summary>
     public NodeRoleView Brokers { get; }

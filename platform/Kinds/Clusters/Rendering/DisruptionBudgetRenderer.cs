@@ -67,7 +67,7 @@ internal static class DisruptionBudgetRenderer
         if (role.IsBroker)
             limits.Add(SpareReplicas(role));
         if (role.IsVoter)
-            limits.Add((role.Spec.Replicas - 1) / 2);
+            limits.Add((role.VoterCount - 1) / 2);
         if (role.IsZooKeeper)
             limits.Add(1);
         return (int)Math.Max(1, Math.Min(limits.Min(), CountNodes(role)));

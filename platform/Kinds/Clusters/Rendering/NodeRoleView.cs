@@ -9,7 +9,10 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
 /// <summary>The nodes of one role, with their names in Kubernetes and Kafka. Immutable.</summary>
-/// <param name="Label"><c>controller</c>, <c>broker</c>, <c>combined</c> or <c>zookeeper</c>.</param>
+/// <param name="Label">
+/// <c>controller</c>, <c>broker</c>, <c>zookeeper</c>, or <c>combined</c> for all brokers of a cluster that was created
+/// with combined nodes.
+/// </param>
 /// <param name="Name">The name of the StatefulSet.</param>
 /// <param name="IdOffset">The offset that is added to a pod's ordinal to get its node ID.</param>
 internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, string Name, NodeRole Spec, int IdOffset)
@@ -54,7 +57,12 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
 
     public bool IsBroker => Label is "broker" or "combined";
 
-    public bool IsVoter => Label is "controller" or "combined";
+    /// <summary>Whether the nodes have the controller role. Those after the first <see cref="VoterCount"/> only observe.</summary>
+    public bool IsVoter => VoterCount > 0 || Label == "controller";
+
+    public int VoterCount { get; init; } = Label == "controller" ? Spec.Replicas : 0;
+
+    public bool HasVote(int ordinal) => IsVoter && (!IsBroker || ordinal < VoterCount);
 
     /// <summary>Whether the nodes are ZooKeeper servers instead of Kafka nodes.</summary>
     public bool IsZooKeeper => Label == "zookeeper";
@@ -71,12 +79,15 @@ internal sealed record NodeRoleView(ClusterIdentity Identity, string Label, stri
     public bool JoinsQuorum => IsMigrating || !(IsZooKeeper || IsZooKeeperBroker);
 
     /// <summary>
-    /// Whether only a migration keeps the nodes. Their spec is unknown, so their ConfigMap and their StatefulSet stay
+    /// Whether only a migration or a rollback keeps the nodes. Their spec is unknown, so their ConfigMap and their StatefulSet stay
     /// as they are.
     /// </summary>
     public bool IsUndeclared => ReferenceEquals(Spec, Identity.Cluster.Layout.UndeclaredRole);
 
-    public string ProcessRoles => Label == "combined" ? "broker,controller" : Label;
+    public string ProcessRoles =>
+        !IsBroker ? Label
+        : IsVoter ? "broker,controller"
+        : "broker";
 
     /// <summary>The port that accepts connections once the node is serving.</summary>
     public int ProbePort => IsBroker ? ReplicationPort : ControllerPort;

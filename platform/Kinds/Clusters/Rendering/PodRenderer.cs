@@ -72,7 +72,9 @@ internal static class PodRenderer
             yield return new V1EnvVar
             {
                 Name = FormatArguments,
-                Value = role.IsVoter ? $"--initial-controllers {InitialVoters(identity)}" : "--no-initial-controllers",
+                Value = role.IsVoter
+                    ? $"--initial-controllers {InitialVoters(identity, role)}"
+                    : "--no-initial-controllers",
             };
         }
 
@@ -105,12 +107,9 @@ internal static class PodRenderer
     /// Returns the initial voters. The list does not grow beyond three controllers, so that adding more does not
     /// restart the running ones.
     /// </summary>
-    private static string InitialVoters(ClusterIdentity identity)
+    private static string InitialVoters(ClusterIdentity identity, NodeRoleView voters)
     {
-        var voters = identity.Voters;
-        var count = voters.IsBroker
-            ? voters.Spec.Replicas
-            : Math.Min(voters.Spec.Replicas, VoterChange.InitialVoterCount);
+        var count = voters.IsBroker ? voters.VoterCount : Math.Min(voters.VoterCount, VoterChange.InitialVoterCount);
         return string.Join(
             ',',
             Enumerable

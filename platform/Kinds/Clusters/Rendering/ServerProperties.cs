@@ -108,7 +108,12 @@ internal static class ServerProperties
     }
 
     private static string ControllerAddresses(ClusterIdentity identity) =>
-        string.Join(',', Addresses(identity.Voters, identity.ControllerListeners[0].Port));
+        string.Join(
+            ',',
+            identity
+                .Roles.Where(role => role.IsVoter)
+                .SelectMany(role => Addresses(role, identity.ControllerListeners[0].Port))
+        );
 
     private static string ZooKeeperAddresses(ClusterIdentity identity) =>
         $"{string.Join(',', Addresses(identity.Ensemble!, ZooKeeperConfig.ClientPort))}/{identity.Name}";
@@ -151,6 +156,6 @@ internal static class ServerProperties
 
     private static IEnumerable<string> Addresses(NodeRoleView voters, int port) =>
         Enumerable
-            .Range(0, voters.Spec.Replicas)
+            .Range(0, voters.IsBroker ? voters.VoterCount : voters.Spec.Replicas)
             .Select(ordinal => $"{voters.Host($"{voters.Name}-{ordinal}")}:{port}");
 }

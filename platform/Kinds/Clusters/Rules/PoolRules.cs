@@ -16,8 +16,8 @@ internal static class PoolRules
         Rule.State<KafkaCluster>(
             "KC-166",
             Severity.Deny,
-            "Pools and retired brokers need dedicated controllers or ZooKeeper",
-            "Combined nodes are the voters of the quorum, so their set cannot change.",
+            "The first combined nodes are neither retired nor replaced by a pool",
+            "They are the voters of the quorum.",
             (cluster, _) => CheckNotCombined(cluster)
         ),
         Rule.State<KafkaCluster>(
@@ -54,11 +54,11 @@ internal static class PoolRules
 
     private static IEnumerable<Finding> CheckNotCombined(KafkaCluster cluster)
     {
-        const string Detail = "needs spec.controllers, because combined nodes cannot be added or removed";
+        const string Detail = "needs spec.controllers, because the first combined nodes are the voters";
         if (cluster.Spec is not { Controllers: null, Zookeeper: null })
             yield break;
-        if (cluster.Pools().Any())
-            yield return Finding.Forbidden(NodeGroup.PoolsPath, Detail);
+        if (cluster.Pools().Any() && cluster.Spec.Brokers.Replicas < 1)
+            yield return Finding.Invalid(FieldPath.Spec.Field("brokers").Field("replicas"), 0, Detail);
         if (cluster.Spec.RetiredBrokers is { Count: > 0 })
             yield return Finding.Forbidden(FieldPath.Spec.Field("retiredBrokers"), Detail);
     }

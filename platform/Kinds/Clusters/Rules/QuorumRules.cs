@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -11,12 +12,13 @@ internal static class QuorumRules
     private const string TwoVotersDetail = "two voters tolerate no failure";
     private const string StaticQuorumDetail =
         "a static quorum cannot be scaled; raise kraft.version to 1 with kafka-features.sh";
-    private const string ReplacesVotersDetail =
-        "would replace all voters at the same time; create a new cluster and move the data";
+    private const string SplitDetail = "can be added only if both the controllers and the brokers have storage";
+    private const string MergeDetail =
+        "cannot be removed, because no broker is a voter; create a new cluster and move the data";
     private const string MinQuorumDetail =
         "without persistent storage, a quorum can be scaled only if it has at least three voters before and after";
     private const string CombinedRolesDetail =
-        "each broker is also a voter; only a cluster with spec.controllers can be scaled";
+        "without persistent storage, combined nodes can be scaled only if there are at least three before and after";
     private const string SameSizeExpression =
         "!has(self.spec.controllers) || !has(oldSelf.spec.controllers) || self.spec.controllers.replicas == "
         + "oldSelf.spec.controllers.replicas";
@@ -102,7 +104,7 @@ internal static class QuorumRules
         Rule.Transition<KafkaCluster>(
                 "KC-008",
                 Severity.Deny,
-                "Voters change only by scaling dedicated controllers, which need storage if there are fewer than three",
+                "Voters move only from brokers to controllers, and need storage for that or if there are fewer than three",
                 "Other changes could create two quorums with different members, and each could elect a "
                     + "leader (KIP-853).",
                 CheckVoterChange
@@ -110,10 +112,18 @@ internal static class QuorumRules
             .InPolicy(
                 new CelConstraint(
                     "spec.controllers",
-                    "has(self.spec.controllers) == has(oldSelf.spec.controllers) || "
-                        + "has(self.spec.zookeeper) != has(oldSelf.spec.zookeeper)",
+                    "!has(self.spec.controllers) || has(oldSelf.spec.controllers) || has(oldSelf.spec.zookeeper) || "
+                        + "has(self.spec.controllers.storage) && has(self.spec.brokers.storage)",
                     FieldErrorType.Forbidden,
-                    ReplacesVotersDetail
+                    SplitDetail
+                ),
+                new CelConstraint(
+                    "spec.controllers",
+                    "has(self.spec.controllers) || !has(oldSelf.spec.controllers) || has(self.spec.zookeeper) || "
+                        + "has(oldSelf.status) && has(oldSelf.status.voters) && "
+                        + $"oldSelf.status.voters.exists(id, id < {ClusterIdentity.ControllerIdOffset})",
+                    FieldErrorType.Forbidden,
+                    MergeDetail
                 ),
                 new CelConstraint(
                     "spec.controllers.replicas",
@@ -130,7 +140,9 @@ internal static class QuorumRules
                     "spec.brokers.replicas",
                     "has(self.spec.controllers) || has(oldSelf.spec.controllers) || has(self.spec.zookeeper) "
                         + "|| has(oldSelf.spec.zookeeper) || self.spec.brokers.replicas == "
-                        + "oldSelf.spec.brokers.replicas",
+                        + "oldSelf.spec.brokers.replicas || has(self.spec.brokers.storage) || "
+                        + $"self.spec.brokers.replicas >= {VoterChange.InitialVoterCount} && "
+                        + $"oldSelf.spec.brokers.replicas >= {VoterChange.InitialVoterCount}",
                     FieldErrorType.Invalid,
                     $"cannot change from %d: {CombinedRolesDetail}"
                 )
@@ -144,7 +156,8 @@ internal static class QuorumRules
     {
         var voters = NodeGroup.Voters(cluster);
         var count = voters.Role.Replicas;
-        if (count < 2 || count % 2 != 0)
+        // Of a larger even number of combined nodes, one is not a voter.
+        if (count < 2 || count % 2 != 0 || (count > 2 && IsCombined(cluster)))
             yield break;
         var reason = count == 2 ? TwoVotersDetail : $"{count} voters tolerate no more failures than {count - 1}";
         var finding = Finding.Invalid(voters.Path.Field("replicas"), count, $"{MustBeOdd}{reason}");
@@ -201,7 +214,7 @@ internal static class QuorumRules
         {
             (null, null) => IsCombined(old)
             && IsCombined(cluster)
-            && old.Spec.Brokers.Replicas != cluster.Spec.Brokers.Replicas
+            && VoterChange.NeedsStorage(cluster.Spec.Brokers, old.Spec.Brokers.Replicas)
                 ?
                 [
                     Finding.Invalid(
@@ -223,6 +236,9 @@ internal static class QuorumRules
                 : [],
             // KC-112 checks a migration and its rollback.
             _ when old.Spec.Zookeeper is null != cluster.Spec.Zookeeper is null => [],
-            _ => [Finding.Forbidden(FieldPath.Spec.Field("controllers"), ReplacesVotersDetail)],
+            (null, { Storage: not null }) when cluster.Spec.Brokers.Storage is not null => [],
+            (null, _) => [Finding.Forbidden(FieldPath.Spec.Field("controllers"), SplitDetail)],
+            _ when old.Status?.Voters?.Any(id => id < ClusterIdentity.ControllerIdOffset) == true => [],
+            _ => [Finding.Forbidden(FieldPath.Spec.Field("controllers"), MergeDetail)],
         };
 }

@@ -121,7 +121,7 @@ public static class SecurityPlanning
         return new(conversion)
         {
             Pods = [.. identity.Roles.SelectMany(PodsOf)],
-            VoterPods = [.. PodsOf(identity.Voters)],
+            VoterPods = [.. identity.Roles.Where(role => role.IsVoter).SelectMany(PodsOf)],
         };
 
         static IEnumerable<string> PodsOf(NodeRoleView role) => role.DesiredOrdinals.Select(role.PodName);

@@ -54,7 +54,7 @@ public static class ClusterStatus
         // What the controllers have reported must not outlast a rollback to ZooKeeper.
         var hasQuorum = !identity.UsesZooKeeper;
         var releases = hasQuorum ? ObservedReleases.Merge(cluster.Status?.Releases, metadata?.Releases, nodes) : null;
-        ImmutableArray<NodeStatus> statuses = [.. nodes.Nodes.Select(node => StatusOfNode(node, identity, releases))];
+        ImmutableArray<NodeStatus> statuses = [.. nodes.Nodes.Select(node => StatusOfNode(node, releases))];
         return new KafkaClusterStatus
         {
             ObservedGeneration = live.Generation,
@@ -70,7 +70,7 @@ public static class ClusterStatus
             ],
             DesiredBrokers = cluster.BrokerCount(),
             ReadyBrokers = brokers.Ready,
-            ReadyControllers = identity.Voters.IsZooKeeper ? 0 : nodes.Roles[0].Ready,
+            ReadyControllers = identity.Voters.IsZooKeeper ? 0 : nodes.Voters.Ready,
             ReadyZookeeper = identity.Migration is { IsFinal: true } ? null : nodes.Ensemble?.Ready,
             Replicas = nodes.Nodes.Count(node =>
                 !node.IsBeingRemoved && node.Pod.Name == identity.Brokers.PodName(node.Pod.Ordinal)
@@ -170,7 +170,7 @@ public static class ClusterStatus
             && !HasOutdatedObjects(cluster, live, observed)
             && NodeRestarts.Plan(cluster, live.Uid, [], observed) is null
             && !AwaitsRuntimeSettings(cluster, live, observed)
-            && VoterChange.Plan(cluster, live) is null
+            && VoterChange.Plan(ClusterLayout.AddPoolsTo(cluster, observed), live) is null
             && InternalTopics.Plan(cluster, live) is null
             && FindPhasedWork(cluster, observed) is null;
     }
@@ -187,20 +187,18 @@ public static class ClusterStatus
             && ClusterNodes.Of(cluster, observed).Roles[^1].Ready > 0;
     }
 
-    private static NodeStatus StatusOfNode(
-        ClusterNode node,
-        ClusterIdentity identity,
-        IReadOnlyList<ObservedRelease>? releases
-    ) =>
+    private static NodeStatus StatusOfNode(ClusterNode node, IReadOnlyList<ObservedRelease>? releases) =>
         new()
         {
             Pod = node.Pod.Name,
             Id = node.NodeId,
-            Role = (
-                node.IsBroker ? identity.Brokers
-                : node.IsVoter ? identity.Voters
-                : identity.Ensemble!
-            ).Label,
+            Role = (node.IsBroker, node.IsVoter) switch
+            {
+                (true, true) => CombinedNodes.Label,
+                (true, false) => "broker",
+                (false, true) => "controller",
+                (false, false) => "zookeeper",
+            },
             State = node.Pod switch
             {
                 { IsTerminating: true } => "Terminating",
@@ -370,6 +368,8 @@ public static class ClusterStatus
         cluster = ClusterLayout.AddPoolsTo(cluster, observed);
         if (MigrationPlanning.Plan(cluster) is { } migration)
             return new Health.Progressing("Migrating", $"the migration is in the phase {migration.Record.Phase}");
+        if (NodeSplit.IsInProgress(cluster) && CombinedNodes.FindControllers(cluster, observed) is not null)
+            return new Health.Progressing("Converting", "the quorum is moving between the brokers and the controllers");
         return SecurityPlanning.Plan(cluster) is { Conversion: { IsStored: true } conversion }
             ? new Health.Progressing("Converting", $"the change of the security is in the phase {conversion.Phase}")
             : null;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Planning;
@@ -13,7 +14,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Topology;
 /// </summary>
 public sealed record ClusterLayout
 {
-    private static readonly ConditionalWeakTable<KafkaCluster, KafkaCluster> Migrated = [];
+    private static readonly ConditionalWeakTable<KafkaCluster, KafkaCluster> Converted = [];
 
     /// <summary>The layout of a cluster that consists of exactly what its spec declares.</summary>
     public static ClusterLayout AsDeclared { get; } = new();
@@ -33,7 +34,10 @@ public sealed record ClusterLayout
     /// <summary>The change of the security in progress, or null. The spec is then that of its current phase.</summary>
     public SecurityConversion? Security { get; init; }
 
-    /// <summary>The ZooKeeper servers or the controllers that the migration needs, and that the spec omits.</summary>
+    /// <summary>The brokers that are or were combined nodes; null if the spec alone describes them.</summary>
+    public CombinedNodes? Combined { get; init; }
+
+    /// <summary>The ZooKeeper servers or controllers that a migration or a rollback needs, and that the spec omits.</summary>
     internal NodeRole? UndeclaredRole { get; init; }
 
     /// <summary>Returns the cluster with its live layout, apart from the <see cref="LeavingBrokers"/>.</summary>
@@ -56,8 +60,10 @@ public sealed record ClusterLayout
         var conversion = SecurityConversion.Of(cluster, observed);
         if (LiveMigration.Of(cluster, observed) is { } migration)
             cluster = migration.IsOver
-                ? AfterMigration(cluster, migration, observed)
+                ? Reuse(cluster, WithMigration(cluster, migration, observed))
                 : WithMigration(cluster, migration, observed);
+        else if (CombinedNodes.Of(cluster, observed) is { } combined)
+            cluster = WithCombined(cluster, combined, observed);
         cluster = conversion?.ApplyTo(cluster) ?? cluster;
         return pools.IsEmpty ? cluster : cluster with { Layout = cluster.Layout with { RemovedPools = pools } };
     }
@@ -68,16 +74,33 @@ public sealed record ClusterLayout
         return cluster with { Layout = cluster.Layout with { Migration = record, UndeclaredRole = undeclared } };
     }
 
-    /// <summary>
-    /// Reuses the instance, because the rendered objects are cached by instance and the record is permanent.
-    /// </summary>
-    private static KafkaCluster AfterMigration(KafkaCluster cluster, MigrationRecord record, ObservedState observed)
+    private static KafkaCluster WithCombined(KafkaCluster cluster, CombinedNodes combined, ObservedState observed)
     {
-        if (Migrated.TryGetValue(cluster, out var known) && known.Layout.Migration == record)
+        var undeclared = CombinedNodes.FindUndeclaredControllers(cluster, observed);
+        var isAsDeclared =
+            (cluster.Spec.Controllers ?? undeclared) is null
+            && combined.Voters == CombinedNodes.VotersOf(cluster.Spec.Brokers.Replicas);
+        return isAsDeclared
+            ? cluster
+            : Reuse(
+                cluster,
+                cluster with
+                {
+                    Layout = new() { Combined = combined, UndeclaredRole = undeclared },
+                }
+            );
+    }
+
+    /// <summary>Reuses the instance with a permanent layout, because the rendered objects are cached by instance.</summary>
+    private static KafkaCluster Reuse(KafkaCluster declared, KafkaCluster next)
+    {
+        if (Converted.TryGetValue(declared, out var known) && PermanentPartOf(known) == PermanentPartOf(next))
             return known;
-        known = WithMigration(cluster, record, observed);
-        Migrated.AddOrUpdate(cluster, known);
-        return known;
+        Converted.AddOrUpdate(declared, next);
+        return next;
+
+        static (MigrationRecord?, CombinedNodes?, NodeRole?) PermanentPartOf(KafkaCluster cluster) =>
+            (cluster.Layout.Migration, cluster.Layout.Combined, cluster.Layout.UndeclaredRole);
     }
 
     /// <summary>Returns the cluster with the given brokers in addition to the desired ones.</summary>

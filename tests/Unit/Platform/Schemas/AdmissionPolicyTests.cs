@@ -14,7 +14,10 @@ public sealed class AdmissionPolicyTests
         "(!has(object.spec.zookeeper) || !has(object.spec.controllers)) || request.operation == 'UPDATE' && "
             + "!(!has(oldObject.spec.zookeeper) || !has(oldObject.spec.controllers))"
     )]
-    [InlineData("object.spec.internalTls == oldObject.spec.internalTls")]
+    [InlineData(
+        "object.spec.internalTls == oldObject.spec.internalTls || !has(object.spec.zookeeper) && "
+            + "!has(oldObject.spec.zookeeper)"
+    )]
     [InlineData("!has(oldObject.spec.deletionProtection) || !oldObject.spec.deletionProtection")]
     public void Expression_uses_the_objects_that_the_operation_provides(string expression) =>
         Assert.Contains(ToYaml("expression", expression), Policies);

@@ -27,7 +27,7 @@ internal static class QuorumCheck
         HealthThresholds thresholds
     )
     {
-        var (voters, isServing) = (nodes.Roles[0], nodes.Roles[^1].Ready > 0);
+        var (voters, isServing) = (nodes.Voters, nodes.Roles[^1].Ready > 0);
         // During a migration, the cluster depends on both the ZooKeeper servers and the controllers.
         if (!voters.IsZooKeeper && nodes.Ensemble is { } ensemble && ensemble.Ready < ensemble.Desired)
             return Evaluate(ensemble);

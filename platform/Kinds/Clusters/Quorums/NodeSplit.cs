@@ -1,0 +1,68 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+
+namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+
+/// <summary>
+/// Plans the move of the quorum from <see cref="CombinedNodes"/> to dedicated controllers, and its rollback. Each method
+/// takes the desired cluster with its layout. Pure. See decision 0081.
+/// </summary>
+public static class NodeSplit
+{
+    /// <summary>Returns whether both the brokers and dedicated controllers have the controller role.</summary>
+    public static bool IsInProgress(KafkaCluster cluster) =>
+        cluster.Layout.Combined is { Voters: > 0 }
+        && (cluster.Spec.Controllers ?? cluster.Layout.UndeclaredRole) is not null;
+
+    internal static ClusterEffect.SplitNodes? Plan(KafkaCluster cluster)
+    {
+        if (!IsInProgress(cluster))
+            return null;
+        var brokers = new ClusterIdentity(cluster, "").Brokers;
+        return new([.. brokers.DesiredOrdinals.Select(brokers.PodName)], IsRollback: cluster.Spec.Controllers is null);
+    }
+
+    /// <summary>
+    /// Returns whether an effect takes the controller role from the brokers. Kafka must first confirm that none of them is
+    /// a voter, because the status can lag.
+    /// </summary>
+    internal static bool EndsControllerRole(Effect effect, KafkaCluster cluster, ObservedState observed) =>
+        cluster.Layout.Combined is { Voters: 0 }
+        && VoterChange.FindWritten(effect)?.Key is { } key
+        && new ClusterIdentity(cluster, "").Brokers is var brokers
+        && (
+            key == brokers.StatefulSetKey || key == brokers.Identity.Key(ResourceType.ConfigMaps, brokers.ConfigMapName)
+        )
+        && CombinedNodes.CountLiveVoters(cluster, observed) > 0;
+
+    /// <summary>Returns why the quorum cannot move as the spec demands, or null if it can.</summary>
+    internal static string? FindProblem(KafkaCluster cluster, ObservedState observed)
+    {
+        var (spec, hasControllers) = (cluster.Spec, CombinedNodes.FindControllers(cluster, observed) is not null);
+        if (cluster.Layout.Combined is { Voters: 0 } && spec.Controllers is null)
+            return "the brokers have lost the controller role, and cannot get it back; restore spec.controllers";
+        if (spec is not { Controllers: { } controllers, Zookeeper: null })
+            return null;
+        if (cluster.Layout.Combined is not { Voters: > 0 and var voters })
+        {
+            // The empty controllers would form a new quorum, which knows none of the topics on these volumes.
+            return !hasControllers && FindPvc(CombinedNodes.Label) is { } retained && FindPvc("controller") is null
+                ? $"PVC {retained.Key.Name} has the metadata of a combined node; create the cluster without "
+                    + "spec.controllers and add them when it is ready, or delete its PVCs to start empty"
+                : null;
+        }
+
+        if (controllers.Storage is null || spec.Brokers.Storage is null)
+            return "only combined nodes and controllers with persistent storage can exchange the quorum";
+        if (spec.Brokers.Replicas < voters || spec.RetiredBrokers is { Count: > 0 })
+            return "the combined nodes are still voters; remove or retire brokers after the controllers have taken over";
+        return !hasControllers && FindPvc("controller") is { } leftover
+            ? $"PVC {leftover.Key.Name} belongs to earlier controllers, which would form a second quorum; delete it"
+            : null;
+
+        KubeObject? FindPvc(string role) =>
+            LiveMigration.ObjectsOf(cluster, ResourceType.PersistentVolumeClaims, role, observed).FirstOrDefault();
+    }
+}
