@@ -2,6 +2,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -73,7 +74,7 @@ internal sealed class PostponedRemovals(
     )
     {
         var (cluster, name) = (operation.Record.Parent, operation.Record.Spec.Target);
-        if (cached.Find(ResourceKinds.ObjectOf(cluster)) is not { IsTerminating: false })
+        if (cached.Find(ResourceKinds.ObjectOf(cluster)) is not { IsTerminating: false } server)
         {
             if (!await RetainsAccessAsync(cluster, cancellationToken))
                 await operation.FinishAsync(OperationPhase.Withdrawn, $"{cluster} has no PVCs", cancellationToken);
@@ -88,7 +89,10 @@ internal sealed class PostponedRemovals(
             return;
         }
 
-        if (successors.Exists(user => ReportedProgress.Of(user).State == ProgressState.Applying))
+        if (successors.Count > 0 || operation.Record.MissingApproval is not null)
+            return;
+        var facts = new GateFacts { SuspendedResource = Suspension.IsAnnotated(server) ? cluster : null };
+        if (operation.Decide(EffectClass.Revocation, facts) is not null)
             return;
 
         try
@@ -144,6 +148,7 @@ internal sealed class PostponedRemovals(
             },
             Status = new KafkaOperationStatus
             {
+                ApprovalReason = ConfirmedDeletions.IsAwaited(user) ? "Git may still have contained the user" : null,
                 Reason = "ClusterNotFound",
                 Message =
                     $"the retained PVCs of {cluster} still grant the user access; the worker removes the user when "
