@@ -119,7 +119,7 @@ internal sealed class UserController(
         try
         {
             var result = await WriteAsync((UserRun)run, change, observed, policy, cancellationToken);
-            if (result is StepResult.Requeue && WaitForAuthorizer(user) is null)
+            if (result is StepResult.Requeue && WaitForAuthorizer(user, change) is null)
                 await revoker.RevokeAsync(run, change, cancellationToken);
             return result;
         }
@@ -175,7 +175,7 @@ internal sealed class UserController(
         var live = run.Resource.Live!;
         run.IsFirst |= live.Status.UserName is null;
         var rotatesGracefully = policy.HasManagedSecurity && await BeginAsync(run, observed, access, cancellationToken);
-        var authorizer = WaitForAuthorizer(user);
+        var authorizer = WaitForAuthorizer(user, change);
         if (rotatesGracefully && authorizer is not null)
             return authorizer;
         var inKafka = await reader.ReadPasswordsAsync(run, observed, cancellationToken);
@@ -245,15 +245,15 @@ internal sealed class UserController(
         return run.Complete(observed);
     }
 
-    /// <inheritdoc cref="SecurityPhases.AwaitsAuthorizer"/>
-    private StepResult.Requeue? WaitForAuthorizer(KafkaUser user) =>
-        user.Spec.Acls.Count > 0
+    /// <inheritdoc cref="SecurityPhases.AwaitsOpenAcls"/>
+    private StepResult.Requeue? WaitForAuthorizer(KafkaUser user, Change change) =>
+        change.Effects.OfType<UserEffect.AlterAcls>().Any()
         && !ServerPolicy.IsExternal(user.ClusterKey)
         && Cache.TryGet(ResourceKinds.ObjectOf(user.ClusterKey), out var cluster)
         && cluster is not null
         && ReadableClusters.Contains(cluster)
-        && SecurityPhases.AwaitsAuthorizer(ReadableClusters.Read(cluster))
-            ? new(ExternalReasons.WaitingForKafka, $"the ACLs wait until {user.ClusterKey} has its authorizer")
+        && SecurityPhases.AwaitsOpenAcls(ReadableClusters.Read(cluster))
+            ? new(ExternalReasons.WaitingForKafka, $"the ACLs wait until {user.ClusterKey} is permissive")
             {
                 Progress = "authorizer",
             }

@@ -55,7 +55,10 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
 
     /// <summary>Its request may be old, because it waits for a soak time.</summary>
     public static EffectClass Finalization { get; } =
-        new("Finalize an upgrade, or enforce ACLs", Irreversible | Blocker.UnknownHead | Blocker.Unconfirmed)
+        new(
+            "Finalize an upgrade, or start or stop enforcing ACLs",
+            Irreversible | Blocker.UnknownHead | Blocker.Unconfirmed
+        )
         {
             IsFinalization = true,
         };

@@ -46,7 +46,9 @@ internal static class ServerFields
     {
         if (metadata.Find(field)?.Value is not ManifestNode.Map entries)
             return metadata;
-        var kept = entries.Without(key => key == LastApplied || MetadataKeys.Provenance.Contains(key));
+        var kept = entries.Without(key =>
+            key is LastApplied or MetadataKeys.Security || MetadataKeys.Provenance.Contains(key)
+        );
         return kept.Entries.IsEmpty ? metadata.Without(key => key == field) : metadata.With(field, kept);
     }
 }

@@ -130,6 +130,7 @@ public static class MetadataKeys
         LoggingManager,
         QuotaManager,
         ScalingManager,
+        SecurityManager,
         EvictionManager,
         ValidationManager,
         PendingSettingsManager,
@@ -290,6 +291,9 @@ public static class MetadataKeys
 
     /// <summary>The annotation that blocks the changes of a resource or, on a source, of all its resources.</summary>
     public const string Suspend = Prefix + "suspend";
+
+    /// <summary>The annotation with the phase of a change of a cluster's internal TLS or authorization.</summary>
+    public const string Security = Prefix + "security";
 
     /// <summary>The annotation that pauses the restarts of a cluster.</summary>
     public const string Paused = Prefix + "paused";

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
@@ -224,7 +225,9 @@ public sealed class SimulatedKafkaCluster
                     ? ""
                     : ClusterRenderer.ClusterId(resource, cluster!.Uid) ?? $"made-by-kafka-{cluster.Uid}";
             Settings.Configure(resource);
-            Users.HasAuthorizer = resource?.Spec.Authorization is not null;
+            Users.HasAuthorizer =
+                resource is not null
+                && (resource.Spec.Authorization ?? SecurityRecord.Of(resource)?.Authorization) is not null;
             if (cluster is not null)
                 return;
             Topics.Clear();

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Webhook.Admission;
 /// <summary>
 /// Implements GEN-147: a user cannot write the metadata that records what a worker has done, which the planner and the
 /// rules rely on. A user can remove the annotations, as <c>kubectl replace</c> does, because the resource then counts
-/// as new. Only an applied spec with a guard against data loss must stay. Pure.
+/// as new. Only an applied spec with a guard against data loss, and the phase of a security change, must stay. Pure.
 /// </summary>
 internal static class WorkerMetadata
 {
@@ -33,6 +33,7 @@ internal static class WorkerMetadata
                 .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
                 .. FindRemovedSource(request),
                 .. FindRemovedGuard(request),
+                .. FindRemovedPhase(request),
                 .. FindEditedGuard(request),
                 .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
                 .. FindManagers(request).Select(detail => Deny(FieldPath.Metadata.Field("managedFields"), detail)),
@@ -120,6 +121,19 @@ internal static class WorkerMetadata
         && DataLossGuard.IsRecordedIn(spec)
             ? spec
             : null;
+
+    /// <summary>The nodes would otherwise skip the remaining phases, and be cut off from each other.</summary>
+    private static IEnumerable<Violation> FindRemovedPhase(ReviewRequest request)
+    {
+        if (
+            TextAt(request.OldObject, "metadata", "annotations", MetadataKeys.Security) is not null
+            && TextAt(request.Object, "metadata", "annotations", MetadataKeys.Security) is null
+        )
+            yield return Deny(
+                FieldPath.Metadata.Field("annotations").Key(MetadataKeys.Security),
+                "it records a change in progress; keep the annotation"
+            );
+    }
 
     /// <summary>Without its label, a resource would survive the commit that removes it.</summary>
     private static IEnumerable<Violation> FindRemovedSource(ReviewRequest request)

@@ -35,5 +35,6 @@ internal sealed class OpenAclLoop(OpenAclWriter openAcls, UncachedObserver obser
 
     private static bool MustEnforce(KubeObject live) =>
         ReadableClusters.Read(live) is { Spec: { Zookeeper: null, Authorization.ClassName: null } } cluster
+        && SecurityRecord.Of(cluster) is null
         && SecurityPhases.OfLive(cluster) == SecurityPhase.Enforced;
 }

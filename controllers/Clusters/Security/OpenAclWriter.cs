@@ -26,6 +26,13 @@ internal sealed class OpenAclWriter(IKafkaAdminProvider kafka, WatchCaches cache
         return kafka.For(cluster).RemoveAclsAsync(OpenAcls.User, OpenAcls.All.Except(declared), cancellationToken);
     }
 
+    /// <summary>Returns a user that has other ACLs, or null.</summary>
+    public async Task<string?> FindOtherHolderAsync(ResourceKey cluster, CancellationToken cancellationToken)
+    {
+        var views = await kafka.For(cluster).DescribeUsersAsync(null, cancellationToken);
+        return views.FirstOrDefault(user => !user.Value.Acls.IsSubsetOf(OpenAcls.Among(user.Key, user.Value.Acls))).Key;
+    }
+
     public async Task<bool> ExistAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
         var views = await kafka.For(cluster).DescribeUsersAsync(OpenAcls.User, cancellationToken);

@@ -83,9 +83,16 @@ internal sealed class SecurityStep(
         )
             return "the backups and the other clients of the internal listener to use its new port";
 
-        // A broker without an authorizer does not show the ACLs that a user must remove.
         if ((conversion.Phase, next) is (Permissive, AllowingEveryone))
-            return FindChangingUser(cluster.Key) is { } user ? $"the change of {user}" : null;
+            return await FindAclWaitReasonAsync(cluster, snapshot, cancellationToken);
+
+        // The annotation was meant for an earlier conversion, and would end the permissive phase immediately.
+        var approval = snapshot.Observed.Find(ResourceKinds.ObjectOf(cluster.Key))!.Annotation(MetadataKeys.Finalize);
+        if (
+            conversion is { Phase: StartingAuthorizer, Target: Enforced, NeedsApproval: true }
+            && approval == SecurityPlanning.Approval
+        )
+            return $"the annotation {MetadataKeys.Finalize}={approval} to be removed";
 
         var listener = InternalListener.ForVoters(next)[0];
         if (listener.Port == current.Port)
@@ -100,6 +107,25 @@ internal sealed class SecurityStep(
             : $"the quorum to report the listener {listener.Name} for each voter";
     }
 
+    /// <summary>
+    /// A broker without an authorizer does not show the ACLs that a user must remove. A combined node keeps its authorizer
+    /// longer than the open ACLs, so any other ACL would deny its clients.
+    /// </summary>
+    private async Task<string?> FindAclWaitReasonAsync(
+        KafkaCluster cluster,
+        ClusterSnapshot snapshot,
+        CancellationToken cancellationToken
+    )
+    {
+        if (FindChangingUser(cluster.Key) is { } user)
+            return $"the change of {user}";
+        return
+            snapshot.Nodes.Nodes.Any(node => node is { IsBroker: true, IsVoter: true })
+            && await openAcls.FindOtherHolderAsync(cluster.Key, cancellationToken) is { } holder
+            ? $"the ACLs of user {holder} to be removed, because they would deny other clients during the restarts"
+            : null;
+    }
+
     private async Task PrepareAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
@@ -109,11 +135,14 @@ internal sealed class SecurityStep(
     {
         switch (conversion.Phase, conversion.Next)
         {
-            case (AllowingEveryone, Permissive):
+            case (_, Permissive):
+                // Git may have reverted the removal of the authorizer since this change was requested.
+                if (conversion.Phase == Enforced)
+                    await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
                 await openAcls.AddAsync(run.Cluster.Key, cancellationToken);
                 run.RecordOnce("allow every client everything");
                 break;
-            case (AllowingEveryone, _) or (Permissive, Enforced):
+            case (AllowingEveryone, _) or (Permissive, Enforced) or (Enforced, null):
                 // Git may have reverted the authorization since this change was requested.
                 if (conversion.AwaitsEnforcement)
                     await gate.RequireAsync(EffectClass.Finalization, cancellationToken);

@@ -20,7 +20,7 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
     )
     {
         var now = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
-        var annotations = new JsonObject { [SecurityRecord.Annotation] = (record with { Since = now }).Serialize() };
+        var annotations = new JsonObject { [MetadataKeys.Security] = (record with { Since = now }).Serialize() };
 
         // Each phase has its own rolling restart.
         (run.RestartTotal, run.SettledAt, run.IsLeaderElectionDone) = (0, null, false);

@@ -89,7 +89,7 @@ public sealed class ClusterKind
     public override ImmutableArray<string> WorkerAnnotations { get; } =
     [
         MetadataKeys.Scaling,
-        SecurityRecord.Annotation,
+        MetadataKeys.Security,
         ManagedQuotas.Annotation,
         NodeReplacement.Annotation,
         ClusterRequest.Grow.Annotation,
@@ -114,7 +114,7 @@ public sealed class ClusterKind
     public override ImmutableArray<string> AllowedAnnotations { get; } =
     [
         MetadataKeys.Scaling,
-        SecurityRecord.Annotation,
+        MetadataKeys.Security,
         ManagedQuotas.Annotation,
         .. ClusterRequest.All.SelectMany(request => new[] { request.Annotation, request.ReasonAnnotation }),
         NodeReplacement.Annotation,

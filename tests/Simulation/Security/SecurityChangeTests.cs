@@ -106,13 +106,47 @@ public sealed class SecurityChangeTests
         Run(Secured(Dedicated), async (platform, monitor) =>
         {
             await PushAsync(platform, Plain(Dedicated));
-            await platform.WaitAsync(TimeSpan.FromMinutes(30));
+            await WaitAsync(platform, monitor, () => monitor.Phase is not null);
+            await WaitForEndAsync(platform, monitor);
 
             Assert.Equal(expected, monitor.Files);
-            Assert.Null(monitor.Phase);
+            Assert.Empty(monitor.UsersWithAcls);
             return true;
         });
     }
+
+    [Fact]
+    public void Reverted_removal_of_the_authorizer_needs_no_restart_and_no_approval() =>
+        Run(Secured(Combined, isPermissive: true), async (platform, monitor) =>
+        {
+            var starts = monitor.Starts;
+            platform.Environment.Kafka.Cluster(Cluster).Users.AddAcls("legacy", OpenAcls.All);
+            await PushAsync(platform, Plain(Combined));
+            await WaitAsync(platform, monitor, () =>
+                $"{monitor.Live.At("status")}".Contains("the ACLs of user legacy")
+            );
+
+            await PushAsync(platform, Secured(Combined, isPermissive: true));
+            await WaitForEndAsync(platform, monitor);
+
+            Assert.Equal(starts, monitor.Starts);
+            Assert.Equal(["checkout", "legacy"], monitor.UsersWithAcls);
+            return true;
+        });
+
+    [Fact]
+    public void Approval_of_an_earlier_conversion_does_not_end_the_permissive_phase() =>
+        Run(Plain(Combined), async (platform, monitor) =>
+        {
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Finalize, "authorization"));
+            await PushAsync(platform, Secured(Combined, isPermissive: true));
+            await WaitAsync(platform, monitor, () =>
+                $"{monitor.Live.At("status")}".Contains("authorization to be removed")
+            );
+
+            Assert.True(monitor.Admits("stranger"));
+            return true;
+        });
 
     [Fact]
     public void Backup_follows_the_internal_listener()

@@ -17,7 +17,7 @@ namespace GitOpsKafka.Tests.Unit.Webhook;
 public sealed class WorkerMetadataTests
 {
     [Fact]
-    public void User_can_keep_or_remove_each_record_of_each_kind_but_cannot_write_it()
+    public void User_can_keep_each_record_and_remove_all_but_the_security_phase_but_cannot_write_it()
     {
         foreach (var kind in ResourceKinds.All)
         {
@@ -32,7 +32,10 @@ public sealed class WorkerMetadataTests
                 Assert.Contains(name, Reviews.Submit(Reviews.Create(annotated, kind.Name)).Message());
                 Assert.Contains(name, Reviews.Submit(Reviews.Update(plain, annotated, kind.Name)).Message());
                 Assert.True(Reviews.Submit(Reviews.Update(annotated, annotated, kind.Name)).IsAllowed());
-                Assert.True(Reviews.Submit(Reviews.Update(annotated, plain, kind.Name)).IsAllowed());
+                Assert.Equal(
+                    name != MetadataKeys.Security,
+                    Reviews.Submit(Reviews.Update(annotated, plain, kind.Name)).IsAllowed()
+                );
             }
         }
     }

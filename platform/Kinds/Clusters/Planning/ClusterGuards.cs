@@ -35,7 +35,7 @@ internal static class ClusterGuards
             ?? PoolGuard.Check(cluster, observed)
             ?? VolumeGuard.Check(identity, observed)
             ?? CheckVolumeExpansion(objects.Pvcs, observed)
-            ?? SecurityPlanning.Check(cluster, previous, observed)
+            ?? SecurityGuard.Check(cluster, previous, observed)
             ?? CheckIsolationChange(cluster, previous)
             ?? (
                 NodeSplit.FindProblem(cluster, observed) is { } problem ? new BlockReason("VoterChange", problem) : null

@@ -42,10 +42,9 @@ public sealed class FinalizationOperation : OperationType
             };
         }
 
-        if (SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true })
+        if (SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true } conversion)
         {
-            var needsApproval =
-                cluster.Spec.Authorization!.PermissiveUntilApproved == true && approved != SecurityPlanning.Approval;
+            var needsApproval = conversion.NeedsApproval && approved != SecurityPlanning.Approval;
             yield return new DueOperation(SecurityPlanning.Approval, "enforce the ACLs")
             {
                 ApprovalReason = needsApproval ? "spec.authorization.permissiveUntilApproved is true" : null,

@@ -118,7 +118,7 @@ public static class FinalizePlanning
             $"all nodes run Kafka {version.Text}, and spec.upgrade.finalize is Manual: "
             + "until the upgrade is finalized, you can revert it in Git. "
             + $"To finalize it, set the annotation {MetadataKeys.Finalize}: "
-            + $"\"{version.Text}\" in Git, or run: kubectl annotate kafkacluster {cluster.Metadata.Name} -n "
+            + $"\"{version.Text}\" in Git, or run: kubectl annotate --overwrite kafkacluster {cluster.Metadata.Name} -n "
             + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={version.Text}";
         return EffectGate.Decide(EffectClass.Finalization, new() { MissingApproval = missing })?.ToBlock(NotApproved);
     }

@@ -65,6 +65,13 @@ internal static class TieredStorageSettings
         return settings.Where(setting => !spec.Config.ContainsKey(setting.Key));
     }
 
+    /// <summary>Returns whether <c>spec.config</c> alone points the metadata manager at the brokers, without TLS.</summary>
+    public static bool LacksCertificates(KafkaCluster cluster) =>
+        cluster.Spec is { TieredStorage: null, Config: var config }
+        && config.GetValueOrDefault(MetadataListener)?.Text is { } listener
+        && listener.StartsWith(ListenerSettings.Replication, StringComparison.OrdinalIgnoreCase)
+        && !config.Keys.Any(name => name.EndsWith("client.ssl.keystore.location", StringComparison.Ordinal));
+
     /// <summary>Returns <c>spec.config</c> in which the metadata manager follows the traffic between brokers.</summary>
     public static IReadOnlyDictionary<string, ConfigValue> WithMetadataListener(KafkaCluster cluster, string listener)
     {

@@ -25,12 +25,13 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
     /// The phases with the <see cref="OpenAcls"/> always wait, because they need Kafka.
     /// </summary>
     public bool TurnsBack =>
-        Next is { } next
-        && (next > Phase) == (Record.Previous > Phase)
-        && Phase is not (AllowingEveryone or Permissive);
+        Next is { } next && (next > Phase) == (Record.Previous > Phase) && Phase < AllowingEveryone;
 
     /// <summary>Whether only the removal of the <see cref="OpenAcls"/> remains after the restarts.</summary>
     public bool AwaitsEnforcement => Next == Enforced;
+
+    /// <summary>Whether a person must approve the enforcement. A reverted removal of the authorizer needs no approval.</summary>
+    public bool NeedsApproval => Record is { Authorization.PermissiveUntilApproved: true, Previous: not Enforced };
 
     /// <param name="cluster">The desired cluster, without its layout.</param>
     /// <returns>Null if no conversion is in progress or requested.</returns>
@@ -43,13 +44,47 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
             return null;
 
         // A custom authorizer may not store ACLs, so an ordinary restart adds it after the conversion.
-        var builtIn = cluster.Spec.Authorization is { ClassName: null } declared ? declared : null;
+        var builtIn = BuiltInOf(cluster.Spec);
         var target = SecurityPhases.DeclaredBy(cluster.Spec with { Authorization = builtIn });
         if (SecurityRecord.Of(live) is { } record)
-            return new(record with { Authorization = builtIn ?? record.Authorization }, target);
-        return FindOrigin(cluster, live, target, observed) is { } origin
-            ? new(new SecurityRecord(After(origin, target), origin) { Authorization = builtIn }, target)
-            : null;
+        {
+            var staysEnforced = record.Phase == Enforced && cluster.Spec.Authorization is not null;
+            return new(
+                record with
+                {
+                    Authorization = builtIn ?? record.Authorization,
+                },
+                staysEnforced ? Enforced : target
+            );
+        }
+
+        return FindOrigin(cluster, live, target, observed) switch
+        {
+            null => null,
+            Enforced when BuiltInOf(SecurityPhases.FindAcceptedSpec(live)) is { } removed => new(
+                new SecurityRecord(Enforced, Enforced) { Authorization = removed },
+                target
+            ),
+            // An ordinary restart removes another authorizer.
+            Enforced => target == InternalTls ? null : new(new SecurityRecord(UsingRegularPorts, InternalTls), target),
+            { } origin => new(new SecurityRecord(After(origin, target), origin) { Authorization = builtIn }, target),
+        };
+    }
+
+    /// <summary>Returns the phase that the ConfigMap of the brokers has outside a conversion, or null without one.</summary>
+    internal static SecurityPhase? FindConfigured(NodeRoleView brokers, ObservedState observed)
+    {
+        if (
+            !observed.Objects.ContainsKey(ResourceType.ConfigMaps)
+            || SettingFiles.FindLiveLine(brokers, ListenerSettings.ProtocolMap, observed) is not { } protocols
+        )
+            return null;
+        var entries = protocols.Split('=', ',');
+        if (entries.Contains($"{ListenerSettings.Replication}:PLAINTEXT", StringComparer.Ordinal))
+            return Plaintext;
+        return SettingFiles.FindLiveLine(brokers, Principals.AuthorizerClass, observed) is null
+            ? InternalTls
+            : Enforced;
     }
 
     /// <summary>Returns the current phase and the later ones.</summary>
@@ -72,14 +107,14 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
         return cluster with { Spec = spec, Layout = cluster.Layout with { Security = this } };
     }
 
-    /// <summary>One restart can both change the temporary ports and add or remove the authorizer.</summary>
+    /// <summary>One restart both closes the temporary ports and adds the authorizer.</summary>
     private static SecurityPhase After(SecurityPhase phase, SecurityPhase target) =>
-        (phase, target) switch
-        {
-            (UsingRegularPorts, Enforced) => StartingAuthorizer,
-            (Enforced, _) => UsingRegularPorts,
-            _ => target > phase ? phase + 1 : phase - 1,
-        };
+        (phase, target) is (UsingRegularPorts, Enforced) ? StartingAuthorizer
+        : target > phase ? phase + 1
+        : phase - 1;
+
+    private static Authorization? BuiltInOf(KafkaClusterSpec? spec) =>
+        spec?.Authorization is { ClassName: null } declared ? declared : null;
 
     /// <summary>
     /// Returns the phase from which a new conversion starts. Both the accepted spec and the configuration of the nodes
@@ -95,7 +130,7 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
         var accepted = SecurityPhases.FindAcceptedSpec(live);
         var declared = accepted is null ? (SecurityPhase?)null : SecurityPhases.DeclaredBy(accepted);
         if (
-            (declared is { } known && !NeedsPhases(known, target))
+            (declared is { } known && !NeedsPhases(known))
             || (cluster.Spec.Zookeeper ?? accepted?.Zookeeper) is not null
             || LiveMigration.Of(cluster, observed) is { IsOver: false }
         )
@@ -104,24 +139,10 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
         var brokers = new ClusterIdentity(cluster, "").Brokers;
         if (FindConfigured(brokers, observed) is not { } configured)
             return observed.FindIfObserved(brokers.StatefulSetKey) is null ? null : declared;
-        return NeedsPhases(configured, target) ? configured : null;
-    }
+        return NeedsPhases(configured) ? configured : null;
 
-    /// <summary>An ordinary restart removes an authorizer.</summary>
-    private static bool NeedsPhases(SecurityPhase from, SecurityPhase to) =>
-        from != to && (from, to) is not (Enforced, InternalTls);
-
-    private static SecurityPhase? FindConfigured(NodeRoleView brokers, ObservedState observed)
-    {
-        if (
-            !observed.Objects.ContainsKey(ResourceType.ConfigMaps)
-            || SettingFiles.FindLiveLine(brokers, ListenerSettings.ProtocolMap, observed) is not { } protocols
-        )
-            return null;
-        if (protocols.Contains($"{ListenerSettings.Replication}:PLAINTEXT", StringComparison.Ordinal))
-            return Plaintext;
-        return SettingFiles.FindLiveLine(brokers, Principals.AuthorizerClass, observed) is null
-            ? InternalTls
-            : Enforced;
+        // An ordinary restart replaces one authorizer with another.
+        bool NeedsPhases(SecurityPhase from) =>
+            from != target && (from != Enforced || cluster.Spec.Authorization is null);
     }
 }

@@ -32,5 +32,6 @@ public enum SecurityPhase
     /// <summary>All nodes have their final configuration, and the <see cref="OpenAcls"/> allow everything.</summary>
     Permissive,
 
+    /// <summary>In a record, the <see cref="OpenAcls"/> may exist already, because the authorizer is to be removed.</summary>
     Enforced,
 }

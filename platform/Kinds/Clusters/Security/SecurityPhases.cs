@@ -23,9 +23,12 @@ public static class SecurityPhases
     /// <summary>Returns whether the spec declares ACLs that the nodes do not enforce yet.</summary>
     public static bool IsStillOpen(KafkaCluster live) => live.Spec.Authorization is not null && OfLive(live) < Enforced;
 
-    /// <summary>Returns whether the ACL of a user must wait, because it would deny all other clients.</summary>
-    public static bool AwaitsAuthorizer(KafkaCluster live) =>
-        live.Spec.Authorization is not null && OfLive(live) < Permissive;
+    /// <summary>
+    /// Returns whether a change of a user's ACLs must wait for the <see cref="OpenAcls"/>. A new ACL would deny all other
+    /// clients, and a removed one the user itself.
+    /// </summary>
+    public static bool AwaitsOpenAcls(KafkaCluster live) =>
+        live.Spec.Authorization is null ? SecurityRecord.Of(live)?.Phase == Enforced : OfLive(live) < Permissive;
 
     /// <summary>Returns the spec that the worker has last applied. Another tool stores a new one before that.</summary>
     /// <returns>Null if it is unknown.</returns>

@@ -45,7 +45,7 @@ public static class SecurityPlanning
             difference.Desired.Manifest.Json,
             [new FieldDelta(PhasePath, ToJson(conversion.Phase), ToJson(conversion.Target))],
             [ToEffect(cluster, conversion), .. RebalancePlanning.ConcurrentEffects(live, cluster, observed)],
-            CheckApproval(cluster, live, observed)
+            CheckApproval(conversion, live, observed)
         )
         {
             HasFixedId = true,
@@ -80,40 +80,8 @@ public static class SecurityPlanning
 
     internal static bool IsAwaitingApproval(KubeObject live, ObservedState observed) =>
         ReadableClusters.TryRead(live) is { } cluster
-        && SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true }
-        && CheckApproval(cluster, live, observed) is not null;
-
-    /// <summary>Blocks a conversion that could not be completed.</summary>
-    /// <param name="cluster">The desired cluster with its layout.</param>
-    internal static BlockReason? Check(KafkaCluster cluster, KafkaCluster? previous, ObservedState observed)
-    {
-        const string Code = "InternalTlsChange";
-        if (cluster.Layout.Security is not { } conversion)
-        {
-            var hasZooKeeper =
-                (cluster.Spec.Zookeeper ?? previous?.Spec.Zookeeper) is not null
-                || cluster.Layout.Migration is { IsOver: false };
-            return hasZooKeeper && previous is not null && previous.Spec.InternalTls != cluster.Spec.InternalTls
-                ? new BlockReason(Code, "spec.internalTls can change only after the migration to KRaft is finalized")
-                : null;
-        }
-
-        if (!conversion.RemainingPhases().Any(phase => InternalListener.ForBrokers(phase).Length > 1))
-            return null;
-        if (cluster.Spec.Listeners.FirstOrDefault(listener => InternalListener.IsTemporary(listener.Port)) is { } taken)
-            return new BlockReason(
-                Code,
-                $"a change of spec.internalTls needs port {taken.Port} while it runs: move listener {taken.Name} to "
-                    + "another port first"
-            );
-        return observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.QuorumVersion == 0
-            ? new BlockReason(
-                "StaticQuorum",
-                "kraft.version of the cluster is 0, so its voters cannot change their ports; upgrade kraft.version "
-                    + "with kafka-features.sh, or revert the change to spec.internalTls"
-            )
-            : null;
-    }
+        && SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true } conversion
+        && CheckApproval(conversion, live, observed) is not null;
 
     private static ClusterEffect.ConvertSecurity ToEffect(KafkaCluster cluster, SecurityConversion conversion)
     {
@@ -127,18 +95,15 @@ public static class SecurityPlanning
         static IEnumerable<string> PodsOf(NodeRoleView role) => role.DesiredOrdinals.Select(role.PodName);
     }
 
-    private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live, ObservedState observed)
+    private static BlockReason? CheckApproval(SecurityConversion conversion, KubeObject live, ObservedState observed)
     {
-        if (
-            cluster.Spec.Authorization?.PermissiveUntilApproved != true
-            || FinalizationOperation.IsApproved(Approval, live, observed)
-        )
+        if (!conversion.NeedsApproval || FinalizationOperation.IsApproved(Approval, live, observed))
             return null;
         var missing =
             "every client may still do everything, because spec.authorization.permissiveUntilApproved is true. "
             + "To enforce the ACLs, remove that field in Git, or run: "
-            + $"kubectl annotate --overwrite kafkacluster {cluster.Metadata.Name} -n "
-            + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={Approval}";
+            + $"kubectl annotate --overwrite kafkacluster {live.Key.Name} -n "
+            + $"{live.Key.Namespace} {MetadataKeys.Finalize}={Approval}";
         var denial = EffectGate.Decide(EffectClass.Finalization, new() { MissingApproval = missing });
         return denial?.ToBlock(FinalizePlanning.NotApproved);
     }

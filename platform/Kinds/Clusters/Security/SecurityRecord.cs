@@ -11,8 +11,6 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
 /// <param name="Previous">The phase that nodes may still have until they restart.</param>
 public sealed record SecurityRecord(SecurityPhase Phase, SecurityPhase Previous)
 {
-    public const string Annotation = MetadataKeys.Prefix + "security";
-
     /// <summary>When the phase began; null until the record is stored.</summary>
     public DateTimeOffset? Since { get; init; }
 
@@ -20,7 +18,7 @@ public sealed record SecurityRecord(SecurityPhase Phase, SecurityPhase Previous)
     public Authorization? Authorization { get; init; }
 
     public static SecurityRecord? Of(KafkaCluster live) =>
-        AnnotationJson.TryRead<SecurityRecord>(live.Metadata.Annotations.GetValueOrDefault(Annotation));
+        AnnotationJson.TryRead<SecurityRecord>(live.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Security));
 
     public string Serialize() => JsonSerializer.Serialize(this, ResourceJson.Options);
 }

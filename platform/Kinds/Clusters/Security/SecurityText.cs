@@ -11,7 +11,7 @@ internal static class SecurityText
         target switch
         {
             Plaintext => "convert the cluster to plaintext between its nodes",
-            InternalTls => "convert the cluster to internal TLS",
+            InternalTls => "convert the cluster to internal TLS without ACLs",
             _ => "convert the cluster to internal TLS with ACLs",
         };
 
@@ -26,7 +26,7 @@ internal static class SecurityText
         var text = $"{GoalOf(effect.Conversion.Target)} in the phases {string.Join(", ", steps)}";
         if (effect.Conversion.Target != Enforced)
             return $"{text}; a revert rolls back from any phase";
-        var end = effect.Conversion.Record.Authorization?.PermissiveUntilApproved == true ? " and an approval" : "";
+        var end = effect.Conversion.NeedsApproval ? " and an approval" : "";
         return $"{text}; a revert rolls back from any phase, and every client may do everything until the users' ACLs"
             + $"{end} are in place";
     }
@@ -38,7 +38,7 @@ internal static class SecurityText
     private static IEnumerable<Step> StepsOf(ClusterEffect.ConvertSecurity effect)
     {
         var previous = effect.Conversion.Record.Previous;
-        foreach (var phase in effect.Conversion.RemainingPhases().Where(phase => phase != Enforced))
+        foreach (var phase in effect.Conversion.RemainingPhases())
         {
             var (lower, higher) = previous < phase ? (previous, phase) : (phase, previous);
             yield return new Step(
@@ -46,7 +46,7 @@ internal static class SecurityText
                 (lower, higher) switch
                 {
                     (InternalTls, StartingAuthorizer) => effect.VoterPods,
-                    (StartingAuthorizer, AllowingEveryone) => [],
+                    (StartingAuthorizer, AllowingEveryone) or (_, Enforced) => [],
                     _ => effect.Pods,
                 }
             );

@@ -164,7 +164,7 @@ public sealed class ClusterPlanningTests
 
         Assert.Null(change.Blocked);
         Assert.Equal(
-            "convert the cluster to internal TLS in the phases AddingTemporaryPorts (6 restarts), UsingTemporaryPorts "
+            "convert the cluster to internal TLS without ACLs in the phases AddingTemporaryPorts (6 restarts), UsingTemporaryPorts "
                 + "(6 restarts), SecuringRegularPorts (6 restarts), UsingRegularPorts (6 restarts), InternalTls "
                 + "(6 restarts); a revert rolls back from any phase",
             change.Effects[^1].Describe()
