@@ -87,7 +87,7 @@ internal sealed class ClusterController(
         if (await UpdateRecordsAsync(run, snapshot, cancellationToken))
             return new StepResult.Replan();
         run.IsFinalizing &= snapshot.FindEffect<ClusterEffect.Finalize>() is not null;
-        if (UnmanagedResources.IsSuperseded(run.Desired, snapshot.Observed) && run.CanBeSuperseded)
+        if (IsSuperseded(run, snapshot) && run.CanBeSuperseded)
             return new StepResult.Done(new Outcome.Superseded(0));
         if (IsRepairComplete(run, snapshot))
             return run.Complete(snapshot.Observed);
@@ -113,6 +113,14 @@ internal sealed class ClusterController(
             _ => new StepResult.Replan(),
         };
     }
+
+    /// <summary>A scaling must not move data or remove brokers for a number that an autoscaler has replaced.</summary>
+    private static bool IsSuperseded(ClusterRun run, ClusterSnapshot snapshot) =>
+        UnmanagedResources.IsSuperseded(run.Desired, snapshot.Observed)
+        || (
+            snapshot.FindEffect<ClusterEffect.MovePartitions>() is { Scaling: not null }
+            && Autoscaling.IsSuperseded(run.Desired, snapshot.Observed)
+        );
 
     /// <summary>If no record can be stored, only the steps of requests wait.</summary>
     /// <returns>Whether something was written.</returns>

@@ -52,6 +52,10 @@ internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traf
         CancellationToken cancellationToken
     ) => CreateSnapshot(run, await observer.WithSettingsAsync(snapshot.Observed, run.Cluster.Key, cancellationToken));
 
-    private static ClusterSnapshot CreateSnapshot(ClusterRun run, ObservedState observed) =>
-        new(run.Plan(observed), ClusterNodes.Of(run.Cluster, observed), observed);
+    private static ClusterSnapshot CreateSnapshot(ClusterRun run, ObservedState observed)
+    {
+        var change = run.Plan(observed);
+        run.KeepBrokersOf(change);
+        return new(change, ClusterNodes.Of(run.Cluster, observed), observed);
+    }
 }

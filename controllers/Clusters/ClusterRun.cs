@@ -19,7 +19,7 @@ namespace GitOpsKafka.Controllers.Clusters;
 /// </summary>
 internal sealed class ClusterRun(RunContext context, DesiredResource desired) : ChangeRun(context, desired)
 {
-    public KafkaCluster Cluster { get; } = (KafkaCluster)desired.Value;
+    public KafkaCluster Cluster => (KafkaCluster)Desired.Value;
 
     /// <summary>The maximum time without progress.</summary>
     public TimeSpan ProgressTimeout => DurationText.Parse(Cluster.Spec.Rolling.DeadlinePerNode);
@@ -165,6 +165,19 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// outdated state.
     /// </summary>
     public override bool CanBeSuperseded => !IsRecreatingStatefulSet && !IsFinalizing;
+
+    /// <summary>
+    /// Adopts the number of brokers of a plan that has postponed an autoscaler's scale-in, so that the steps treat the
+    /// surplus brokers like all others. The reconciler requests the scale-in again after this run.
+    /// </summary>
+    public void KeepBrokersOf(Change? change)
+    {
+        if (
+            change?.Desired is { IsScaledExternally: true, Value: KafkaCluster planned }
+            && planned.Spec.Brokers.Replicas > Cluster.Spec.Brokers.Replicas
+        )
+            Desired = Autoscaling.WithReplicas(Desired, planned.Spec.Brokers.Replicas);
+    }
 
     private static bool IsDynamicSettingPath(string path, KafkaCluster cluster) =>
         path.StartsWith("spec.config[", StringComparison.Ordinal)

@@ -12,7 +12,7 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
 {
     private string _lastWrites = "";
 
-    public DesiredResource Desired => desired;
+    public DesiredResource Desired { get; protected set; } = desired;
 
     /// <summary>Whether the reconciler has rated the change as a loss of data.</summary>
     public bool MayLoseData => Request.Effects.Any(effect => effect.Risk == RiskClass.DataLoss);
@@ -69,7 +69,7 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
 
     /// <returns>The remaining change; null if the live state matches the desired state.</returns>
     public Change? Plan(ObservedState observed) =>
-        Planner.PlanOne(desired, Request.Cause.ActiveCommit, observed, Request.ChangeId);
+        Planner.PlanOne(Desired, Request.Cause.ActiveCommit, observed, Request.ChangeId);
 
     /// <summary>
     /// Returns whether the requested change is already complete, and the server was changed afterward. That drift is

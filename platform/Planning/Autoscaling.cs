@@ -13,7 +13,7 @@ namespace GitOpsKafka.Platform.Planning;
 public static class Autoscaling
 {
     /// <param name="live">The live resource; null if it does not exist.</param>
-    /// <returns>The desired resource, with the number of brokers or pods that another field manager has set.</returns>
+    /// <returns>The desired resource, with the number of brokers or pods that an autoscaler or kubectl has set.</returns>
     public static DesiredResource AdoptLiveReplicas(DesiredResource desired, KubeObject? live)
     {
         if (desired.IsUnmanaged || live is null || ResourceKinds.Of(desired.Value) is not IWorkloadKind workload)
@@ -24,23 +24,66 @@ public static class Autoscaling
         var path = ReplicasPathOf(desired.Value);
         if (desired.Manifest.At(path.Split('.')) is not null)
             return desired;
-        if (ExternalReplicas(live, path) is not { } replicas)
+        if (LiveReplicas(live, path) is not { } replicas)
             return desired;
-        return desired with { Value = workload.WithReplicas(desired.Value, replicas), IsScaledExternally = true };
+
+        var declared = desired.IsScaledExternally
+            ? DesiredResource.FromManifest(desired.Manifest).Value
+            : desired.Value;
+        var scaled = workload.WithReplicas(declared, replicas);
+        var isDefault = scaled == declared;
+        if (!HasOtherOwner(live, path) && !IsScaledWithoutOwner(live, path, replicas, isDefault))
+            return desired.IsScaledExternally
+                ? desired with
+                {
+                    Value = declared,
+                    IsScaledExternally = false,
+                    ExternalReplicas = null,
+                }
+                : desired;
+        return desired with
+        {
+            Value = scaled,
+            IsScaledExternally = true,
+            ExternalReplicas = isDefault ? null : replicas,
+        };
     }
+
+    /// <summary>Returns a desired resource that runs pods, with another number of them and the same manifest.</summary>
+    public static DesiredResource WithReplicas(DesiredResource desired, int replicas) =>
+        desired with
+        {
+            Value = ((IWorkloadKind)ResourceKinds.Of(desired.Value)).WithReplicas(desired.Value, replicas),
+        };
+
+    /// <summary>Returns whether an autoscaler or kubectl has changed the number since it was adopted.</summary>
+    public static bool IsSuperseded(DesiredResource desired, ObservedState observed) =>
+        observed.Find(desired.Manifest.Key) is { } live
+        && AdoptLiveReplicas(desired, live).ExternalReplicas != desired.ExternalReplicas;
 
     /// <summary>Returns the path of the replica count of a resource that runs pods.</summary>
     internal static string ReplicasPathOf(Resource resource) =>
         ResourceKinds.Of(resource).Scale!.SpecReplicas.TrimStart('.');
 
-    /// <summary>
-    /// Returns the replica count if another field manager owns it, and otherwise null. A count that only GitOpsKafka
-    /// owns comes from an older manifest, and the API server removes it at the next apply.
-    /// </summary>
-    private static int? ExternalReplicas(KubeObject live, string path) =>
-        live.At(path.Split('.')) is { ValueKind: JsonValueKind.Number } number
-        && number.TryGetInt32(out var replicas)
-        && !FieldOwners.Of(live, [new FieldDelta(path, null, null)]).IsEmpty
+    private static int? LiveReplicas(KubeObject live, string path) =>
+        live.At(path.Split('.')) is { ValueKind: JsonValueKind.Number } number && number.TryGetInt32(out var replicas)
             ? replicas
             : null;
+
+    private static bool HasOtherOwner(KubeObject live, string path) =>
+        !FieldOwners.Of(live, [new FieldDelta(path, null, null)]).IsEmpty;
+
+    /// <summary>
+    /// Returns whether the scale subresource has set a number that has no owner. The API server records the field
+    /// manager of such a write only if the field already had one, and a default has none. A number that GitOpsKafka
+    /// owns comes from an older manifest, and the API server removes it at the next apply.
+    /// </summary>
+    private static bool IsScaledWithoutOwner(KubeObject live, string path, int replicas, bool isDefault)
+    {
+        // Only the number of pods shows a return to the default.
+        if (isDefault && (live.Generation == 1 || (LiveReplicas(live, "status.replicas") ?? replicas) == replicas))
+            return false;
+        return ManagedFields.Of(live).Any(entry => ManagedFields.IsAppliedBy(entry, MetadataKeys.FieldManager))
+            && !FieldOwners.IsKeyAppliedByUs(live, path);
+    }
 }

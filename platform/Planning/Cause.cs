@@ -34,6 +34,9 @@ public abstract record Cause
     {
         /// <summary>Why a worker has set the annotation; null if a user has made the change.</summary>
         public string? Reason { get; init; }
+
+        /// <summary>Whether the change follows a number of pods that the manifest omits. Events do not have it.</summary>
+        public bool IsScaling { get; init; }
     }
 
     /// <summary>The live state was changed outside GitOpsKafka.</summary>

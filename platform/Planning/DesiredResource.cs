@@ -26,9 +26,12 @@ public sealed record DesiredResource(Resource Value, KubeObject Manifest, string
     public bool IsReleased { get; init; }
 
     /// <summary>
-    /// Whether another field manager set the number of brokers or pods. See <see cref="Autoscaling"/>.
+    /// Whether an autoscaler or kubectl set the number of brokers or pods. See <see cref="Autoscaling"/>.
     /// </summary>
     public bool IsScaledExternally { get; init; }
+
+    /// <summary>The number that an autoscaler or kubectl set; null if there is none, or if it is the default.</summary>
+    public int? ExternalReplicas { get; init; }
 
     /// <summary>The SHA of the commit that last changed the manifest; null if it is the active commit.</summary>
     public string? ChangedIn { get; init; }

@@ -62,6 +62,10 @@ internal sealed record ExternalDifferences(
         };
     }
 
+    /// <summary>Marks the rest of a scaling, such as its moves, which leaves no difference in an object.</summary>
+    public ExternalDifferences WithScaling(bool isScaling) =>
+        isScaling && !IsDrift ? this with { IsScaling = true } : this;
+
     /// <summary>Adds deltas that are drift outside the generated objects.</summary>
     public ExternalDifferences With(IEnumerable<FieldDelta> deltas)
     {

@@ -169,7 +169,11 @@ internal sealed record ResourceDifference(
                 : IsNew ? ChangeOperation.Create
                 : ChangeOperation.Update,
             isDrift ? new Cause.FromDrift(Commit, managers)
-                : isScaled ? KubectlCause(Autoscaling.ReplicasPathOf(Desired.Value))
+                : isScaled
+                    ? (Cause.FromKubectl)KubectlCause(Autoscaling.ReplicasPathOf(Desired.Value)) with
+                    {
+                        IsScaling = true,
+                    }
                 : DesiredStateCause,
             Desired,
             Desired.Manifest.Json,

@@ -38,6 +38,9 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
     /// <summary>The hash of the manifest; null for a deletion.</summary>
     public string? DesiredHash { get; } = attempt.Change.Desired?.Hash;
 
+    /// <inheritdoc cref="DesiredResource.ExternalReplicas"/>
+    public int? ExternalReplicas { get; } = attempt.Change.Desired?.ExternalReplicas;
+
     public bool IsUnmanaged { get; } = attempt.Change.IsUnmanaged;
 
     public BlockReason? Blocked { get; } = attempt.Change.Blocked;
@@ -86,6 +89,15 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
         // The request of a deletion must name the commit that allows it, and not one under which it was blocked.
         if (Operation == ChangeOperation.Delete && Blocked is not null && change.Blocked is null && change.Id != Id)
             return false;
+        // The planner cannot tell whether a commit or an autoscaler began a scaling, but the number is unchanged.
+        var isScaling =
+            (Cause, change.Cause)
+            is
+                (Cause.FromKubectl { IsScaling: true }, Cause.FromCommit)
+                or
+                (Cause.FromCommit or Cause.FromKubectl { IsScaling: true }, Cause.FromKubectl { IsScaling: true });
+        if (isScaling && EndedAt is null)
+            return true;
         if (IsUnfinishedWork(change, failure))
             return true;
         if (EndedAt is not null || change.Cause.GetType() != Cause.GetType())
@@ -109,6 +121,7 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
             && sequence > Cause.Commit.Sequence;
         return !isOutdated
             && DesiredHash == change.Desired?.Hash
+            && ExternalReplicas == change.Desired?.ExternalReplicas
             && IsUnmanaged == change.IsUnmanaged
             && _isReleased == (change.Desired?.IsReleased == true)
             && _hold == change.Hold

@@ -151,6 +151,18 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
         && requested != desired.Hash;
 
     /// <summary>
+    /// Returns whether an autoscaler has set another number since the last request. The status reports work in
+    /// progress, but that work is for the earlier number. After a restart, that number is unknown.
+    /// </summary>
+    public bool IsScaledAgain(Change change) =>
+        change is { IsInProgress: true, Desired: { } desired }
+        && (
+            _changes.TryGetValue(change.Key, out var open)
+                ? open.ExternalReplicas != desired.ExternalReplicas
+                : change.Cause is Cause.FromKubectl { IsScaling: true }
+        );
+
+    /// <summary>
     /// Returns whether drift in a server was observed so soon after a change of the same resource that the responding
     /// broker may not have known that change yet. Only a later view can confirm the drift.
     /// </summary>

@@ -140,6 +140,7 @@ internal sealed class Reconciler(
     private bool IsDue(Change change) =>
         (requests.IsDue(change) && !_open.IsRedundant(change))
         || _open.RevertsLastRequest(change)
+        || _open.IsScaledAgain(change)
         || (leadership?.Term is null && _open.IsInheritedRequest(change))
         || (change.Blocked is null && Repeated?.IsMissing(change.Key) == true);
 

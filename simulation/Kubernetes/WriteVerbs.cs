@@ -54,6 +54,10 @@ internal sealed class WriteVerbs(
             ApplyConfigs.RestoreIgnoredFields(before, after, request.Subresource, traits);
             if (JsonNode.DeepEquals(before, after))
                 return new ObjectDraft(after, live.Managers);
+            // As in Kubernetes 1.34, a write to the scale subresource is tracked only if the field has an owner.
+            var written = FieldComparison.Between(before, after, traits.Fields).Written;
+            if (request.Subresource == "scale" && live.Managers.All(owner => owner.Fields.Intersect(written).IsEmpty))
+                return new ObjectDraft(after, live.Managers);
             var entry = NewEntry(request.Manager, FieldManager.Update, request.Subresource, key.Type);
             return new ObjectDraft(after, FieldOwnership.Update(before, after, live.Managers, entry, traits.Fields));
         });

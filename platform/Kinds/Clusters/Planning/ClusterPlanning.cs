@@ -26,6 +26,8 @@ internal static class ClusterPlanning
         cluster = ClusterLayout.AddTo(cluster, observed);
         var uid = difference.Live?.Uid ?? "";
         var scale = ScalePlan.Of(difference, cluster, observed);
+        if (PlanWithoutScaleIn(difference, cluster, scale, observed) is { } otherWork)
+            return otherWork;
         var changesSpec = MissedRemovals.ChangesSpec(difference, cluster);
         var objects = ClusterObjects.Of(scale.EffectiveCluster, uid, observed, changesSpec);
         var children = objects.Outdated;
@@ -83,6 +85,7 @@ internal static class ClusterPlanning
                 difference.IsManifestApplied
                     ? ExternalDifferences
                         .Of(scale.IsNew ? ClusterObjects.Of(cluster, uid, observed).Outdated : children, observed)
+                        .WithScaling(scale.ChangesDefaultPool)
                         .With([.. VolumeExpansion.Deltas(objects.Pvcs), .. settingDrift])
                         .With(runtime.Differences.Deltas)
                         .WithVersions(restarts is null ? [] : NodeRestarts.IdentifyRequest(cluster, observed))
@@ -107,6 +110,32 @@ internal static class ClusterPlanning
         return change.Blocked is null
             ? MissedRemovals.MarkAsDue(change, objects)
             : PlanUrgentWork(difference, repairs, observed) ?? change;
+    }
+
+    /// <summary>
+    /// Plans the other work with the existing brokers while an autoscaler's scale-in does not fit. No commit can revert
+    /// that scale-in, so it would otherwise block every change, including the larger volumes that would make it fit.
+    /// </summary>
+    /// <returns>Null if there is no such scale-in, or no other work that can proceed.</returns>
+    private static Change? PlanWithoutScaleIn(
+        ResourceDifference difference,
+        KafkaCluster cluster,
+        ScalePlan scale,
+        ObservedState observed
+    )
+    {
+        if (scale.Blocked is null || !difference.Desired.IsScaledExternally)
+            return null;
+        // Keeping brokers that are partly drained refills them, which only a new manifest justifies.
+        if (ScalingRecord.Of(difference.Live) is not null && !difference.MustApply)
+            return null;
+        var existing = BrokerScaling.FindExisting(new ClusterIdentity(cluster, "").Brokers, [], observed)?.Count() ?? 0;
+        if (existing <= cluster.Spec.Brokers.Replicas)
+            return null;
+        var kept = Autoscaling.WithReplicas(difference.Desired, existing);
+        var change = Plan(difference with { Desired = kept }, (KafkaCluster)kept.Value, observed);
+        // A change without effects would only clear the reason of the block from the status.
+        return change is { Blocked: null, Effects.IsEmpty: false } ? change : null;
     }
 
     /// <summary>Plans what is left when the resource, its objects and its nodes are up to date.</summary>

@@ -26,6 +26,9 @@ internal sealed record ScalePlan(
     bool IsNew
 )
 {
+    /// <summary>Whether brokers of <c>spec.brokers</c> join or leave, which an autoscaler can request.</summary>
+    public bool ChangesDefaultPool { get; private init; }
+
     public static ScalePlan Of(ResourceDifference difference, KafkaCluster cluster, ObservedState observed)
     {
         var previous = difference.Previous is { } previousObject ? ReadableClusters.TryRead(previousObject) : null;
@@ -41,7 +44,12 @@ internal sealed record ScalePlan(
             [moves, .. PlanBrokerRemoval(scaling, cluster, difference.Live!, observed)],
             PartitionMovePlanning.CheckDrainable(moves),
             !scaling.IsRecorded
-        );
+        )
+        {
+            ChangesDefaultPool = scaling
+                .Leaving.Union(scaling.Joining)
+                .Any(new ClusterIdentity(cluster, "").Brokers.OwnsId),
+        };
     }
 
     /// <summary>
