@@ -248,7 +248,7 @@ internal sealed class UserController(
     /// <inheritdoc cref="SecurityPhases.AwaitsOpenAcls"/>
     private StepResult.Requeue? WaitForAuthorizer(KafkaUser user, Change change) =>
         change.Effects.OfType<UserEffect.AlterAcls>().Any()
-        && !ServerPolicy.IsExternal(user.ClusterKey)
+        && ServerPolicy.ForKindOf(user.ClusterKey).HasManagedSecurity
         && Cache.TryGet(ResourceKinds.ObjectOf(user.ClusterKey), out var cluster)
         && cluster is not null
         && ReadableClusters.Contains(cluster)

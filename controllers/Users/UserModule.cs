@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Clusters.Rolling;
+using GitOpsKafka.Controllers.Clusters.Security;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
@@ -31,6 +32,7 @@ internal static class UserModule
             .AddSingleton<UserWriter>()
             .AddSingleton<UserRemover>()
             .AddSingleton<IRestartGate, PasswordRepairGate>()
+            .AddSingleton<IDeclaredUsers, DeclaredUsers>()
             .AddLoop<UserRemovalLoop>()
             .AddLoop<UserSecretLoop>();
 }

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -185,7 +185,8 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
     public bool WouldAbandonChange(Change change, AdmissionPreview admission)
     {
         if (
-            change is not { Blocked: null, Key.Kind: KafkaCluster.KindName }
+            change.Blocked is not null
+            || ResourceKinds.Get(change.Key.Kind) is not { Category: KindCategory.Workload, Parent: null }
             || !AdmissionPreview.IsUpdateFromGit(change)
             || FindLive(change.Key) is not { } live
         )

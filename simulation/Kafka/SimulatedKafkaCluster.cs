@@ -227,7 +227,11 @@ public sealed class SimulatedKafkaCluster
             Settings.Configure(resource);
             Users.HasAuthorizer =
                 resource is not null
-                && (resource.Spec.Authorization ?? SecurityRecord.Of(resource)?.Authorization) is not null;
+                && (
+                    SecurityRecord.Of(resource) is { } record
+                        ? record.Phase >= SecurityPhase.AllowingEveryone
+                        : resource.Spec.Authorization is not null
+                );
             if (cluster is not null)
                 return;
             Topics.Clear();

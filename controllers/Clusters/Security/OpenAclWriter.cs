@@ -1,7 +1,4 @@
-using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -9,7 +6,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Clusters.Security;
 
 /// <summary>Adds and removes the <see cref="OpenAcls"/> of a cluster. Both are idempotent. Thread-safe.</summary>
-internal sealed class OpenAclWriter(IKafkaAdminProvider kafka, WatchCaches caches)
+internal sealed class OpenAclWriter(IKafkaAdminProvider kafka, IDeclaredUsers users)
 {
     public Task AddAsync(ResourceKey cluster, CancellationToken cancellationToken) =>
         kafka.For(cluster).AddAclsAsync(OpenAcls.User, OpenAcls.All, cancellationToken);
@@ -17,12 +14,7 @@ internal sealed class OpenAclWriter(IKafkaAdminProvider kafka, WatchCaches cache
     /// <summary>Keeps those that a KafkaUser declares for everyone.</summary>
     public Task RemoveAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
-        var declared = caches
-            .Of(ResourceKinds.Users)
-            .Snapshot.Values.Select(Declarations.ReadServerObject)
-            .OfType<KafkaUser>()
-            .Where(user => user.ClusterKey == cluster && user.Status?.UserName == OpenAcls.User)
-            .SelectMany(AclBinding.Of);
+        var declared = users.AclsOf(cluster, OpenAcls.User);
         return kafka.For(cluster).RemoveAclsAsync(OpenAcls.User, OpenAcls.All.Except(declared), cancellationToken);
     }
 

@@ -1,4 +1,3 @@
-using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Gating;
@@ -6,7 +5,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -24,7 +22,7 @@ internal sealed class SecurityStep(
     SecurityWriter writer,
     OpenAclWriter openAcls,
     CertificateCleanupStep certificates,
-    WatchCaches caches,
+    IDeclaredUsers users,
     WriteGate gate,
     TimeProvider time
 ) : IClusterStep
@@ -117,7 +115,7 @@ internal sealed class SecurityStep(
         CancellationToken cancellationToken
     )
     {
-        if (FindChangingUser(cluster.Key) is { } user)
+        if (users.FindChanging(cluster.Key) is { } user)
             return $"the change of {user}";
         return
             snapshot.Nodes.Nodes.Any(node => node is { IsBroker: true, IsVoter: true })
@@ -155,13 +153,4 @@ internal sealed class SecurityStep(
                 break;
         }
     }
-
-    private ResourceKey? FindChangingUser(ResourceKey cluster) =>
-        caches
-            .Of(ResourceKinds.Users)
-            .Snapshot.Values.Where(user =>
-                ResourceKinds.ParentOf(user) == cluster && ReportedProgress.Of(user).State == ProgressState.Applying
-            )
-            .Select(user => ResourceKinds.ResourceOf(user.Key))
-            .Min();
 }

@@ -16,6 +16,12 @@ public static class ReadableClusters
     /// <exception cref="System.Text.Json.JsonException">The cluster does not match its schema.</exception>
     public static KafkaCluster Read(KubeObject live) => TryRead(live) ?? ResourceJson.Read<KafkaCluster>(live.Json);
 
+    /// <returns>Null if the cluster does not exist, or if clusters were not observed.</returns>
+    internal static KubeObject? FindLiveIn(this KafkaCluster cluster, ObservedState observed) =>
+        observed.FindIfObserved(
+            new ObjectKey(ResourceKinds.Clusters, cluster.Metadata.Namespace, cluster.Metadata.Name)
+        );
+
     /// <returns>Null if the cluster does not match its schema.</returns>
     internal static KafkaCluster? TryRead(KubeObject cluster) => LiveRelatedResources.Read(cluster) as KafkaCluster;
 }

@@ -58,8 +58,8 @@ internal sealed class SecurityMonitor
     /// <summary>Checks the ACLs, whose changes cause no event in Kubernetes.</summary>
     public void CheckAccess()
     {
-        if (!Admits("checkout"))
-            Faults.Add($"the user was denied in the phase {Phase}");
+        if (!Admits("checkout") || (Phase < SecurityPhase.Permissive && !Admits("stranger")))
+            Faults.Add($"a client was denied in the phase {Phase}");
     }
 
     private static string? ProtocolOf(KafkaNode node, string listener) =>

@@ -37,10 +37,7 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
     /// <returns>Null if no conversion is in progress or requested.</returns>
     public static SecurityConversion? Of(KafkaCluster cluster, ObservedState observed)
     {
-        if (
-            observed.FindIfObserved(ResourceKinds.ObjectOf(cluster.Key)) is not { } stored
-            || ReadableClusters.TryRead(stored) is not { } live
-        )
+        if (cluster.FindLiveIn(observed) is not { } stored || ReadableClusters.TryRead(stored) is not { } live)
             return null;
 
         // A custom authorizer may not store ACLs, so an ordinary restart adds it after the conversion.

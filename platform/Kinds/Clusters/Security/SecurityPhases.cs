@@ -21,14 +21,15 @@ public static class SecurityPhases
         SecurityRecord.Of(live)?.Phase ?? DeclaredBy(FindAcceptedSpec(live) ?? live.Spec);
 
     /// <summary>Returns whether the spec declares ACLs that the nodes do not enforce yet.</summary>
-    public static bool IsStillOpen(KafkaCluster live) => live.Spec.Authorization is not null && OfLive(live) < Enforced;
+    public static bool IsStillOpen(KafkaCluster live) =>
+        live.Spec.Authorization is not null && IsBefore(Enforced, live);
 
     /// <summary>
     /// Returns whether a change of a user's ACLs must wait for the <see cref="OpenAcls"/>. A new ACL would deny all other
     /// clients, and a removed one the user itself.
     /// </summary>
     public static bool AwaitsOpenAcls(KafkaCluster live) =>
-        live.Spec.Authorization is null ? SecurityRecord.Of(live)?.Phase == Enforced : OfLive(live) < Permissive;
+        live.Spec.Authorization is null ? !IsBefore(Enforced, live) : IsBefore(Permissive, live);
 
     /// <summary>Returns the spec that the worker has last applied. Another tool stores a new one before that.</summary>
     /// <returns>Null if it is unknown.</returns>
@@ -38,4 +39,10 @@ public static class SecurityPhases
             : AnnotationJson.TryRead<KafkaClusterSpec>(
                 live.Metadata.Annotations.GetValueOrDefault(MetadataKeys.AppliedSpec)
             );
+
+    /// <param name="phase">A phase in which all nodes have an authorizer.</param>
+    private static bool IsBefore(SecurityPhase phase, KafkaCluster live) =>
+        SecurityRecord.Of(live) is { } record
+            ? record.Phase < phase
+            : (FindAcceptedSpec(live) ?? live.Spec).Authorization is null;
 }

@@ -59,7 +59,7 @@ public static class SecurityPlanning
     {
         if (change is not { Blocked: null, Effects: [ClusterEffect.ConvertSecurity { IsEnforcement: true }, ..] })
             return change;
-        var type = ResourceKinds.Get("KafkaUser").Type;
+        var type = ResourceKinds.All.Single(kind => kind.Deletion.Destroys == DestructibleType.Credential).Type;
         var unready = observed
             .OfType(type)
             .Values.Where(user => !user.IsTerminating && !(user.IsStatusCurrent && user.IsConditionTrue("Ready")));

@@ -24,7 +24,10 @@ public sealed class KafkaEndpointResolverTests
         var options = new KafkaAdminOptions { Bootstrap = { ["KafkaCluster/streaming/orders"] = "127.0.0.1:9092" } };
 
         Assert.Equal(new KafkaEndpoint("127.0.0.1:9092"), await ResolveAsync(Orders, options));
-        Assert.Equal(new KafkaEndpoint("bills-bootstrap.streaming.svc:9091"), await ResolveAsync(Bills, options));
+        Assert.Equal(
+            new KafkaEndpoint("bills-bootstrap.streaming.svc:9091") { IsInternal = true },
+            await ResolveAsync(Bills, options)
+        );
     }
 
     [Fact]

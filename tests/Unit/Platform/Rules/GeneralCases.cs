@@ -139,7 +139,7 @@ internal static class GeneralCases
             "GEN-09",
             Create(WithAnnotation("finalize", "4.3")),
             "metadata.annotations[gitopskafka.io/finalize]: Invalid value: \"4.3\": must be a version such as 4.3.1, "
-                + "or kraft or zookeeper for a migration",
+                + "authorization, or kraft or zookeeper for a migration",
             Create(WithAnnotation("finalize", "4.3.0"))
         ),
         Denies(

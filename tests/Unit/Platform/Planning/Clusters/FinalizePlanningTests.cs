@@ -84,7 +84,7 @@ public sealed class FinalizePlanningTests
         Assert.Equal(isBlocked ? "FinalizeNotApproved" : null, change.Blocked?.Code);
         if (isBlocked)
             Assert.Contains(
-                "kubectl annotate kafkacluster orders -n streaming gitopskafka.io/finalize=4.3.1",
+                "kubectl annotate --overwrite kafkacluster orders -n streaming gitopskafka.io/finalize=4.3.1",
                 change.Blocked!.Explanation,
                 StringComparison.Ordinal
             );
