@@ -1,12 +1,20 @@
+using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Clusters.Quorums;
 
 /// <summary>Deletes the controllers of a reverted split after Kafka has confirmed that none of them is a voter.</summary>
-internal sealed class SplitRollbackStep(MigrationWriter writer, CertificateCleanupStep certificates) : IClusterStep
+internal sealed class SplitRollbackStep(
+    MigrationWriter writer,
+    IKubernetesApi kubernetes,
+    CertificateCleanupStep certificates
+) : IClusterStep
 {
     private const string Role = "controller";
 
@@ -21,10 +29,26 @@ internal sealed class SplitRollbackStep(MigrationWriter writer, CertificateClean
         if (await writer.CheckRemovalAsync(run, snapshot, Role, cancellationToken) is { } held)
             return held;
 
-        // Only the StatefulSet shows that these belong to the split. Kubernetes keeps each PVC until its pod has ended.
-        await writer.DeleteAsync(run, snapshot, ResourceType.PersistentVolumeClaims, Role, cancellationToken);
+        // The StatefulSet comes last, because only it shows that the PVCs belong to the split. It would recreate those of
+        // its pods.
+        if (
+            Find(ResourceType.StatefulSets).SingleOrDefault(live => live.At("spec", "replicas")?.GetInt32() > 0) is
+            { } running
+        )
+        {
+            var patch = running.ToApplyPatch("spec", new JsonObject { ["replicas"] = 0 });
+            await kubernetes.ApplyAsync(patch, new(MetadataKeys.VolumeManager), cancellationToken);
+        }
+
+        if (Find(ResourceType.Pods).Any())
+            return new ClusterStepResult.Wait("the controllers to terminate");
+        if (await writer.DeleteAsync(run, snapshot, ResourceType.PersistentVolumeClaims, Role, cancellationToken))
+            return new ClusterStepResult.Wait("the PVCs of the controllers to be deleted");
         await certificates.DeleteAsync(run, snapshot, $"{run.Cluster.Key.Name}-controllers", cancellationToken);
         await writer.DeleteAsync(run, snapshot, ResourceType.StatefulSets, Role, cancellationToken);
         return new ClusterStepResult.Wait("the controllers to be deleted");
+
+        IEnumerable<KubeObject> Find(ResourceType type) =>
+            LiveMigration.ObjectsOf(run.Cluster, type, Role, snapshot.Observed);
     }
 }

@@ -89,6 +89,29 @@ public sealed class CombinedNodeTests
         });
 
     [Fact]
+    public void One_commit_splits_the_nodes_and_removes_brokers() => Run(Nodes(3), async (platform, monitor) =>
+        {
+            await CommitAsync(platform, Nodes(5, hasPool: true));
+
+            await CommitAsync(platform, Nodes(3, controllers: 3));
+
+            Assert.Equal([1000, 1001, 1002], monitor.Live.Status.Voters!);
+            Assert.Equal([0, 1, 2], platform.Environment.Kafka.Cluster(Cluster).RegisteredBrokers().ToList());
+        });
+
+    [Fact]
+    public void Scale_in_can_be_reverted_before_a_vote_is_removed() => Run(Nodes(3), async (platform, monitor) =>
+        {
+            await platform.PushAsync(new HistoryStep("shrink", Nodes(1).ToFiles()));
+            while (monitor.Live.Generation == 1)
+                await platform.WaitAsync(TimeSpan.FromMilliseconds(10));
+
+            await CommitAsync(platform, Nodes(3));
+
+            Assert.Equal([0, 1, 2], monitor.Live.Status.Voters!);
+        });
+
+    [Fact]
     public void One_commit_splits_and_secures_the_nodes() => Run(Nodes(3), async (platform, monitor) =>
         {
             var manifests = Nodes(3, controllers: 3);

@@ -3634,7 +3634,7 @@ spec:
                 type: object
                 properties:
                   phase:
-                    description: The current phase. In each of them, every client that can connect may still do everything.
+                    description: The current phase. Before Enforced, every client that can connect may still do everything.
                     type: string
                     enum:
                     - Plaintext

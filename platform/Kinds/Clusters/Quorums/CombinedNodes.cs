@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
@@ -33,7 +34,7 @@ public sealed record CombinedNodes(int Voters)
             return null;
         var (current, nodes) = (CountLiveVoters(cluster, observed), cluster.Spec.Brokers.Replicas);
         if (cluster.Spec.Controllers is not null)
-            return new(HasLeftQuorum(observed.FindIfObserved(ResourceKinds.ObjectOf(cluster.Key))) ? 0 : current ?? 0);
+            return new(HasLeftQuorum(cluster.FindLiveIn(observed)) ? 0 : current ?? 0);
         if (current is not { } voters || (voters == 0 && FindControllers(cluster, observed) is null))
             return new(VotersOf(nodes));
 
@@ -54,13 +55,13 @@ public sealed record CombinedNodes(int Voters)
             ?? Find(cluster, ResourceType.Pods, "brokers-0", observed)?.At("spec");
         if (CountInitialVoters(pod) is { } count)
             return count;
-        var file = Find(cluster, ResourceType.ConfigMaps, "brokers-config", observed)
-            ?.At("data")
-            ?.Text(ConfigMapRenderer.PropertiesFile);
-        if (file is null)
+        if (Find(cluster, ResourceType.ConfigMaps, "brokers-config", observed) is not { } configMap)
             return null;
-        var isVoter = file.Contains("process.roles=broker,controller", StringComparison.Ordinal);
-        return isVoter ? VotersOf(cluster.Spec.Brokers.Replicas) : 0;
+        return SettingFiles
+            .SettingsIn(configMap)
+            .GetValueOrDefault(ServerProperties.BootstrapServers, "")
+            .Split(',')
+            .Count(server => server.StartsWith($"{cluster.Metadata.Name}-brokers-", StringComparison.Ordinal));
     }
 
     /// <returns>Null if the pod spec does not format volumes.</returns>

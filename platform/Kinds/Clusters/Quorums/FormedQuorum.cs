@@ -39,7 +39,9 @@ public static class FormedQuorum
         // A migration leaves its first phase with controllers only after their quorum has formed.
         var hasFormed = identity.Migration is { IsOver: false } migration
             ? migration is { HasControllers: true, Phase: not MigrationPhase.StartingControllers }
-            : HasFormed(cluster, live, observed) || QuorumGrowth.IsRecreatedAfterGrowth(cluster, observed);
+            : HasFormed(cluster, live, observed)
+                || QuorumGrowth.IsRecreatedAfterGrowth(cluster, observed)
+                || NodeSplit.FindsCombinedVolumes(cluster, observed);
         return
             hasFormed
             && observed.Find(identity.Key(ResourceType.ConfigMaps, identity.Voters.ConfigMapName)) is { } configMap
@@ -59,15 +61,17 @@ public static class FormedQuorum
     /// <summary>
     /// Returns whether the quorum has formed. The initial voters are listed before they start, so readiness is checked
     /// too: a ready controller has formatted its volume. Controllers that join a single voter or combined nodes wait for
-    /// the marker. Combined nodes get it only when they grow.
+    /// the marker. Combined nodes get it only when their voters change.
     /// </summary>
     private static bool HasFormed(KafkaCluster cluster, KubeObject live, ObservedState observed) =>
         cluster is { Spec.Zookeeper: null, Status: { Voters: not null, QuorumVersion: > 0 } }
         && (cluster.Spec.Controllers ?? cluster.Spec.Brokers).Storage is not null
         && (
-            VoterChange.Plan(cluster, live) is null
-                ? cluster.Spec.Controllers is not null && ClusterNodes.Of(cluster, observed).Voters.Unready.IsEmpty
-                : cluster.Status.Voters is [_]
-                    || (NodeSplit.IsInProgress(cluster) && cluster.Spec.Controllers is not null)
+            QuorumGrowth.ChangesCombinedVoters(cluster, observed)
+            || (
+                VoterChange.Plan(cluster, live) is null
+                    ? cluster.Spec.Controllers is not null && ClusterNodes.Of(cluster, observed).Voters.Unready.IsEmpty
+                    : cluster.Status.Voters is [_]
+            )
         );
 }

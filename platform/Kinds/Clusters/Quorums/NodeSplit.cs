@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -48,9 +49,13 @@ public static class NodeSplit
         if (cluster.Layout.Combined is not { Voters: > 0 and var voters })
         {
             // The empty controllers would form a new quorum, which knows none of the topics on these volumes.
-            return !hasControllers && FindPvc(CombinedNodes.Label) is { } retained && FindPvc("controller") is null
-                ? $"PVC {retained.Key.Name} has the metadata of a combined node; create the cluster without "
-                    + "spec.controllers and add them when it is ready, or delete its PVCs to start empty"
+            return
+                !hasControllers
+                && FindUsedPvc(cluster, CombinedNodes.Label, observed) is { } retained
+                && FindUsedPvc(cluster, "controller", observed) is null
+                ? $"PVC {retained.Key.Name} belongs to a former combined node, and no controller has a volume: if that "
+                    + "node was still a voter, add spec.controllers only when the cluster is ready; otherwise restore "
+                    + "the controllers' volumes, or delete all PVCs of the cluster to start empty"
                 : null;
         }
 
@@ -58,11 +63,22 @@ public static class NodeSplit
             return "only combined nodes and controllers with persistent storage can exchange the quorum";
         if (spec.Brokers.Replicas < voters || spec.RetiredBrokers is { Count: > 0 })
             return "the combined nodes are still voters; remove or retire brokers after the controllers have taken over";
-        return !hasControllers && FindPvc("controller") is { } leftover
+        if (CombinedNodes.FindControllers(cluster, observed)?.At("spec", "replicas")?.GetInt32() > controllers.Replicas)
+            return "controllers cannot be removed before they have taken over; remove spec.controllers to start again";
+        return !hasControllers && PvcsOf(cluster, "controller", observed).FirstOrDefault() is { } leftover
             ? $"PVC {leftover.Key.Name} belongs to earlier controllers, which would form a second quorum; delete it"
             : null;
-
-        KubeObject? FindPvc(string role) =>
-            LiveMigration.ObjectsOf(cluster, ResourceType.PersistentVolumeClaims, role, observed).FirstOrDefault();
     }
+
+    /// <summary>Returns whether controllers are about to be created for brokers that have been combined nodes.</summary>
+    internal static bool FindsCombinedVolumes(KafkaCluster cluster, ObservedState observed) =>
+        cluster.Spec is { Controllers: not null, Zookeeper: null }
+        && CombinedNodes.FindControllers(cluster, observed) is null
+        && FindUsedPvc(cluster, CombinedNodes.Label, observed) is not null;
+
+    private static KubeObject? FindUsedPvc(KafkaCluster cluster, string role, ObservedState observed) =>
+        PvcsOf(cluster, role, observed).FirstOrDefault(pvc => !pvc.IsTerminating && !VolumeClaims.WasNeverBound(pvc));
+
+    private static IEnumerable<KubeObject> PvcsOf(KafkaCluster cluster, string role, ObservedState observed) =>
+        LiveMigration.ObjectsOf(cluster, ResourceType.PersistentVolumeClaims, role, observed);
 }

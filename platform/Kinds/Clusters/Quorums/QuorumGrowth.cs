@@ -32,18 +32,26 @@ public static class QuorumGrowth
             return false;
         cluster = ClusterLayout.AddPoolsTo(cluster, observed);
         var voters = new ClusterIdentity(cluster, "").Voters;
-        var isSplit = NodeSplit.IsInProgress(cluster) && !voters.IsBroker;
+        var changesCombined =
+            ChangesCombinedVoters(cluster, observed) || NodeSplit.FindsCombinedVolumes(cluster, observed);
         return key == voters.StatefulSetKey
-            && (isSplit || voters.VoterCount >= VoterChange.InitialVoterCount)
+            && (changesCombined || voters.VoterCount >= VoterChange.InitialVoterCount)
             && observed.Find(ResourceKinds.ObjectOf(cluster.Key)) is { } live
             && (
-                isSplit
+                changesCombined
                 || live.Status.Voters is [_]
                 || HasFewInitialVoters(observed.Find(key)?.At("spec", "template", "spec"))
                 || IsRecreatedAfterGrowth(cluster, observed)
             )
             && !FormedQuorum.ProtectsEmptyControllers(cluster, live, observed);
     }
+
+    /// <summary>Returns whether combined nodes are about to get another list of initial voters, or controllers.</summary>
+    /// <param name="cluster">The desired cluster with its layout.</param>
+    internal static bool ChangesCombinedVoters(KafkaCluster cluster, ObservedState observed) =>
+        new ClusterIdentity(cluster, "").Voters is { IsBroker: true } voters
+            ? CombinedNodes.CountLiveVoters(cluster, observed) is { } current && current != voters.VoterCount
+            : NodeSplit.IsInProgress(cluster);
 
     /// <summary>Returns whether the first controller of a grown quorum has yet to restart.</summary>
     internal static bool AwaitsFirstController(KafkaCluster cluster, ObservedState observed) =>

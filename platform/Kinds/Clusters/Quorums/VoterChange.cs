@@ -52,7 +52,7 @@ public static class VoterChange
     public static bool EndsCombinedNodes(Effect effect, KafkaCluster cluster) =>
         effect is ClusterEffect.EndBrokers
         && DesiredVoters(cluster) is not null
-        && new ClusterIdentity(cluster, "").Brokers.IsVoter;
+        && new ClusterIdentity(cluster, "").Voters.IsBroker;
 
     /// <summary>Returns the ids of the desired voters in ascending order.</summary>
     /// <returns>Null with ZooKeeper, and for combined nodes without storage, whose votes never change.</returns>

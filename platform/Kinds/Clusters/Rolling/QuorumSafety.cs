@@ -50,8 +50,7 @@ internal static class QuorumSafety
 
     /// <summary>
     /// Waits for missing voters. Two voters that remain of a larger quorum are not a small quorum but one under repair:
-    /// the worker adds the others again, independently of restarts. It never adds combined nodes, so the restart does
-    /// not wait for those.
+    /// the worker adds the others again, independently of restarts. Combined nodes count unless controllers replace them.
     /// </summary>
     private static string? MissingVotersWaitReason(
         ClusterNode node,
@@ -60,7 +59,8 @@ internal static class QuorumSafety
     )
     {
         var ids = voters.Select(voter => voter.Id).ToHashSet();
-        var controllers = nodes.Where(other => other is { IsVoter: true, IsBroker: false }).ToList();
+        var areCombined = !nodes.Any(other => other is { IsVoter: true, IsBroker: false });
+        var controllers = nodes.Where(other => other.IsVoter && other.IsBroker == areCombined).ToList();
         return
             ids.Count < VoterChange.InitialVoterCount
             && controllers.Count >= VoterChange.InitialVoterCount

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -33,7 +34,13 @@ internal sealed record ScalePlan(
     {
         var previous = difference.Previous is { } previousObject ? ReadableClusters.TryRead(previousObject) : null;
         if (
-            BrokerScaling.Of(cluster, difference.Live, previous, difference.Desired.IsScaledExternally, observed)
+            BrokerScaling.Of(
+                cluster,
+                difference.Live,
+                previous,
+                IsScaledExternally(difference, cluster, observed),
+                observed
+            )
             is not { } scaling
         )
             return new ScalePlan(cluster, [], null, IsNew: false);
@@ -51,6 +58,19 @@ internal sealed record ScalePlan(
                 .Any(new ClusterIdentity(cluster, "").Brokers.OwnsId),
         };
     }
+
+    /// <summary>A StatefulSet that was scaled by hand also makes the default number look like that of an autoscaler.</summary>
+    private static bool IsScaledExternally(
+        ResourceDifference difference,
+        KafkaCluster cluster,
+        ObservedState observed
+    ) =>
+        difference.Desired.IsScaledExternally
+        && (
+            difference.Desired.ExternalReplicas is not null
+            || observed.Find(new ClusterIdentity(cluster, "").Brokers.StatefulSetKey) is not { } statefulSet
+            || FieldOwners.Of(statefulSet, [new FieldDelta("spec.replicas", null, null)]).IsEmpty
+        );
 
     /// <summary>
     /// Returns the brokers that must exist now. A removed broker is restored if it turns out to have the only

@@ -85,16 +85,22 @@ internal static class ClusterCases
         Denies(
             "KC-008",
             Update(Prod, Prod with { Spec = Prod.Spec with { Controllers = null } }),
-            "spec.controllers: Forbidden: would replace all voters at the same time; "
+            "spec.controllers: Forbidden: cannot be removed, because no broker is a voter; "
                 + "create a new cluster and move the data",
             Update(Dev, Dev.Brokers(3))
         ),
         Denies(
             "KC-008",
-            Update(Dev, Dev.Brokers(3)),
-            "spec.brokers.replicas: Invalid value: 3: cannot change from 1: each broker is also a voter; "
-                + "only a cluster with spec.controllers can be scaled",
-            Update(Prod, Prod.Brokers(5))
+            Update(Dev, Dev with { Spec = Dev.Spec with { Controllers = new NodeRole { Replicas = 3 } } }),
+            "spec.controllers: Forbidden: can be added only if both the controllers and the brokers have storage",
+            Update(Dev, Dev with { Spec = Dev.Spec with { Controllers = Prod.Spec.Controllers } })
+        ),
+        Denies(
+            "KC-008",
+            Update(Dev.EphemeralBrokers(1), Dev.EphemeralBrokers(3)),
+            "spec.brokers.replicas: Invalid value: 3: cannot change from 1: without persistent storage, "
+                + "combined nodes can be scaled only if there are at least three before and after",
+            Update(Dev.EphemeralBrokers(3), Dev.EphemeralBrokers(5))
         ),
         Denies(
             "KC-009",

@@ -12,9 +12,9 @@ internal static class PoolCases
     [
         Denies(
             "KC-166",
-            Create(Dev.Pool("fast", 100)),
-            "spec.brokerPools: Forbidden: needs spec.controllers, because combined nodes cannot be added or removed",
-            Create(Prod.Pool("fast", 100))
+            Create(Dev.Pool("fast", 100).Brokers(0)),
+            "spec.brokers.replicas: Invalid value: 0: needs spec.controllers, because the first combined nodes are the voters",
+            Create(Dev.Pool("fast", 100))
         ),
         Denies(
             "KC-167",

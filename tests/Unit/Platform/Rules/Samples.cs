@@ -91,6 +91,9 @@ internal static class Samples
     public static KafkaCluster Brokers(this KafkaCluster cluster, int replicas) =>
         cluster.Brokers(cluster.Spec.Brokers with { Replicas = replicas });
 
+    public static KafkaCluster EphemeralBrokers(this KafkaCluster cluster, int replicas) =>
+        cluster.Brokers(cluster.Spec.Brokers with { Replicas = replicas, Storage = null });
+
     public static KafkaCluster Controllers(this KafkaCluster cluster, int replicas) =>
         cluster with
         {

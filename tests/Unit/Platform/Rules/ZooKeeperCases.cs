@@ -54,10 +54,10 @@ internal static class ZooKeeperCases
         ),
         Denies(
             "KC-008",
-            Update(Dev.Brokers(3), Dev.Brokers(5)),
-            "spec.brokers.replicas: Invalid value: 5: cannot change from 3: each broker is also a voter; "
-                + "only a cluster with spec.controllers can be scaled",
-            Update(ZooKeeperCluster, ZooKeeperCluster.Brokers(5))
+            Update(Dev.EphemeralBrokers(3), Dev.EphemeralBrokers(1)),
+            "spec.brokers.replicas: Invalid value: 1: cannot change from 3: without persistent storage, "
+                + "combined nodes can be scaled only if there are at least three before and after",
+            Update(ZooKeeperCluster.EphemeralBrokers(3), ZooKeeperCluster.EphemeralBrokers(1))
         ),
         Denies(
             "KC-034",
