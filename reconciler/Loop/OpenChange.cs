@@ -89,7 +89,7 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
         // The request of a deletion must name the commit that allows it, and not one under which it was blocked.
         if (Operation == ChangeOperation.Delete && Blocked is not null && change.Blocked is null && change.Id != Id)
             return false;
-        // The planner cannot tell whether a commit or an autoscaler began a scaling, but the number is unchanged.
+        // The planner does not know whether a commit or an autoscaler began a scaling, but the number is unchanged.
         var isScaling =
             (Cause, change.Cause)
             is

@@ -211,8 +211,8 @@ public sealed class AutoscalingTests
             AssertRequestedByAutoscaler(cluster, start, count: 2);
         });
 
-    private static Task ScaleAsync(OperatedCluster cluster, int brokers) =>
-        cluster.Kubernetes.ScaleAsync(cluster.Live.Key, brokers, Autoscaler, default);
+    private static async Task ScaleAsync(OperatedCluster cluster, int brokers) =>
+        await cluster.Kubernetes.ScaleAsync(cluster.Live.Key, brokers, Autoscaler, default);
 
     private static async Task ScaleAndWaitAsync(OperatedCluster cluster, int brokers)
     {

@@ -77,7 +77,7 @@ public sealed class CombinedNodeTests
             await platform.PushAsync(new HistoryStep("split", Nodes(3, controllers: 3).ToFiles()));
             while (
                 !(await ListObjectsAsync(platform)).Contains("kubernetes/Pod/streaming/orders-controllers-2")
-                || monitor.Live.Status.Voters!.Count() < voters
+                || monitor.Live.Status.Voters!.Length < voters
             )
                 await platform.WaitAsync(TimeSpan.FromSeconds(1));
 

@@ -64,12 +64,14 @@ internal sealed class SecurityMonitor
 
     private static string? ProtocolOf(KafkaNode node, string listener) =>
         Array.Find(node.FindSetting("listener.security.protocol.map")!.Split(','), entry =>
-            entry.StartsWith($"{listener}:")
+            entry.StartsWith($"{listener}:", StringComparison.Ordinal)
         );
 
     private static string? PortOf(KafkaNode node, string listener) =>
         Array
-            .Find(node.FindSetting("listeners")!.Split(','), entry => entry.StartsWith($"{listener}:"))
+            .Find(node.FindSetting("listeners")!.Split(','), entry =>
+                entry.StartsWith($"{listener}:", StringComparison.Ordinal)
+            )
             ?.Split(':')[^1];
 
     private static bool CanConnect(KafkaNode from, KafkaNode to)
@@ -84,7 +86,10 @@ internal sealed class SecurityMonitor
         bool Matches(string listener) =>
             PortOf(to, listener) is not null
             && ProtocolOf(from, listener) == ProtocolOf(to, listener)
-            && (to.FindSetting("authorizer.class.name") is null || ProtocolOf(to, listener)!.EndsWith(":SSL"));
+            && (
+                to.FindSetting("authorizer.class.name") is null
+                || ProtocolOf(to, listener)!.EndsWith(":SSL", StringComparison.Ordinal)
+            );
     }
 
     private void OnChanged(ObjectChange change)
