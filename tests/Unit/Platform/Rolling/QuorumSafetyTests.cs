@@ -108,10 +108,10 @@ public sealed class QuorumSafetyTests
     }
 
     [Fact]
-    public void Combined_nodes_do_not_wait_for_a_missing_voter() =>
+    public void Combined_nodes_wait_until_the_worker_has_added_a_missing_voter() =>
         Assert.Equal(
-            "orders-brokers-2",
-            RollingRestartSamples.NextPod(
+            "orders-brokers-1 to join the voters so that orders-brokers-2 can restart safely",
+            RollingRestartSamples.WaitReason(
                 RollingRestartSamples
                     .CombinedRoles.With(RollingRestartSamples.Quorum(0, 0, 2))
                     .WithUpdatedPod("orders-brokers-1")
