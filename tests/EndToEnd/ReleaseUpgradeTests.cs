@@ -53,13 +53,6 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
 
     private static readonly string[] Resources = ["kafkacluster/orders", "kafkauser/shop", "kafkatopic/orders.v1"];
 
-    private static readonly string[] Workloads =
-    [
-        "deployment/gitopskafka-webhook",
-        "statefulset/gitopskafka-worker",
-        "statefulset/gitopskafka-reconciler",
-    ];
-
     /// <summary>Several resyncs, each of which compares all resources with their live state.</summary>
     private static readonly TimeSpan ObservationTime = TimeSpan.FromSeconds(15);
 
@@ -163,7 +156,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         await cluster.PushAsync("orders.yaml", $"{changed}---\n{OrdersManifests.Topic("orders.v1")}");
         await cluster.WaitUntilAsync(() => IsMountedAsync(volume: 1), "the first restart", TimeSpan.FromMinutes(3));
 
-        await ApplyOverlayAsync(cluster, Checkout.Root, ProductImage.Tag, events);
+        await InstallOverlay.ApplyAsync(cluster, Checkout.Root, ProductImage.Tag, events);
         cluster.LogStep("upgraded");
         Assert.True(await IsMountedAsync(volume: 0), "The previous release has already completed the change.");
 
@@ -202,7 +195,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         await cluster.Nodes.LoadProductImageAsync(previous.Commit, previous.Programs, None);
         await cluster.KubectlAsync("create", "namespace", Namespace);
         await cluster.PushAsync("orders.yaml", $"{ClusterManifests}---\n{OrdersManifests.Topic("orders.v1")}");
-        await ApplyOverlayAsync(cluster, previous.Source, previous.Commit, events);
+        await InstallOverlay.ApplyAsync(cluster, previous.Source, previous.Commit, events);
         foreach (var resource in Resources)
             await cluster.WaitForReadyAsync(resource, Namespace);
         await WaitForOutcomesAsync(cluster, events);
@@ -215,7 +208,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         (await cluster.RunCliAsync("validate", cluster.WorkingCopy.Folder)).EnsureSuccess();
         // The command exits with 1 if the new release would change anything.
         (await cluster.RunCliAsync("plan", cluster.WorkingCopy.Folder)).EnsureSuccess();
-        await ApplyOverlayAsync(cluster, Checkout.Root, ProductImage.Tag, events);
+        await InstallOverlay.ApplyAsync(cluster, Checkout.Root, ProductImage.Tag, events);
         cluster.LogStep("upgraded");
 
         await cluster.PushAsync("refunds.yaml", OrdersManifests.Topic("refunds.v1"));
@@ -225,48 +218,6 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         foreach (var resource in Resources)
             await cluster.WaitForReadyAsync(resource, Namespace);
         await WaitForOutcomesAsync(cluster, events);
-    }
-
-    /// <summary>
-    /// Applies an overlay that was written for the previous release, and waits until all pods run the image.
-    /// </summary>
-    /// <param name="source">The root of the release's files.</param>
-    private static async Task ApplyOverlayAsync(EmptyCluster cluster, string source, string tag, string events)
-    {
-        var overlay = Directory.CreateDirectory(Path.Combine(cluster.Home, "overlay")).FullName;
-        await File.WriteAllTextAsync(
-            Path.Combine(overlay, "kustomization.yaml"),
-            $$"""
-            apiVersion: kustomize.config.k8s.io/v1beta1
-            kind: Kustomization
-            namespace: {{Installation.Namespace}}
-            resources: [{{Path.GetRelativePath(overlay, Path.Combine(source, "manifests", "install"))}}]
-            images: [{name: gitopskafka, newTag: "{{tag}}"}]
-            configMapGenerator:
-              - name: gitopskafka-settings
-                behavior: merge
-                literals:
-                  - Git__Url={{cluster.Repository.GitUrl}}
-                  - Git__PollInterval=00:00:02
-                  - Bus__BootstrapServers={{events}}
-                  - Webhook__GracePeriod=00:00:01
-                  - Reconciler__Tick=00:00:03
-
-            """
-        );
-        await cluster.KubectlAsync("apply", "--server-side", "-k", overlay);
-
-        var image = $"{ProductImage.Repository}:{tag}";
-        await cluster.WaitUntilAsync(
-            async () =>
-            {
-                var pods = (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Installation.Namespace)).Items;
-                return pods.Count >= Workloads.Length && pods.All(pod => pod.Spec.Containers[0].Image == image);
-            },
-            $"all pods to have the image {image}"
-        );
-        foreach (var workload in Workloads)
-            await cluster.KubectlAsync("rollout", "status", workload, "-n", Installation.Namespace, "--timeout=3m");
     }
 
     private static Task WaitForOutcomesAsync(EmptyCluster cluster, string events) =>

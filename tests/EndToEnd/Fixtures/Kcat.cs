@@ -111,6 +111,29 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? clust
         }
     }
 
+    /// <summary>Reads the records after the positions of a group, and commits the new positions.</summary>
+    public async Task<IReadOnlyList<string>> ReadAsGroupAsync(string group) =>
+        (
+            await RunCheckedAsync([
+                TestDependencies.WithNodes.Kcat!,
+                .. Settings(),
+                "-X",
+                "auto.offset.reset=earliest",
+                "-e",
+                "-G",
+                group,
+                topic,
+            ])
+        ).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Returns whether the client gets no metadata.</summary>
+    public async Task<bool> IsRefusedAsync() => (await RunToolAsync(CommandLine("-L"))).ExitCode != 0;
+
+    /// <summary>Returns whether each partition has the given number of in-sync replicas.</summary>
+    public async Task<bool> IsInSyncAsync(int replicas) =>
+        (await RunToolAsync(CommandLine("-L"))).Output.Split("isrs: ") is [_, _, ..] parts
+        && parts.Skip(1).All(part => part.Split('\n')[0].Split(',').Length == replicas);
+
     private Task<string> RunAsync(params string[] arguments) => RunCheckedAsync(CommandLine(arguments));
 
     private string[] CommandLine(params string[] arguments) =>
