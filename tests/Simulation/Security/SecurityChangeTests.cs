@@ -149,6 +149,27 @@ public sealed class SecurityChangeTests
         });
 
     [Fact]
+    public void Commit_of_an_authorizer_that_kubectl_has_already_set_denies_no_client()
+    {
+        var internalTls = Edit(Plain(Combined), Cluster, spec => spec["internalTls"] = true);
+        Run(internalTls, async (platform, monitor) =>
+        {
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
+            var patch = new JsonObject { ["spec"] = Secured(Combined).Get(Cluster)["spec"]!.DeepClone() };
+            await platform.Environment.Kubernetes.PatchAsync(monitor.Live.Key, patch, "kubectl-edit", default);
+            await PushAsync(platform, Secured(Combined));
+            await platform.WaitAsync(TimeSpan.FromMinutes(1));
+
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, null));
+            await WaitAsync(platform, monitor, () => monitor.Phase == SecurityPhase.Permissive);
+            await WaitForEndAsync(platform, monitor);
+
+            Assert.False(monitor.Admits("stranger"));
+            return true;
+        });
+    }
+
+    [Fact]
     public void Backup_follows_the_internal_listener()
     {
         var plain = Baselines.Get("backup").Manifests;

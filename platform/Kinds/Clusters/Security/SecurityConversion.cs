@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
 
@@ -13,6 +14,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
 /// <param name="Target">The last phase.</param>
 public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Target)
 {
+    private const string AuthorizationPath = "spec.authorization";
+
     public SecurityPhase Phase => Record.Phase;
 
     public bool IsStored => Record.Since is not null;
@@ -55,7 +58,7 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
             );
         }
 
-        return FindOrigin(cluster, live, target, observed) switch
+        return FindOrigin(cluster, live, stored, target, observed) switch
         {
             null => null,
             Enforced when BuiltInOf(SecurityPhases.FindAcceptedSpec(live)) is { } removed => new(
@@ -113,6 +116,12 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
     private static Authorization? BuiltInOf(KafkaClusterSpec? spec) =>
         spec?.Authorization is { ClassName: null } declared ? declared : null;
 
+    /// <summary>The worker does not apply a manual edit of a cluster that Git manages, so its nodes lack the authorizer.</summary>
+    private static bool HasManualAuthorization(KubeObject stored) =>
+        stored.Label(MetadataKeys.Source) is not null
+        && FieldOwners.IsSharedBy(stored, AuthorizationPath, MetadataKeys.FieldManager)
+        && !FieldOwners.IsAppliedByUs(stored, AuthorizationPath);
+
     /// <summary>
     /// Returns the phase from which a new conversion starts. Both the accepted spec and the configuration of the nodes
     /// must differ from the desired one, so that the repair of a manual edit never opens a cluster.
@@ -120,14 +129,16 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
     private static SecurityPhase? FindOrigin(
         KafkaCluster cluster,
         KafkaCluster live,
+        KubeObject stored,
         SecurityPhase target,
         ObservedState observed
     )
     {
         var accepted = SecurityPhases.FindAcceptedSpec(live);
         var declared = accepted is null ? (SecurityPhase?)null : SecurityPhases.DeclaredBy(accepted);
+        var isAccepted = declared is { } known && !NeedsPhases(known);
         if (
-            (declared is { } known && !NeedsPhases(known))
+            (isAccepted && !(target == Enforced && HasManualAuthorization(stored)))
             || (cluster.Spec.Zookeeper ?? accepted?.Zookeeper) is not null
             || LiveMigration.Of(cluster, observed) is { IsOver: false }
         )
@@ -135,7 +146,7 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
 
         var brokers = new ClusterIdentity(cluster, "").Brokers;
         if (FindConfigured(brokers, observed) is not { } configured)
-            return observed.FindIfObserved(brokers.StatefulSetKey) is null ? null : declared;
+            return observed.FindIfObserved(brokers.StatefulSetKey) is null || isAccepted ? null : declared;
         return NeedsPhases(configured) ? configured : null;
 
         // An ordinary restart replaces one authorizer with another.
