@@ -1,9 +1,12 @@
 using GitOpsKafka.Adapters.Kubernetes.Access;
+using k8s;
+using k8s.Exceptions;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>
-/// Sends HTTP requests to one API server with its address, proxy, TLS and impersonation. Thread-safe.
+/// Sends raw requests to one API server through KubernetesClient, and adds the proxy and the impersonation that the
+/// library lacks. Thread-safe.
 /// </summary>
 internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
 {
@@ -12,25 +15,25 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
 
     private readonly Lock _gate = new();
     private string? _certificatePem;
-    private HttpMessageInvoker? _client;
-    private HttpMessageInvoker? _previousClient;
+    private k8s.Kubernetes? _client;
+    private k8s.Kubernetes? _previousClient;
 
     /// <summary>Sends a request whose path is relative to the server. Completes with the response headers.</summary>
-    /// <exception cref="k8s.Exceptions.KubeConfigException">A certificate or key is invalid.</exception>
+    /// <exception cref="KubeConfigException">A certificate or key is invalid.</exception>
     public Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,
         ClientCredential credential,
         CancellationToken cancellationToken
     )
     {
-        request.RequestUri = new Uri(target.Server, request.RequestUri!);
-        request.Headers.TryAddWithoutValidation("User-Agent", UserAgent);
+        var client = ClientFor(credential);
+        request.RequestUri = new Uri(client.BaseUri, request.RequestUri!);
         request.Headers.Authorization = credential.Authorization;
         // .NET takes the name for SNI and for certificate validation from this header.
         if (!string.IsNullOrEmpty(target.Cluster.TlsServerName))
             request.Headers.Host = target.Cluster.TlsServerName;
         Impersonate(request, target.User);
-        return ClientFor(credential).SendAsync(request, cancellationToken);
+        return client.HttpClient.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
     }
 
     public void Dispose()
@@ -44,12 +47,12 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
 
     private static void Impersonate(HttpRequestMessage request, KubeconfigFile.UserSection user)
     {
-        if (!string.IsNullOrEmpty(user.As))
-            request.Headers.Add("Impersonate-User", user.As);
-        if (!string.IsNullOrEmpty(user.AsUid))
-            request.Headers.Add("Impersonate-Uid", user.AsUid);
-        AddLines(request, "Impersonate-Group", user.AsGroups);
-        foreach (var (key, values) in user.AsUserExtra ?? [])
+        if (!string.IsNullOrEmpty(user.Impersonate))
+            request.Headers.Add("Impersonate-User", user.Impersonate);
+        if (!string.IsNullOrEmpty(user.ImpersonateUid))
+            request.Headers.Add("Impersonate-Uid", user.ImpersonateUid);
+        AddLines(request, "Impersonate-Group", [.. user.ImpersonateGroups ?? []]);
+        foreach (var (key, values) in user.ImpersonateExtras ?? [])
             AddLines(request, "Impersonate-Extra-" + Uri.EscapeDataString(key), values);
     }
 
@@ -58,7 +61,7 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
     {
         if (values is { Count: > 1 })
         {
-            throw new k8s.Exceptions.KubeConfigException(
+            throw new KubeConfigException(
                 $"impersonation with several values for {name} is not supported; keep one in as-groups or as-user-extra"
             );
         }
@@ -70,13 +73,13 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
     /// <summary>
     /// A client certificate belongs to a connection, so a new certificate needs a new connection pool.
     /// </summary>
-    private HttpMessageInvoker ClientFor(ClientCredential credential)
+    private k8s.Kubernetes ClientFor(ClientCredential credential)
     {
         lock (_gate)
         {
             if (_client is not null && _certificatePem == credential.CertificatePem)
                 return _client;
-            var client = new HttpMessageInvoker(CreateHandler(credential));
+            var client = new k8s.Kubernetes(Configure(credential));
             // The previous pool is kept until the next rotation, because a request may be about to use it.
             _previousClient?.Dispose();
             _previousClient = _client;
@@ -85,18 +88,22 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
         }
     }
 
-    private SocketsHttpHandler CreateHandler(ClientCredential credential) =>
+    private KubernetesClientConfiguration Configure(ClientCredential credential) =>
         new()
         {
-            SslOptions = ApiServerTls.Create(target, credential),
-            Proxy = target.Proxy,
-            UseProxy = target.Proxy is not null,
-            UseCookies = false,
-            ConnectTimeout = TimeSpan.FromSeconds(10),
-            EnableMultipleHttp2Connections = true,
-            // A watch can be idle for minutes. Pings detect a connection that was lost without a reset.
-            KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
-            KeepAlivePingDelay = TimeSpan.FromSeconds(30),
-            KeepAlivePingTimeout = TimeSpan.FromSeconds(15),
+            Host = target.Server.AbsoluteUri,
+            UserAgent = UserAgent,
+            SkipTlsVerify = target.Cluster.SkipTlsVerify,
+            FirstMessageHandlerSetup = handler =>
+            {
+                ApiServerTls.Configure(handler.SslOptions, target, credential);
+                handler.Proxy = target.Proxy;
+                handler.UseProxy = target.Proxy is not null;
+                handler.UseCookies = false;
+                handler.ConnectTimeout = TimeSpan.FromSeconds(10);
+                // A watch can be idle for minutes. Pings detect a connection that was lost without a reset.
+                handler.KeepAlivePingDelay = TimeSpan.FromSeconds(30);
+                handler.KeepAlivePingTimeout = TimeSpan.FromSeconds(15);
+            },
         };
 }

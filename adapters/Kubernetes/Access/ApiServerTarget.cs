@@ -21,7 +21,7 @@ internal sealed class ApiServerTarget
         User = user;
         Namespace = string.IsNullOrEmpty(@namespace) ? "default" : @namespace;
         CaPem = ReadPem("certificate-authority", cluster.CertificateAuthorityData, cluster.CertificateAuthority);
-        Server = ParseServer(cluster.Server ?? "", usesTls: CaPem is not null || cluster.InsecureSkipTlsVerify == true)
+        Server = ParseServer(cluster.Server ?? "", usesTls: CaPem is not null || cluster.SkipTlsVerify)
             ?? throw new KubeConfigException($"cluster \"{clusterName}\" has no valid server URL");
         if (!string.IsNullOrEmpty(cluster.ProxyUrl))
         {

@@ -6,20 +6,21 @@ using k8s.Exceptions;
 
 namespace GitOpsKafka.Adapters.Kubernetes.Access;
 
-/// <summary>Builds the TLS options for connections to an API server.</summary>
+/// <summary>
+/// Verifies an API server and presents a client certificate as kubectl does. KubernetesClient would accept a certificate
+/// of the cluster's CA for any name, also trust the system's CAs, and omit the client's intermediate CAs.
+/// </summary>
 internal static class ApiServerTls
 {
     /// <exception cref="KubeConfigException">The CA, the client certificate or its key is invalid.</exception>
-    [SuppressMessage("Security", "CA5359", Justification = "The kubeconfig sets insecure-skip-tls-verify.")]
     [SuppressMessage("Security", "MA0039", Justification = "kubectl accepts trust anchors that .NET does not.")]
-    public static SslClientAuthenticationOptions Create(ApiServerTarget target, ClientCredential credential)
+    public static void Configure(
+        SslClientAuthenticationOptions options,
+        ApiServerTarget target,
+        ClientCredential credential
+    )
     {
-        var options = new SslClientAuthenticationOptions();
-        if (target.Cluster.InsecureSkipTlsVerify == true)
-        {
-            options.RemoteCertificateValidationCallback = (_, _, _, _) => true;
-        }
-        else if (target.CaPem is { } pem)
+        if (target is { Cluster.SkipTlsVerify: false, CaPem: { } pem })
         {
             var trusted = ReadCertificates(pem, "certificate-authority");
             options.CertificateChainPolicy = new X509ChainPolicy
@@ -37,7 +38,6 @@ internal static class ApiServerTls
 
         if (credential is { CertificatePem: { } certificate, KeyPem: { } key })
             options.ClientCertificateContext = ReadClientCertificate(certificate, key);
-        return options;
     }
 
     /// <summary>kubectl also trusts a listed certificate that is not a root, such as an intermediate CA.</summary>

@@ -2,6 +2,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using k8s.Authentication;
 using k8s.Exceptions;
+using k8s.KubeConfigModels;
 
 namespace GitOpsKafka.Adapters.Kubernetes.Access;
 
@@ -31,7 +32,10 @@ internal sealed class CredentialSource : IDisposable
             (_token, _oidc) = ReadAuthProvider(provider);
         var fixedCredential = LoadFromFiles();
         // As in kubectl, any other credential takes precedence over the plugin.
-        if (_user.Exec is { } exec && fixedCredential is { Authorization: null, CertificatePem: null })
+        if (
+            _user.ExternalExecution is KubeconfigFile.ExecSection exec
+            && fixedCredential is { Authorization: null, CertificatePem: null }
+        )
             _plugin = new ExecPlugin(exec, target, time);
         else if (_oidc is null)
             _cached = fixedCredential;
@@ -86,9 +90,9 @@ internal sealed class CredentialSource : IDisposable
             throw new KubeConfigException("the user has a client certificate, but no client-key or client-key-data");
         ReloadToken();
         var authorization = ClientCredential.Bearer(_token);
-        if (authorization is null && !string.IsNullOrEmpty(_user.Username))
+        if (authorization is null && !string.IsNullOrEmpty(_user.UserName))
         {
-            var login = Encoding.UTF8.GetBytes($"{_user.Username}:{_user.Password}");
+            var login = Encoding.UTF8.GetBytes($"{_user.UserName}:{_user.Password}");
             authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(login));
         }
 
@@ -115,9 +119,7 @@ internal sealed class CredentialSource : IDisposable
         }
     }
 
-    private static (string? Token, OidcTokenProvider? Provider) ReadAuthProvider(
-        KubeconfigFile.AuthProviderSection provider
-    )
+    private static (string? Token, OidcTokenProvider? Provider) ReadAuthProvider(AuthProvider provider)
     {
         string? Setting(string name) => provider.Config?.GetValueOrDefault(name);
 

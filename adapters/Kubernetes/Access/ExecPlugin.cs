@@ -10,7 +10,8 @@ namespace GitOpsKafka.Adapters.Kubernetes.Access;
 
 /// <summary>
 /// Runs a credential plugin. Its standard error goes to the user, because it can contain login instructions. Its
-/// standard output never appears in a message. Thread-safe.
+/// standard output never appears in a message. KubernetesClient would split arguments at spaces, ignore the exit code,
+/// and never renew a certificate. Thread-safe.
 /// See https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins.
 /// </summary>
 internal sealed class ExecPlugin(KubeconfigFile.ExecSection exec, ApiServerTarget target, TimeProvider time)
@@ -47,16 +48,16 @@ internal sealed class ExecPlugin(KubeconfigFile.ExecSection exec, ApiServerTarge
 
     private Process Start(string command, bool isInteractive)
     {
-        var start = new ProcessStartInfo(Locate(command), (exec.Args ?? []).Select(argument => argument ?? ""))
+        var start = new ProcessStartInfo(Locate(command), (exec.Arguments ?? []).Select(argument => argument ?? ""))
         {
             UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardInput = !isInteractive,
         };
-        foreach (var variable in exec.Env ?? [])
+        foreach (var variable in exec.EnvironmentVariables ?? [])
         {
-            if (variable?.Name is { Length: > 0 } name)
-                start.Environment[name] = variable.Value ?? "";
+            if (variable?.GetValueOrDefault("name") is { Length: > 0 } name)
+                start.Environment[name] = variable.GetValueOrDefault("value") ?? "";
         }
 
         start.Environment["KUBERNETES_EXEC_INFO"] = ExecInfo(isInteractive).ToJsonString();
@@ -100,7 +101,7 @@ internal sealed class ExecPlugin(KubeconfigFile.ExecSection exec, ApiServerTarge
     private JsonObject ExecInfo(bool isInteractive)
     {
         var spec = new JsonObject { ["interactive"] = isInteractive };
-        if (exec.ProvideClusterInfo == true)
+        if (exec.ProvideClusterInfo)
             spec["cluster"] = ClusterInfo();
         return new JsonObject
         {
@@ -116,15 +117,17 @@ internal sealed class ExecPlugin(KubeconfigFile.ExecSection exec, ApiServerTarge
         var info = new JsonObject { ["server"] = cluster.Server };
         if (!string.IsNullOrEmpty(cluster.TlsServerName))
             info["tls-server-name"] = cluster.TlsServerName;
-        if (cluster.InsecureSkipTlsVerify == true)
+        if (cluster.SkipTlsVerify)
             info["insecure-skip-tls-verify"] = true;
         if (target.CaPem is { } pem)
             info["certificate-authority-data"] = Convert.ToBase64String(Encoding.UTF8.GetBytes(pem));
         if (!string.IsNullOrEmpty(cluster.ProxyUrl))
             info["proxy-url"] = cluster.ProxyUrl;
-        if (cluster.DisableCompression == true)
+        if (cluster.DisableCompression)
             info["disable-compression"] = true;
-        info["config"] = ToJson(cluster.Extensions?.Find(entry => entry?.Name == ClusterExtension)?.Extension);
+        info["config"] = ToJson(
+            (object?)cluster.Extensions?.FirstOrDefault(entry => entry?.Name == ClusterExtension)?.Extension
+        );
         return info;
     }
 

@@ -1,4 +1,5 @@
 using k8s.Exceptions;
+using k8s.KubeConfigModels;
 using static GitOpsKafka.Adapters.Kubernetes.Access.KubeconfigFile;
 
 namespace GitOpsKafka.Adapters.Kubernetes.Access;
@@ -36,15 +37,23 @@ internal static class KubeconfigLoader
         if (name is null)
             throw Missing($"no current-context is set in {locations}");
 
-        Entry Require(string kind, string? entryName, Func<KubeconfigFile, List<Entry?>?> list) =>
-            Find(files.SelectMany(file => list(file) ?? []), entryName)
-            ?? throw new KubeConfigException($"{kind} \"{entryName}\" is not defined in {locations}");
+        KubeConfigException Undefined(string kind, string? entry) =>
+            new($"{kind} \"{entry}\" is not defined in {locations}");
 
-        var selected = Require("context", name, file => file.Contexts).Context ?? new ContextSection();
-        var cluster = Require("cluster", selected.Cluster, file => file.Clusters).Cluster ?? new ClusterSection();
+        var named = Find(files.SelectMany(file => file.Contexts ?? []), entry => entry.Name, name)
+            ?? throw Undefined("context", name);
+        var selected = named.ContextDetails ?? new ContextDetails();
+        var cluster = Find(files.SelectMany(file => file.Clusters ?? []), entry => entry.Name, selected.Cluster)
+            ?? throw Undefined("cluster", selected.Cluster);
         // kubectl connects anonymously when the context names a user that is not defined.
-        var user = Find(files.SelectMany(file => file.Users ?? []), selected.User)?.User ?? new UserSection();
-        return new ApiServerTarget(selected.Cluster!, cluster, user, selected.Namespace, environment);
+        var user = Find(files.SelectMany(file => file.Users ?? []), entry => entry.Name, selected.User);
+        return new ApiServerTarget(
+            selected.Cluster,
+            (ClusterSection?)cluster.ClusterEndpoint ?? new ClusterSection(),
+            (UserSection?)user?.UserCredentials ?? new UserSection(),
+            selected.Namespace,
+            environment
+        );
     }
 
     private static KubeConfigException Missing(string message) => new(message) { Data = { [MissingKey] = true } };
@@ -61,14 +70,17 @@ internal static class KubeconfigLoader
     }
 
     // Names are case-sensitive in kubectl. Earlier releases ignored case, so that remains the fallback.
-    private static Entry? Find(IEnumerable<Entry?> entries, string? name)
+    private static T? Find<T>(IEnumerable<T?> entries, Func<T, string?> nameOf, string? name)
+        where T : class
     {
         var matches = entries
-            .Where(entry => entry?.Name?.Equals(name, StringComparison.OrdinalIgnoreCase) == true)
+            .OfType<T>()
+            .Where(entry => nameOf(entry)?.Equals(name, StringComparison.OrdinalIgnoreCase) == true)
             .ToList();
-        return matches.Find(entry => entry!.Name == name) ?? matches.FirstOrDefault();
+        return matches.Find(entry => nameOf(entry) == name) ?? matches.FirstOrDefault();
     }
 
+    /// <summary>The in-cluster configuration of KubernetesClient does not read its token again after a 401.</summary>
     private static ApiServerTarget? LoadInCluster(ClientEnvironment environment)
     {
         string MountedPath(string name) => Path.Combine(environment.ServiceAccountDirectory, name);

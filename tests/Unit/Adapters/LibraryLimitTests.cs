@@ -1,8 +1,9 @@
 using System.CommandLine;
+using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
 using k8s;
 using k8s.KubeConfigModels;
-using k8s.Models;
 using LibGit2Sharp;
+using YamlDotNet.Core;
 
 namespace GitOpsKafka.Tests.Unit.Adapters;
 
@@ -10,12 +11,36 @@ namespace GitOpsKafka.Tests.Unit.Adapters;
 public sealed class LibraryLimitTests
 {
     [Fact]
-    public void KubernetesClient_drops_the_fields_of_a_newer_server()
+    public async Task KubernetesClient_accepts_a_certificate_for_another_name()
     {
-        var pod = KubernetesJson.Deserialize<V1Pod>("""{"spec":{"nodeName":"a","futureField":true}}""");
+        await using var server = await KubeconfigFixture.StartAsync();
+        server.Configure(
+            "token: admin",
+            $"server: '{server.Address}', certificate-authority: ca.crt, tls-server-name: other.invalid"
+        );
+        var file = new FileInfo(server.Variables["KUBECONFIG"]);
+        using var client = new k8s.Kubernetes(await KubernetesClientConfiguration.BuildConfigFromConfigFileAsync(file));
 
-        Assert.Equal("""{"spec":{"nodeName":"a"}}""", KubernetesJson.Serialize(pod));
+        await client.CoreV1.ReadNamespacedSecretAsync("orders", "streaming");
+
+        Assert.Equal("Bearer admin", Assert.Single(server.Requests).Authorization);
     }
+
+    [Fact]
+    public void KubernetesClient_splits_the_argument_of_a_plugin_at_spaces()
+    {
+        var plugin = new ExternalExecution { Command = "login", Arguments = ["--role", "Kafka Admins"] };
+
+        using var process = KubernetesClientConfiguration.CreateRunnableExternalProcess(plugin);
+
+        Assert.Equal("--role Kafka Admins", process.StartInfo.Arguments);
+    }
+
+    [Fact]
+    public void KubernetesClient_rejects_the_impersonation_extras_that_kubectl_writes() =>
+        Assert.ThrowsAny<YamlException>(() =>
+            KubernetesYaml.Deserialize<UserCredentials>("as-user-extra: {team: [a]}")
+        );
 
     [Fact]
     public void KubernetesClient_ignores_the_proxy_of_a_kubeconfig()

@@ -154,9 +154,10 @@ public sealed class KubeconfigTests : IAsyncLifetime
     [Fact]
     public async Task Impersonation_is_sent_or_rejected_but_never_ignored()
     {
-        _fixture.Configure("token: admin, as: ada, as-groups: [auditors]");
+        _fixture.Configure("token: admin, as: ada, as-groups: [auditors], as-uid: 7, as-user-extra: {team: [a]}");
         var headers = (await _fixture.RequestAsync()).Headers;
         Assert.Equal(("ada", "auditors"), (headers["Impersonate-User"], headers["Impersonate-Group"]));
+        Assert.Equal(("7", "a"), (headers["Impersonate-Uid"], headers["Impersonate-Extra-team"]));
 
         _fixture.Configure("token: admin, as: ada, as-groups: [auditors, payments]");
         Assert.Contains(
