@@ -1,10 +1,8 @@
 using GitOpsKafka.Controllers.Backups;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Controllers.Clusters.Configuration;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.Clusters.Lag;
-using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.ExternalClusters;
@@ -54,26 +52,4 @@ public static class ControllerModules
 
     /// <summary>Adds the loops that only export metrics, on which no change depends.</summary>
     internal static IServiceCollection AddExporters(this IServiceCollection services) => services.AddConsumerLag();
-
-    /// <summary>
-    /// Registers the observers of the built-in kinds. The observers of one server run in this order and stop at the
-    /// first failure. The broker configuration therefore comes late, because it needs a response from every broker.
-    /// </summary>
-    public static IServiceCollection AddKindObservers(this IServiceCollection services) =>
-        services
-            .AddKindObserver<TopicObserver>()
-            .AddKindObserver<UserObserver>()
-            .AddKindObserver<GroupObserver>()
-            .AddKindObserver<BrokerConfigObserver>()
-            .AddKindObserver<QuotaObserver>()
-            .AddKindObserver<LogLevelObserver>()
-            .AddKindObserver<ExternalTopicObserver>()
-            .AddKindObserver<ExternalUserObserver>()
-            .AddKindObserver<ExternalGroupObserver>()
-            .AddKindObserver<ExternalQuotaObserver>()
-            .AddKindObserver<SchemaObserver>()
-            .AddKindObserver<ExternalSubjectObserver>()
-            .AddKindObserver<ConnectorObserver>()
-            .AddKindObserver<ExternalConnectorObserver>()
-            .AddKindObserver<MirrorObserver>();
 }

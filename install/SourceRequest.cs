@@ -1,13 +1,14 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Install;
 

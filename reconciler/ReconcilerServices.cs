@@ -2,7 +2,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Controllers;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;

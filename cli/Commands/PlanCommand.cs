@@ -3,7 +3,7 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Backups;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Observers;
 
 namespace GitOpsKafka.Cli.Commands;
 

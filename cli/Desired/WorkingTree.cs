@@ -1,6 +1,6 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;
 using Commit = GitOpsKafka.Platform.Planning.Commit;
 

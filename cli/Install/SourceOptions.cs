@@ -1,13 +1,13 @@
 using System.CommandLine;
 using System.Text;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Kinds.Sources.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Cli.Install;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Cli.Backups;
-using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;

@@ -1,8 +1,8 @@
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Controllers.Observation;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;

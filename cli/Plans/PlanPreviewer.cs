@@ -3,7 +3,7 @@ using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Desired;
 using GitOpsKafka.Cli.Offline;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

@@ -1,5 +1,5 @@
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler;
-using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Worker;
 
 namespace GitOpsKafka.Cli.Run;

@@ -19,6 +19,7 @@ using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Observers.Clusters;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Observers.Groups;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Observers.Groups;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;

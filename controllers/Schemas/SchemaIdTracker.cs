@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Observers.Schemas;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;

@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Observers.Schemas;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Observers.Topics;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -37,13 +38,6 @@ internal sealed class TopicWriter(IKafkaAdminProvider kafka)
         }
     }
 
-    /// <summary>Returns the number of partitions that fit the request that creates the topic.</summary>
-    public static int InitialPartitionsOf(TopicEffect.CreateTopic create) =>
-        Math.Min(
-            create.Partitions ?? TopicRequests.ClusterDefault,
-            TopicRequests.MaxMetadataRecords - TopicRequests.MetadataRecords(0, create.Config.Count)
-        );
-
     /// <summary>
     /// Creates the topic with as many partitions as fit one request, and adds the rest with a second request. If the
     /// process stops in between, the next plan adds them.
@@ -56,7 +50,7 @@ internal sealed class TopicWriter(IKafkaAdminProvider kafka)
     {
         var partitions = create.Partitions ?? TopicRequests.ClusterDefault;
         var replicationFactor = create.ReplicationFactor ?? TopicRequests.ClusterDefault;
-        var initialPartitions = InitialPartitionsOf(create);
+        var initialPartitions = TopicPreview.InitialPartitionsOf(create);
         await admin.CreateTopicAsync(
             create.Topic,
             initialPartitions,

@@ -1,4 +1,4 @@
-using GitOpsKafka.Controllers.Topics;
+using GitOpsKafka.Observers.Topics;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Undeclared;
 using GitOpsKafka.Platform.Observation;

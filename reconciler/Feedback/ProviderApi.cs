@@ -1,5 +1,5 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Kinds.Sources;
-using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git.Protocol;
 

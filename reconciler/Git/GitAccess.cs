@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.Reconciler.Git.Ssh;

@@ -1,5 +1,6 @@
 using System.Net.Http.Headers;
 using System.Text;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Reconciler.Git;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;

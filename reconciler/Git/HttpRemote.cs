@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Authentication;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Ports;
 

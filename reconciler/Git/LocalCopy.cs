@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Resources;
 using LibGit2Sharp;
 

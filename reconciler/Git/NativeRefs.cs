@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 using LibGit2Sharp;
 

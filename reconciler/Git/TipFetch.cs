@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git.Protocol;
 using LibGit2Sharp;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;

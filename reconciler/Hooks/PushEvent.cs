@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Adapters.Git;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 

@@ -1,5 +1,5 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Reconciler.Hooks;
 

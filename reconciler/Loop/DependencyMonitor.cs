@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

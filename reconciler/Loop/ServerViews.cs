@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;

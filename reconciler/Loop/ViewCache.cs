@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Controllers.Observation;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Manifests;

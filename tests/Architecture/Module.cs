@@ -15,6 +15,7 @@ internal sealed record Module(string Name, params string[] Uses)
         {
             Parts =
             [
+                "adapters/Git/",
                 "reconciler/Feedback/",
                 "reconciler/Git/",
                 "reconciler/Rendering/",

@@ -18,6 +18,7 @@ public sealed partial class ModuleTests
         "network",
         "kafka",
         "adapters",
+        "observers",
         "controllers",
         "reconciler",
         "worker",
@@ -38,6 +39,7 @@ public sealed partial class ModuleTests
         // The registration of the kinds, their controllers and their observers.
         ("platform/Kinds/BuiltInKinds.cs", [AnyModule]),
         ("controllers/ControllerModules.cs", [AnyModule]),
+        ("observers/ObserverServices.cs", [AnyModule]),
         // The resources that GitOpsKafka creates for its own event topic.
         ("platform/EventClusters/", ["Clusters", "ExternalClusters", "Topics", "Users"]),
         // The importer, which writes manifests of each kind.
@@ -122,7 +124,7 @@ public sealed partial class ModuleTests
     }
 
     [Fact]
-    public void Exceptions_are_few() => Assert.InRange(Exceptions.Length, 1, 10);
+    public void Exceptions_are_few() => Assert.InRange(Exceptions.Length, 1, 11);
 
     [Fact]
     public void Every_exception_is_needed() =>
@@ -179,7 +181,10 @@ public sealed partial class ModuleTests
             .Where(Modules.Contains)
             .Distinct();
 
-    [GeneratedRegex(@"\b(Kinds|Controllers)\.(?<module>\w+)|""(?<string>\w+)""", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"\b(Kinds|Observers|Controllers)\.(?<module>\w+)|""(?<string>\w+)""",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex NamespaceOrString();
 
     [GeneratedRegex(@"(ServerPolicy|Identity|other)\.IsExternal\b|\|\| IsExternal\b|IsExternal \|\|")]

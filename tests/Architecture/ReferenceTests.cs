@@ -33,18 +33,16 @@ public sealed class ReferenceTests
             { "GitOpsKafka.Network", [] },
             { "GitOpsKafka.Kafka", ["GitOpsKafka.Platform", "GitOpsKafka.Network"] },
             { "GitOpsKafka.Adapters", Clients },
-            { "GitOpsKafka.Controllers", [.. Clients, "GitOpsKafka.Adapters"] },
-            { "GitOpsKafka.Reconciler", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
+            { "GitOpsKafka.Observers", ["GitOpsKafka.Platform"] },
+            { "GitOpsKafka.Controllers", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Observers"] },
+            { "GitOpsKafka.Reconciler", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Observers"] },
             { "GitOpsKafka.Worker", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
             { "GitOpsKafka.Webhook", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Queries", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Ui", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
             { "GitOpsKafka.Backup", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Import", [.. Clients, "GitOpsKafka.Adapters"] },
-            {
-                "GitOpsKafka.Install",
-                [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries", "GitOpsKafka.Reconciler"]
-            },
+            { "GitOpsKafka.Install", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
             { "GitOpsKafka.Simulation", ["GitOpsKafka.Platform"] },
             {
                 "GitOpsKafka.Standalone",

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.TestCluster;
 using LibGit2Sharp;

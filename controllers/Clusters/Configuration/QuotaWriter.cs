@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Observers.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Objects;

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.LogLevels;
+using GitOpsKafka.Observers.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;

@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 using Renci.SshNet.Common;
 

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Ports;
 using Renci.SshNet;
 using Renci.SshNet.Common;

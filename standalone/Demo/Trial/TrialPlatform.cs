@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Reconciler.Git;
 using LibGit2Sharp;

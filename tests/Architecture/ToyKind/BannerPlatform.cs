@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
-using GitOpsKafka.Controllers;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Standalone.Demo;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;

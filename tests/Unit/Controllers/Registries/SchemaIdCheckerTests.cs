@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Controllers.Schemas;
+using GitOpsKafka.Observers.Schemas;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

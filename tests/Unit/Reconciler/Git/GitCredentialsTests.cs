@@ -1,4 +1,5 @@
 using System.Text;
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Reconciler.Git;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Reconciler.Git;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

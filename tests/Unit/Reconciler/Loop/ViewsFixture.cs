@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Controllers;
+using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;

@@ -1,0 +1,41 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Observers.Connectors;
+
+/// <summary>Observes the connectors of Kafka Connect clusters, with one request for all connectors of each.</summary>
+internal class ConnectorObserver(IConnectApiProvider connects)
+    : KindObserver<ImmutableSortedDictionary<string, ConnectorView>>
+{
+    public override ResourceType Type => ResourceKinds.Connectors;
+
+    public override ResourceType ServerType => ResourceKinds.Connects;
+
+    protected IConnectApiProvider Connects => connects;
+
+    /// <summary>Returns the Connect clusters that have a KafkaConnector.</summary>
+    public override IEnumerable<ResourceKey> FindServers(ObservedState live) =>
+        live.OfType(Type)
+            .Values.Select(ResourceKinds.ParentOf)
+            .OfType<ResourceKey>()
+            .Where(server => server.Kind == ServerType.Kind)
+            .Distinct();
+
+    public override Task<ChangePreview?> PreviewChangeAsync(
+        ResourceKey server,
+        Change change,
+        PreviewContext context,
+        CancellationToken cancellationToken
+    ) => ConnectorPreview.OfAsync(connects.For(server), change, context, cancellationToken);
+
+    public override Task<ImmutableSortedDictionary<string, ConnectorView>> ObserveAsync(
+        ResourceKey server,
+        CancellationToken cancellationToken
+    ) => connects.For(server).DescribeConnectorsAsync(cancellationToken);
+}

@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Observers.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Observers.Topics;
+
+/// <summary>Observes the topics of Kafka clusters.</summary>
+internal sealed class TopicObserver(IKafkaAdminProvider kafka)
+    : KindObserver<ImmutableSortedDictionary<string, TopicView>>
+{
+    public override ResourceType Type => ResourceKinds.Topics;
+
+    public override ResourceType ServerType => ResourceKinds.Clusters;
+
+    public override int MaxConcurrentPreviews => TopicPreview.MaxConcurrent;
+
+    public override Task<ImmutableSortedDictionary<string, TopicView>> ObserveAsync(
+        ResourceKey server,
+        CancellationToken cancellationToken
+    ) => kafka.For(server).DescribeTopicsAsync(null, cancellationToken);
+
+    public override Task<ChangePreview?> PreviewChangeAsync(
+        ResourceKey server,
+        Change change,
+        PreviewContext context,
+        CancellationToken cancellationToken
+    ) => TopicPreview.OfAsync(kafka.For(server), change, context.Now, cancellationToken);
+
+    public override Task<ObservedState> AddPreviewStateAsync(
+        ObservedState observed,
+        Change change,
+        CancellationToken cancellationToken
+    ) =>
+        change.Desired?.Value is KafkaTopic topic && change.Effects.OfType<TopicEffect.ChangeReplication>().Any()
+            ? BrokerConfigObserver.AddPlacementAsync(kafka, observed, topic.ClusterKey, cancellationToken)
+            : Task.FromResult(observed);
+}

@@ -1,0 +1,27 @@
+using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Observers.Users;
+
+/// <summary>Observes the passwords, ACLs and quotas of external clusters, as far as each cluster allows.</summary>
+internal sealed class ExternalUserObserver(IKafkaAdminProvider kafka) : KindObserver<UserListing>
+{
+    public override ResourceType Type => ResourceKinds.Users;
+
+    public override ResourceType ServerType => ResourceKinds.ExternalClusters;
+
+    /// <summary>Only clusters that have a KafkaUser are polled.</summary>
+    public override bool ShouldPoll(KubeObject server, ObservedState live)
+    {
+        var cluster = ResourceKinds.ResourceOf(server.Key);
+        return live.OfType(Type).Values.Any(user => ResourceKinds.ParentOf(user) == cluster);
+    }
+
+    public override Task<UserListing> ObserveAsync(ResourceKey server, CancellationToken cancellationToken) =>
+        kafka.For(server).ListUsersAsync(null, cancellationToken);
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Observers.Users;
+
+/// <summary>Observes the passwords, ACLs and quotas of the users in Kafka clusters.</summary>
+internal sealed class UserObserver(IKafkaAdminProvider kafka)
+    : KindObserver<ImmutableSortedDictionary<string, UserView>>
+{
+    public override ResourceType Type => ResourceKinds.Users;
+
+    public override ResourceType ServerType => ResourceKinds.Clusters;
+
+    /// <summary>Only clusters that have a KafkaUser are polled.</summary>
+    public override bool ShouldPoll(KubeObject server, ObservedState live)
+    {
+        var cluster = ResourceKinds.ResourceOf(server.Key);
+        return live.OfType(Type).Values.Any(user => ResourceKinds.ParentOf(user) == cluster);
+    }
+
+    public override Task<ImmutableSortedDictionary<string, UserView>> ObserveAsync(
+        ResourceKey server,
+        CancellationToken cancellationToken
+    ) => kafka.For(server).DescribeUsersAsync(null, cancellationToken);
+}
