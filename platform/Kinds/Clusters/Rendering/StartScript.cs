@@ -36,7 +36,7 @@ internal static class StartScript
             FormatVolumesOf(role.Identity) + QuorumScript.For(role.Identity.ControllerListeners[0]),
             ReportFullVolume
                 + (role.Spec.Storage is null ? "" : VolumeScript.Text)
-                + (role.IsZooKeeperBroker ? "" : RejoinQuorum(role.Identity))
+                + (role.IsZooKeeperBroker ? "" : RejoinQuorum(role.Identity) + DiscardLostVote)
                 + (role is { IsZooKeeperBroker: true, Identity.Migration: not null } ? ConvertVolumes : "")
         );
 
@@ -50,12 +50,14 @@ internal static class StartScript
     /// <param name="needsVolumeReports">Whether to omit the versions that do not report full and failed volumes.</param>
     public static string[] EarlierVersionsOf(string script, bool needsVolumeReports)
     {
-        var withoutWait = script.Replace(QuorumScript.Text, "", StringComparison.Ordinal);
+        var withLostVote = script.Replace(DiscardLostVote, "", StringComparison.Ordinal);
+        var withoutWait = withLostVote.Replace(QuorumScript.Text, "", StringComparison.Ordinal);
         if (needsVolumeReports)
-            return [withoutWait];
+            return [withLostVote, withoutWait];
         var withFixedVolumes = withoutWait.Replace(VolumeScript.Text, "", StringComparison.Ordinal);
         return
         [
+            withLostVote,
             withoutWait,
             withFixedVolumes,
             withFixedVolumes.Replace(ReportFullVolume, "", StringComparison.Ordinal),
@@ -107,6 +109,22 @@ internal static class StartScript
           free=$(df -Pk "$volume" | { read -r _; read -r _ _ _ available _; echo "$available"; })
           if [ "$free" -lt 16384 ]; then echo "volume ${volume##*/} is full" > /dev/termination-log; fi
         done 2> /dev/null || true
+
+        """;
+
+    /// <summary>
+    /// Discards a node's vote for itself in an election that another node has won. Kafka 4 would start as a candidate, and
+    /// exits if the node is no longer a voter (<c>QuorumState.initialize</c>). The recorded leader still prevents a second
+    /// vote in that election, as it does in Kafka 3.9, which does not keep such a vote.
+    /// </summary>
+    private const string DiscardLostVote = """
+        for file in /var/lib/kafka/*/logs/__cluster_metadata-0/quorum-state; do
+          grep -qs "\"votedId\":$node," "$file" || continue
+          if grep -qE "\"leaderId\":(-1|$node)," "$file"; then continue; fi
+          sed "s/\"votedId\":$node,/\"votedId\":-1,/" "$file" > "$file.tmp"
+          sync "$file.tmp"
+          mv "$file.tmp" "$file"
+        done
 
         """;
 

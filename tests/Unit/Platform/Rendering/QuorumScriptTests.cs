@@ -66,6 +66,26 @@ public sealed class QuorumScriptTests
         Assert.Equal(waits ? [Tool, Server] : [Server], ProgramsOf(node));
     }
 
+    [Theory]
+    [InlineData(1000, 1002, -1)]
+    [InlineData(1000, 1000, 1000)]
+    [InlineData(1002, 1002, 1002)]
+    [InlineData(-1, 1002, 1002)]
+    public async Task Node_discards_only_its_own_vote_in_an_election_that_it_has_lost(int leader, int vote, int kept)
+    {
+        const string File = "/var/lib/kafka/data-0/logs/__cluster_metadata-0/quorum-state";
+        string State(int voted) =>
+            $$"""{"leaderId":{{leader}},"leaderEpoch":13,"votedId":{{voted}},"votedDirectoryId":"HwWS","data_version":1}""";
+        using var node = CreateNode("orders-controllers", 2, Clusters.Orders());
+        node.Write("/var/lib/kafka/data-0/logs/meta.properties");
+        node.Write("/var/lib/kafka/data-0/logs/__cluster_metadata-0/00000000000000000000.log", "records");
+        node.Write(File, State(vote));
+
+        Assert.Equal(0, await node.RunAsync());
+
+        Assert.Equal(State(kept), node.Read(File));
+    }
+
     [Fact]
     public async Task Tool_connects_with_the_certificate_of_the_node()
     {
