@@ -56,7 +56,7 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
     /// <summary>Its request may be old, because it waits for a soak time.</summary>
     public static EffectClass Finalization { get; } =
         new(
-            "Finalize an upgrade, or start or stop enforcing ACLs",
+            "Finalize an upgrade, start or stop enforcing ACLs, or take the last vote from combined nodes",
             Irreversible | Blocker.UnknownHead | Blocker.Unconfirmed
         )
         {

@@ -1,4 +1,6 @@
 using GitOpsKafka.Controllers.Clusters.Upgrades;
+using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
@@ -16,6 +18,7 @@ internal sealed class QuorumMembershipStep(
     IKafkaAdminProvider kafka,
     MetadataFactsCache metadataCache,
     VoterWriter voterWriter,
+    WriteGate gate,
     TimeProvider time
 ) : IClusterStep
 {
@@ -100,6 +103,14 @@ internal sealed class QuorumMembershipStep(
         var decision = MustKeepVotes(snapshot)
             ? VoterDecision.NextRepair(cluster, quorum)
             : VoterDecision.Next(cluster, quorum);
+        if (NodeSplit.IsPointOfNoReturn(decision, cluster, quorum))
+        {
+            // Git may have reverted the split since it was requested, and a voter may fail during the confirmation.
+            await gate.RequireAsync(EffectClass.Finalization, cancellationToken);
+            quorum = await kafka.For(run.Cluster.Key).DescribeQuorumAsync(cancellationToken);
+            decision = VoterDecision.Next(cluster, quorum);
+        }
+
         if (decision is VoterAction.Done && MustKeepVotes(snapshot))
             return new ClusterStepResult.Wait("the brokers to restart with the addresses of the controllers");
         run.VotersDoneAt = decision is VoterAction.Done ? run.VotersDoneAt ?? time.GetTimestamp() : null;

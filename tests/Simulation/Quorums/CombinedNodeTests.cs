@@ -89,6 +89,24 @@ public sealed class CombinedNodeTests
         });
 
     [Fact]
+    public void Suspended_split_stops_before_its_point_of_no_return() => Run(Nodes(3), async (platform, monitor) =>
+        {
+            await platform.PushAsync(new HistoryStep("split", Nodes(3, controllers: 3).ToFiles()));
+            while (monitor.Starts < 3 + 3 + 1)
+                await platform.WaitAsync(TimeSpan.FromSeconds(1));
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
+            await platform.WaitAsync(TimeSpan.FromSeconds(5));
+            await CommitAndWaitAsync(platform, Nodes(3));
+            Assert.Contains(monitor.Live.Status.Voters!, voter => voter < 3);
+
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, null));
+            await platform.WaitAsync(TimeSpan.FromMinutes(20));
+
+            Assert.Equal([0, 1, 2], monitor.Live.Status.Voters!);
+            Assert.Equal(0, platform.Environment.Kafka.Cluster(Cluster).QuorumLosses);
+        });
+
+    [Fact]
     public void One_commit_splits_the_nodes_and_removes_brokers() => Run(Nodes(3), async (platform, monitor) =>
         {
             await CommitAsync(platform, Nodes(5, hasPool: true));
@@ -164,10 +182,15 @@ public sealed class CombinedNodeTests
             return true;
         });
 
-    private static async Task CommitAsync(SimulatedPlatform platform, ManifestSet manifests)
+    private static async Task CommitAndWaitAsync(SimulatedPlatform platform, ManifestSet manifests)
     {
         await platform.PushAsync(new HistoryStep("change the nodes", manifests.ToFiles()));
         await platform.WaitAsync(TimeSpan.FromMinutes(20));
+    }
+
+    private static async Task CommitAsync(SimulatedPlatform platform, ManifestSet manifests)
+    {
+        await CommitAndWaitAsync(platform, manifests);
         var cluster = (await platform.SnapshotAsync()).Get(ObjectName.Of(Cluster));
         Assert.True(
             cluster.Condition("Ready").Text("status") == "True" && !cluster.HasCondition("Blocked"),

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
@@ -16,6 +17,12 @@ public static class NodeSplit
     public static bool IsInProgress(KafkaCluster cluster) =>
         cluster.Layout.Combined is { Voters: > 0 }
         && (cluster.Spec.Controllers ?? cluster.Layout.UndeclaredRole) is not null;
+
+    /// <summary>Returns whether an action takes the vote of the last combined node.</summary>
+    public static bool IsPointOfNoReturn(VoterAction action, KafkaCluster cluster, QuorumView quorum) =>
+        IsInProgress(cluster)
+        && action is VoterAction.Remove { Id: < ClusterIdentity.ControllerIdOffset }
+        && quorum.Voters.Count(voter => voter.Id < ClusterIdentity.ControllerIdOffset) == 1;
 
     internal static ClusterEffect.SplitNodes? Plan(KafkaCluster cluster)
     {
