@@ -9,6 +9,11 @@ public sealed record RemovalStatus
 {
     public const string Field = "removal";
 
+    internal const string FieldDescription = "The state of a deletion that is delayed or blocked.";
+
+    internal const string GuardDescription =
+        "Time since which an update has been blocked, if its loss of data is not acknowledged.";
+
     [Description("The reason why the deletion waits.")]
     public string Reason { get; init; } = "";
 

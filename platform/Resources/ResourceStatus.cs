@@ -18,9 +18,9 @@ public abstract record ResourceStatus
     [Description("The commit that was last applied.")]
     public string? Commit { get; init; }
 
-    [Description("The state of a deletion that is delayed or blocked.")]
+    [Description(RemovalStatus.FieldDescription)]
     public RemovalStatus? Removal { get; init; }
 
-    [Description("Time since which an update has been blocked, if its loss of data is not acknowledged.")]
+    [Description(RemovalStatus.GuardDescription)]
     public DateTimeOffset? UnacknowledgedSince { get; init; }
 }

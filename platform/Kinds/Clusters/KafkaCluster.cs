@@ -323,6 +323,12 @@ public sealed record KafkaClusterStatus
     [Description("The kstatus conditions Ready, Reconciling and Stalled, and the results of health checks.")]
     public IReadOnlyList<Condition> Conditions { get; init; } = [];
 
+    [Description(RemovalStatus.FieldDescription)]
+    public RemovalStatus? Removal { get; init; }
+
+    [Description(RemovalStatus.GuardDescription)]
+    public DateTimeOffset? UnacknowledgedSince { get; init; }
+
     [Description("Number of desired brokers, including those of all pools.")]
     public int? DesiredBrokers { get; init; }
 

@@ -3625,6 +3625,23 @@ spec:
                       description: The value of spec.version that the pods were created with.
                       type: string
                 x-kubernetes-list-type: atomic
+              removal:
+                description: The state of a deletion that is delayed or blocked.
+                type: object
+                properties:
+                  delayed:
+                    description: True if the deletion delay has started. Only then does gitopskafka.io/delete-at count.
+                    type: boolean
+                  objectId:
+                    description: For a topic, its ID at the start of the delay, or none. A topic with another ID is not deleted.
+                    type: string
+                  reason:
+                    description: The reason why the deletion waits.
+                    type: string
+                  since:
+                    description: Time since which a change of the resource has been blocked.
+                    type: string
+                    format: date-time
               replicas:
                 description: Current number of the brokers in spec.brokers. Used by the scale subresource.
                 type: integer
@@ -3680,6 +3697,10 @@ spec:
                   window:
                     description: Period that the figures cover, such as 30d.
                     type: string
+              unacknowledgedSince:
+                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
+                type: string
+                format: date-time
               version:
                 description: Lowest Kafka version that any node runs. If the version that the brokers report conflicts with spec.version and the image tag, only the release line is shown, such as 4.2. The patch number comes from the image tag or spec.version, and is not verified.
                 type: string

@@ -55,6 +55,14 @@ public sealed class CrdFileTests
         Assert.InRange(size, 1_000, 200_000);
     }
 
+    [Theory]
+    [InlineData("removal:")]
+    [InlineData("unacknowledgedSince:")]
+    public void Every_kind_declares_the_status_fields_of_a_block(string field) =>
+        Assert.All(GeneratedFiles.Where(file => file.Key.StartsWith("manifests/crds/gitopskafka.io_")), file =>
+            Assert.True(file.Value.Contains(field), file.Key)
+        );
+
     [Fact]
     public void Repository_has_no_stale_generated_files()
     {
