@@ -152,13 +152,15 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
 
     /// <summary>
     /// Returns whether an autoscaler has set another number since the last request. The status reports work in
-    /// progress, but that work is for the earlier number. After a restart, that number is unknown.
+    /// progress, but that work is for the earlier number. After a restart, that number is unknown. A number whose block
+    /// has ended was never requested.
     /// </summary>
     public bool IsScaledAgain(Change change) =>
         change is { IsInProgress: true, Desired: { } desired }
         && (
             _changes.TryGetValue(change.Key, out var open)
                 ? open.ExternalReplicas != desired.ExternalReplicas
+                    || (desired.IsScaledExternally && open.Blocked is not null && change.Blocked is null)
                 : change.Cause is Cause.FromKubectl { IsScaling: true }
         );
 

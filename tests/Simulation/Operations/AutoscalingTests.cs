@@ -30,6 +30,7 @@ public sealed class AutoscalingTests
             await ScaleAndWaitAsync(cluster, 3);
 
             AssertRequestedByAutoscaler(cluster, start, count: 2);
+            Assert.Equal(["kubectl", "kubectl"], CausesOfScalings(cluster));
         });
 
     [Fact]
@@ -94,6 +95,38 @@ public sealed class AutoscalingTests
 
             Assert.Empty(cluster.Moves);
             AssertRequestedByAutoscaler(cluster, start, count: 2);
+        });
+
+    [Fact]
+    public void Reverted_scale_out_cancels_the_moves_in_progress() =>
+        OperatedCluster.Run(Spec + ", rebalance: {throttleBytesPerSecond: 10Ki}", async cluster =>
+        {
+            await ScaleAsync(cluster, 4);
+            await cluster.WaitUntilAsync(() => cluster.Kafka.TopicsOn(3).Any());
+            await cluster.WaitAsync(minutes: 1);
+            Assert.NotEmpty(await cluster.Admin.ListReassignmentsAsync(default));
+
+            await ScaleAndWaitAsync(cluster, 3);
+
+            Assert.Empty(cluster.Platform.Events.OfType<PlatformEvent.ChangeBlocked>());
+        });
+
+    [Fact]
+    public void Reverted_scale_out_that_did_not_fit_continues_when_it_fits() =>
+        OperatedCluster.Run(Spec + ", rebalance: {throttleBytesPerSecond: 10Ki}", async cluster =>
+        {
+            await ScaleAsync(cluster, 4);
+            await cluster.WaitUntilAsync(() => cluster.Kafka.TopicsOn(3).Any());
+            await cluster.CreateTopicAsync("seals", partitions: 1, replicas: 4);
+            await cluster.WaitAsync(minutes: 1);
+            await ScaleAsync(cluster, 3);
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("seals: replication factor 4"));
+            var start = cluster.Platform.Events.Count;
+
+            await cluster.Admin.DeleteTopicAsync("seals", default);
+
+            await cluster.WaitUntilAsync(() => RequestsSince(cluster, start).Count > 0, minutes: 2);
+            await WaitForBrokersAsync(cluster, 3);
         });
 
     [Fact]
@@ -184,6 +217,7 @@ public sealed class AutoscalingTests
 
             await WaitForBrokersAsync(cluster, 3);
             Assert.Equal("commit", Assert.Single(RequestsSince(cluster, start)).Cause.Kind);
+            Assert.Equal(["commit"], CausesOfScalings(cluster));
         });
 
     [Fact]
@@ -239,6 +273,12 @@ public sealed class AutoscalingTests
         await ScaleAsync(cluster, 3);
         await cluster.WaitUntilAsync(() => cluster.Status.Contains("BrokersCannotBeDrained"));
     }
+
+    private static IEnumerable<string?> CausesOfScalings(OperatedCluster cluster) =>
+        cluster
+            .All(ResourceType.KafkaOperations)
+            .Where(record => record.At("spec", "type")?.GetString() == "scaling")
+            .Select(record => record.At("spec", "cause")?.GetString());
 
     private static int CopiedReplicas(OperatedCluster cluster) => cluster.Moves.Sum(move => move.Added.Length);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
+using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -47,7 +48,7 @@ internal static class PartitionMovePlanning
         var placement =
             view is not null ? (policy is null ? PlacementReader.Read(view) : PlacementReader.ReadCautiously(view))
             : observed.ViewsOf<ImmutableSortedDictionary<string, TopicView>>().TryGetValue(cluster.Key, out var topics)
-                ? Of(topics)
+                ? Of(topics, cluster, observed)
             : null;
         ImmutableSortedSet<int> unavailable =
         [
@@ -201,19 +202,27 @@ internal static class PartitionMovePlanning
             .FirstOrDefault()
             ?.Key;
 
-    private static Placement Of(ImmutableSortedDictionary<string, TopicView> topics) =>
-        new(
+    /// <summary>
+    /// Omits the partitions in which a running broker lags. They may be moving, and Kafka then lists both their old and
+    /// their new replicas.
+    /// </summary>
+    private static Placement Of(
+        ImmutableSortedDictionary<string, TopicView> topics,
+        KafkaCluster cluster,
+        ObservedState observed
+    )
+    {
+        var running = NodeObjects.Of(cluster, observed).Where(node => node.IsUp).Select(node => node.Id).ToHashSet();
+        return new(
             [],
             [
-                .. topics.Values.SelectMany(topic =>
-                    topic.Partitions.Select(partition => new PlacedPartition(
-                        topic.Name,
-                        partition.Id,
-                        partition.Replicas
-                    ))
-                ),
+                .. from topic in topics.Values
+                from partition in topic.Partitions
+                where !running.Overlaps(partition.Replicas.Except(partition.InSyncReplicas))
+                select new PlacedPartition(topic.Name, partition.Id, partition.Replicas),
             ]
         );
+    }
 
     /// <summary>Returns the space of a broker whose pool has not been created yet, and otherwise null.</summary>
     private static long? CapacityInNewPool(int broker, KafkaCluster cluster, ObservedState observed)

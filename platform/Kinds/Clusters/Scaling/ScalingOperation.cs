@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Scaling;
@@ -24,7 +25,7 @@ internal sealed class ScalingOperation() : OperationType("scaling")
         )
         {
             HasStarted = true,
-            RequestPath = FieldOwners.SinceLastApply(live, [new(ScaledField, null, null)]).IsEmpty ? null : ScaledField,
+            RequestPath = IsScaledExternally(live) ? ScaledField : null,
         };
     }
 
@@ -32,4 +33,21 @@ internal sealed class ScalingOperation() : OperationType("scaling")
         NumberList.Format(ReadableClusters.Read(live).BrokerIds()) == record.Spec.Target
             ? OperationResult.Succeeded
             : OperationResult.Withdrawn("the spec now has other brokers");
+
+    /// <summary>
+    /// The scale subresource leaves a field without an owner if it had none. The worker records a scaling before it
+    /// applies the manifest that requests it, so a later record has another cause.
+    /// </summary>
+    private static bool IsScaledExternally(KubeObject live) =>
+        !FieldOwners.SinceLastApply(live, [new(ScaledField, null, null)]).IsEmpty
+        || (
+            !FieldOwners.IsKeyAppliedByUs(live, ScaledField)
+            && string.CompareOrdinal(
+                WriteTimeOf(live, MetadataKeys.Scaling),
+                WriteTimeOf(live, MetadataKeys.DesiredHash)
+            ) > 0
+        );
+
+    private static string WriteTimeOf(KubeObject live, string annotation) =>
+        FieldOwners.LastWriteTime(live, $"metadata.annotations[{annotation}]");
 }
