@@ -14,7 +14,9 @@ internal sealed class DeclaredUsers(WatchCaches caches) : IDeclaredUsers
 {
     public ResourceKey? FindChanging(ResourceKey cluster) =>
         UsersOf(cluster)
-            .Where(user => ReportedProgress.Of(user).State == ProgressState.Applying)
+            .Where(user =>
+                user.At("spec", "acls").Items().Any() || ReportedProgress.Of(user).State == ProgressState.Applying
+            )
             .Select(user => ResourceKinds.ResourceOf(user.Key))
             .Min();
 

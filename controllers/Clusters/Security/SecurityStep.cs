@@ -116,7 +116,7 @@ internal sealed class SecurityStep(
     )
     {
         if (users.FindChanging(cluster.Key) is { } user)
-            return $"the change of {user}";
+            return $"{user} to remove its ACLs or complete its change";
         return
             snapshot.Nodes.Nodes.Any(node => node is { IsBroker: true, IsVoter: true })
             && await openAcls.FindOtherHolderAsync(cluster.Key, cancellationToken) is { } holder

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
@@ -117,8 +118,15 @@ public sealed class UserKind
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
-    internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed) =>
-        KeptSettings.AddTo(change, observed, "quotas");
+    internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed)
+    {
+        change = KeptSettings.AddTo(change, observed, "quotas");
+        return
+            change.Desired?.Value is KafkaUser user
+            && change.Deltas.Any(delta => delta.Path.StartsWith("spec.acls", StringComparison.Ordinal))
+            ? SecurityPlanning.AwaitOpenAcls(change, user.ClusterKey, desired, observed)
+            : change;
+    }
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         UserRisks.Between((KafkaUser)previous, (KafkaUser)desired, context);

@@ -115,6 +115,26 @@ public sealed class SecurityChangeTests
         });
     }
 
+    [Theory]
+    [InlineData(Dedicated)]
+    [InlineData(Combined)]
+    public void Users_keep_their_acls_until_a_suspended_cluster_has_stopped_enforcing_them(string layout) =>
+        Run(Secured(layout), async (platform, monitor) =>
+        {
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
+            var open = Edit(Secured(layout), Cluster, spec => spec.Remove("authorization"));
+            await PushAsync(platform, Edit(open, User, spec => spec.Remove("acls")));
+            await platform.WaitAsync(TimeSpan.FromMinutes(5));
+            Assert.Equal(["checkout"], monitor.UsersWithAcls);
+
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, null));
+            await WaitAsync(platform, monitor, () => monitor.Phase is not null);
+            await WaitForEndAsync(platform, monitor);
+
+            Assert.Empty(monitor.UsersWithAcls);
+            return true;
+        });
+
     [Fact]
     public void Reverted_removal_of_the_authorizer_needs_no_restart_and_no_approval() =>
         Run(Secured(Combined, isPermissive: true), async (platform, monitor) =>

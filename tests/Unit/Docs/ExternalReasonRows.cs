@@ -71,7 +71,8 @@ internal static class ExternalReasonRows
         [
             "ParentChangePending",
             "The same commit changes `mode`, `ownership` or `allowDeletion` of the cluster, which is applied "
-                + "first. The same applies to the URL of a registry or Connect cluster.",
+                + "first. The same applies to the URL of a registry or Connect cluster, and to the removal of "
+                + "`authorization`, which precedes that of the users' ACLs.",
             "None.",
         ],
         [

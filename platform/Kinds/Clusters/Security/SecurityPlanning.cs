@@ -54,7 +54,7 @@ public static class SecurityPlanning
     }
 
     /// <summary>Holds an enforcement while a user of its cluster may lack its ACLs.</summary>
-    /// <param name="changes">The changes of the resources in the revision.</param>
+    /// <param name="changes">The changes of the resources in the revision, in the order of their kinds.</param>
     internal static Change AwaitUsers(Change change, IReadOnlyList<Change> changes, ObservedState observed)
     {
         if (change is not { Blocked: null, Effects: [ClusterEffect.ConvertSecurity { IsEnforcement: true }, ..] })
@@ -76,6 +76,28 @@ public static class SecurityPlanning
             $"every client may still do everything, because {ResourceKinds.ResourceOf(pending.Key)} may lack its ACLs; "
             + "if that user has failed, fix or remove it";
         return change with { Blocked = new BlockReason(OrderingBlocks.UserChangePending, message) };
+    }
+
+    /// <summary>Holds a change of ACLs while its cluster enforces them, although the commit turns authorization off.</summary>
+    /// <inheritdoc cref="AwaitUsers" path="/param"/>
+    internal static Change AwaitOpenAcls(
+        Change change,
+        ResourceKey cluster,
+        IReadOnlyList<Change> changes,
+        ObservedState observed
+    )
+    {
+        var ofCluster = changes
+            .TakeWhile(other => ResourceKinds.Rank(other.Key.Kind) <= ResourceKinds.Rank(cluster.Kind))
+            .FirstOrDefault(other => other.Key == cluster);
+        if (
+            change.Blocked is not null
+            || ofCluster?.Desired?.Value is not KafkaCluster desired
+            || SecurityConversion.Of(desired, observed) is not { Phase: SecurityPhase.Enforced, Next: not null }
+        )
+            return change;
+        var message = $"{cluster} would deny this user until it stops enforcing ACLs; this change follows then";
+        return change with { Blocked = new BlockReason(OrderingBlocks.ParentChangePending, message) };
     }
 
     internal static bool IsAwaitingApproval(KubeObject live, ObservedState observed) =>
