@@ -83,6 +83,9 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
                 )
             )
             .Where(difference => !(HasCrash && TimingDifferences.IsApproval(difference)))
+            .Where(difference =>
+                !(HasCrash && TimingDifferences.IsRepeatedRevision(difference, References[0].Snapshot))
+            )
             .Where(difference => !(HasLateRestart && TimingDifferences.IsReadFromFile(difference, outcome)))
             .Where(difference => !(HasOldMetadata && TimingDifferences.IsNextRevision(difference)))
             .Where(difference => !(HasErasure && IsErased(difference, outcome)))

@@ -35,18 +35,6 @@ internal static partial class TimingDifferences
         if (difference is { Category: "topic isr[][]", Left: not null, Right: not null })
             return true;
 
-        // An interrupted graceful rotation discards its staged password, which no client has seen. A provided
-        // password is written again unchanged. In any other case, a further revision would be a second rotation.
-        if (
-            PasswordRevision().IsMatch(difference.Path)
-            && reference.Objects.Values.Any(live =>
-                live.Text("status", "credentials", "activeUserName") is not null
-                || live.Field("spec", "authentication", "password").Exists()
-            )
-            && int.TryParse(difference.Left, out var revision)
-        )
-            return difference.Right == $"{revision + 1}";
-
         // A process that is down measures nothing.
         if (
             RoutineWrites.IsMeasurementStore(difference.Name)
@@ -58,16 +46,12 @@ internal static partial class TimingDifferences
         if (difference.Category == "KafkaBackup status.firstRecoverablePoint.commit")
             return difference.Left is null || difference.Right is null;
 
-        // The source reports a denied duplicate as missing, and the baseline of its server does not list it.
-        if (difference.Category is "ConfigMap data.status" or "ConfigMap data.baseline.v1")
-            return reference.Objects.Keys.Any(name => IsDuplicate(name, reference));
-
         return IsDuplicate(difference.Name, reference);
     }
 
     /// <summary>Returns whether a difference is the result of an operation that the next commit has withdrawn.</summary>
     public static bool IsWithdrawal(SnapshotDifference difference, RunOutcome outcome) =>
-        difference.Category.StartsWith("KafkaOperation status.", StringComparison.Ordinal)
+        OperationProgress().IsMatch(difference.Category)
         && outcome.Snapshot.Get(difference.Name) is var record
         && record.Text("status", "phase") == "Withdrawn"
         && record.Text("spec", "commit")
@@ -144,6 +128,19 @@ internal static partial class TimingDifferences
             .Any(map => map.Value.Text("data", "server.properties")?.Split('\n').Contains(line) == true);
     }
 
+    /// <summary>
+    /// A crash discards the staged password of a graceful rotation, which no client has seen. A provided password is
+    /// written again unchanged. In any other case, a further revision would be a second rotation.
+    /// </summary>
+    public static bool IsRepeatedRevision(SnapshotDifference difference, PlatformSnapshot reference) =>
+        PasswordRevision().IsMatch(difference.Path)
+        && reference.Objects.Values.Any(live =>
+            live.Text("status", "credentials", "activeUserName") is not null
+            || live.Field("spec", "authentication", "password").Exists()
+        )
+        && int.TryParse(difference.Left, out var revision)
+        && difference.Right == $"{revision + 1}";
+
     /// <summary>A new password gets a higher revision than one that a lagging broker still reports.</summary>
     public static bool IsNextRevision(SnapshotDifference difference) =>
         PasswordRevision().IsMatch(difference.Path) && difference is { Left: null or "0", Right: "1" };
@@ -156,6 +153,9 @@ internal static partial class TimingDifferences
         @"^(topic replicas|subject versions|Schema status\.(version|id|conditions\[\]\.message)|SchemaRegistry status\.highestIds\[\]\.version)"
     )]
     private static partial Regex PartialResult();
+
+    [GeneratedRegex(@"^KafkaOperation status\.(phase|reason|message)$")]
+    private static partial Regex OperationProgress();
 
     [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled|Reconciling|RetryPending)\]")]
     private static partial Regex ProgressCondition();
