@@ -117,7 +117,7 @@ public static class ResourceFindings
             remedy = "Set spec.suspend to false.";
         else if (Suspension.IsAnnotatedInGit(live))
             remedy = $"Remove the annotation {MetadataKeys.Suspend} from the manifest in Git.";
-        return new StatusFinding(key, StatusLevel.Warning, "Suspended", "no changes are applied, and drift is kept")
+        return new StatusFinding(key, StatusLevel.Warning, "Suspended", "no new change starts, and drift is kept")
         {
             Since = Suspension.Since(live),
             Remedy = remedy,

@@ -87,6 +87,11 @@ internal static class ClusterRisks
             yield return "the change of the authorizer";
         else if (previous.Authorization.SuperUsers.Except(authorization.SuperUsers, StringComparer.Ordinal).Any())
             yield return "the removal of a super user";
+        if (
+            previous.Authorization is { PermissiveUntilApproved: true }
+            && authorization.PermissiveUntilApproved != true
+        )
+            yield return "the enforcement of the ACLs, if it still awaits its approval";
     }
 
     private static IReadOnlyList<Listener> ListenersOf(KafkaClusterSpec spec) =>

@@ -77,7 +77,7 @@ internal static class ClusterPlanning
                 .. runtime.Effects,
                 .. settings is null ? Array.Empty<Effect>() : [settings],
                 .. MoveEffects(difference, cluster, scale, observed),
-                .. new Effect?[] { replication, restarts, voters, split }.OfType<Effect>(),
+                .. new Effect?[] { voters, replication, restarts, split }.OfType<Effect>(),
                 .. volumes,
                 .. new Effect?[] { security, migration }.OfType<Effect>(),
             ],

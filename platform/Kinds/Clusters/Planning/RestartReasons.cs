@@ -27,11 +27,21 @@ public static class RestartReasons
         ImmutableArray<string> settings =
         [
             .. deltas.Where(delta => NeedsRestart(cluster, delta.Path)).Select(Describe),
+            .. deltas.Select(FindConversion).OfType<string>().Distinct(StringComparer.Ordinal),
         ];
         return settings.IsEmpty
             ? reasons
             : [.. reasons.SelectMany(reason => reason == ConfigPath ? settings : [reason])];
     }
+
+    /// <summary>Returns the field of a conversion, which changes the nodes' settings although the config is the same.</summary>
+    private static string? FindConversion(FieldDelta delta) =>
+        delta.Path.Split('.', '[') switch
+        {
+            ["spec", ("internalTls" or "authorization") and var field, ..] => $"spec.{field}",
+            ["spec", "controllers", "replicas"] when delta.Before is null => "spec.controllers",
+            _ => null,
+        };
 
     private static bool NeedsRestart(KafkaCluster cluster, string path) =>
         path == FinalizePlanning.Path

@@ -36,6 +36,9 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
     /// <summary>Whether a person must approve the enforcement. A reverted removal of the authorizer needs no approval.</summary>
     public bool NeedsApproval => Record is { Authorization.PermissiveUntilApproved: true, Previous: not Enforced };
 
+    /// <summary>Whether a remaining phase needs the temporary ports.</summary>
+    internal bool MovesPorts => RemainingPhases().Any(phase => InternalListener.ForBrokers(phase).Length > 1);
+
     /// <param name="cluster">The desired cluster, without its layout.</param>
     /// <returns>Null if no conversion is in progress or requested.</returns>
     public static SecurityConversion? Of(KafkaCluster cluster, ObservedState observed)

@@ -13,7 +13,7 @@ internal static class SecurityGuard
     {
         if (cluster.Layout.Security is not { } conversion)
             return previous is null ? null : ToBlock(FindUnconvertedChange(cluster, previous, observed));
-        if (!conversion.RemainingPhases().Any(phase => InternalListener.ForBrokers(phase).Length > 1))
+        if (!conversion.MovesPorts)
             return null;
         return observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.QuorumVersion == 0
             ? new BlockReason(

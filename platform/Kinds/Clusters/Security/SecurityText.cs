@@ -24,6 +24,10 @@ internal static class SecurityText
                 step.Pods.IsEmpty ? $"{step.Phase}" : $"{step.Phase} ({Print.Count(step.Pods.Length, "restart")})"
             );
         var text = $"{GoalOf(effect.Conversion.Target)} in the phases {string.Join(", ", steps)}";
+        if (effect.Conversion.MovesPorts)
+            text += "; backups, restores and the canary follow the ports between the nodes";
+        if (effect.Conversion is { Phase: >= Permissive, Target: < Permissive })
+            text += "; every client may do everything from the first phase";
         if (effect.Conversion.Target != Enforced)
             return $"{text}; a revert rolls back from any phase";
         var end = effect.Conversion.NeedsApproval ? " and an approval" : "";

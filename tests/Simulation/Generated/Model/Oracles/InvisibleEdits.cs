@@ -34,6 +34,12 @@ internal static class InvisibleEdits
             "The worker measures and exports it."
         ),
         new("KafkaCluster", "rolling|upgrade|rebalance", "It acts in the next restart, upgrade or scaling."),
+        new("KafkaCluster", "authorization", "The approval matters only while authorization is being turned on.")
+        {
+            When = (_, edit) =>
+                edit.Path.EndsWith(".permissiveUntilApproved", StringComparison.Ordinal)
+                || (edit.Before, edit.After) is ("{}", """{"permissiveUntilApproved":true}"""),
+        },
         new("KafkaCluster", @"selfHealing|.*\.growth", "It acts when a node fails or a volume fills up."),
         new("KafkaCluster", @".+\.metadataVolume", "The log is on the volume with the lowest ID by default.")
         {

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
@@ -104,6 +105,9 @@ internal static class PlanOracle
             UserEffect.DeleteSecret former => (name.Sort, name.Name, write.Verb) == ("Secret", former.Secret, "delete"),
             SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("-quotas", StringComparison.Ordinal),
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
+            ClusterEffect.ConvertSecurity conversion => name.Sort == "Pod"
+                ? conversion.ListRestartedPods().Contains(name.Name)
+                : write.Verb == "update" && name.Sort is "ConfigMap" or "StatefulSet",
             ClusterEffect.EndBrokers end => (
                 write.Verb == "update" && ObjectName.Of(end.StatefulSet.Key) == write.Target
             ) || FollowsRemoval(end, write),
@@ -177,20 +181,7 @@ internal static class PlanOracle
                 continue;
             var owners = WriteMatching.OwnersOf(step, name);
             var planned = ExpectedEffects(preview, owners)
-                .Count(effect =>
-                    effect is ClusterEffect.Finalize { IsProtocolUpgrade: true }
-                    || (
-                        effect is ClusterEffect.RestartNodes restart
-                        && restart.Pods.Contains(pod.Text("metadata", "name")!)
-                    )
-                );
-            planned += ExpectedEffects(preview, owners)
-                .OfType<ClusterEffect.RetireVolumes>()
-                .Sum(retire =>
-                    retire
-                        .Pods.Concat(retire.Brokers.Where(broker => broker.IsInUse).Select(broker => broker.Pod))
-                        .Count(other => other == pod.Text("metadata", "name"))
-                );
+                .Sum(effect => RestartsOf(pod.Text("metadata", "name")!, effect));
             var deletions = step
                 .Writes.Where(write => write is { Verb: "delete", HadEffect: true } && write.Target == name)
                 .ToList();
@@ -205,4 +196,16 @@ internal static class PlanOracle
                 );
         }
     }
+
+    private static int RestartsOf(string pod, Effect effect) =>
+        effect switch
+        {
+            ClusterEffect.Finalize { IsProtocolUpgrade: true } => 1,
+            ClusterEffect.RestartNodes or ClusterEffect.SplitNodes => effect.ListRestartedPods().Count(pod.Equals),
+            ClusterEffect.ConvertSecurity conversion => SecurityText.ListLaterRestarts(conversion).Count(pod.Equals),
+            ClusterEffect.RetireVolumes retire => retire
+                .Pods.Concat(retire.Brokers.Where(broker => broker.IsInUse).Select(broker => broker.Pod))
+                .Count(pod.Equals),
+            _ => 0,
+        };
 }

@@ -28,6 +28,11 @@ internal static class UnplannedWrites
             && changes.Exists(change => ReplacesPassword(step, change))
         )
             return "A plan names a new password only as a risk, and does not read a referenced password.";
+        if (
+            (name.Name, WriteMatching.OperationOf(write)) is ("*", "remove-acls")
+            && changes.Exists(change => change.Hazards.Any(hazard => $"{hazard}".Contains("enforcement of the ACLs")))
+        )
+            return "The enforcement is a change of its own, which the plan of its approval names as a risk.";
         if (WorkerRecords.IsBudgetLock(write.Target) && changes.Exists(change => change.Key.Kind == "KafkaTopic"))
             return "A worker holds the lock of the storage budgets while it applies a topic.";
         if (write.Verb != "delete" && WriteMatching.OutstandingFor(step, write.Target).Any())
@@ -77,6 +82,15 @@ internal static class UnplannedWrites
             && step.Preview!.Plan.Changes.Any(change => change.Key.Kind == "SchemaRegistry")
         )
             return "A backup finds the registries of its cluster without a reference.";
+        if (
+            write.Verb == "update"
+            && owners.Any(owner => owner.Kind is "KafkaBackup" or "KafkaRestore")
+            && PlannedWork
+                .Allowed(step.Preview!)
+                .SelectMany(change => change.Effects)
+                .Any(effect => effect.Describe().Contains("backups, restores and the canary follow"))
+        )
+            return "The plan of the cluster says that its backups and restores follow the ports.";
         if (name.Sort is "Pod" or "PersistentVolumeClaim" && IsWorkOfStatefulSet(step, write, changes))
             return "The worker creates and deletes the pods after a retired broker, as a StatefulSet would.";
         if (

@@ -10,6 +10,9 @@ internal static class WriteMatching
 {
     private const string Moves = "move |change replication factor|drain|rebalance|copy ";
 
+    /// <summary>The words for the ACLs that keep a cluster open while its authorizer is added or removed.</summary>
+    private static readonly Regex OpenAcls = new("every client (may do )?everything|enforce the ACLs");
+
     /// <summary>For each operation, the words with which a plan or an event describes it. NAME is its object.</summary>
     private static readonly Dictionary<string, string> Descriptions = new()
     {
@@ -59,6 +62,9 @@ internal static class WriteMatching
     {
         if (ObjectName.Parse(write.Target) is { Sort: "quota" } quota)
             return Regex.IsMatch(effect, $"(set|remove) the quotas of {Regex.Escape(ClientsOf(quota.Name))}(?! with)");
+
+        if (ObjectName.Parse(write.Target) is { Sort: "principal", Name: "*" } && OpenAcls.IsMatch(effect))
+            return true;
 
         // The manual counts a replication throttle as a part of the moves.
         var pattern =

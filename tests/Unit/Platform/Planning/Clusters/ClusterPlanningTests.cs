@@ -166,7 +166,8 @@ public sealed class ClusterPlanningTests
         Assert.Equal(
             "convert the cluster to internal TLS without ACLs in the phases AddingTemporaryPorts (6 restarts), UsingTemporaryPorts "
                 + "(6 restarts), SecuringRegularPorts (6 restarts), UsingRegularPorts (6 restarts), InternalTls "
-                + "(6 restarts); a revert rolls back from any phase",
+                + "(6 restarts); backups, restores and the canary follow the ports between the nodes; a revert rolls "
+                + "back from any phase",
             change.Effects[^1].Describe()
         );
     }
