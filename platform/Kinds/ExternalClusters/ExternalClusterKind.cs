@@ -77,6 +77,7 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
                 spec.Ownership,
                 spec.Connection.BootstrapServers,
                 spec.ClusterId,
+                spec.Provider,
                 spec.Principal,
                 spec.LockoutCheck,
             },
