@@ -146,6 +146,9 @@ public abstract record ClusterEffect : Effect
         /// <summary>The brokers that are added or removed; null for a requested rebalance.</summary>
         public BrokerScaling? Scaling { get; init; }
 
+        /// <summary>Whether the plan lacks partitions that may be moving, or that the same commit changes.</summary>
+        public bool IsEstimate { get; init; }
+
         /// <summary>
         /// The brokers that should host replicas but are not known to be running. No new move starts without them.
         /// </summary>

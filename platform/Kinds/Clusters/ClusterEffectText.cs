@@ -31,7 +31,7 @@ internal static class ClusterEffectText
             return $"move the last replicas {DescribeDirection(request)}, which Kafka has begun";
         if (plan.Replicas == 0)
             return $"move nothing {DescribeDirection(request)}";
-        var moves = $"move {Print.Count(plan.Replicas, "replica")}";
+        var moves = $"move {(effect.IsEstimate ? "about " : "")}{Print.Count(plan.Replicas, "replica")}";
         var counterparts =
             isDrain ? $" to {DescribeBrokers(plan.Moves.SelectMany(move => move.Added))}"
             : request.IsRebalance ? ""

@@ -80,7 +80,7 @@ public sealed class ClusterKind
         };
 
     internal override Change RefinePreview(Change change, Plan plan, ObservedState observed) =>
-        PartitionMovePlanning.WithoutDeletedTopics(change, plan);
+        PartitionMovePlanning.WithTopicsOf(plan, change);
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 

@@ -97,17 +97,22 @@ public sealed class AutoscalingTests
             AssertRequestedByAutoscaler(cluster, start, count: 2);
         });
 
-    [Fact]
-    public void Reverted_scale_out_cancels_the_moves_in_progress() =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Reverted_scale_out_cancels_the_moves_in_progress(bool isNewBrokerDown) =>
         OperatedCluster.Run(Spec + ", rebalance: {throttleBytesPerSecond: 10Ki}", async cluster =>
         {
             await ScaleAsync(cluster, 4);
             await cluster.WaitUntilAsync(() => cluster.Kafka.TopicsOn(3).Any());
             await cluster.WaitAsync(minutes: 1);
             Assert.NotEmpty(await cluster.Admin.ListReassignmentsAsync(default));
+            if (isNewBrokerDown)
+                await cluster.Platform.CauseAsync(new Incident.MachineLost("streaming", "orders-brokers-3"));
 
-            await ScaleAndWaitAsync(cluster, 3);
+            await ScaleAsync(cluster, 3);
 
+            await cluster.WaitUntilAsync(() => !cluster.Kafka.TopicsOn(3).Any());
             Assert.Empty(cluster.Platform.Events.OfType<PlatformEvent.ChangeBlocked>());
         });
 

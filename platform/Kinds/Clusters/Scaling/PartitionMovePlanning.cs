@@ -45,10 +45,12 @@ internal static class PartitionMovePlanning
         AutoRebalancePolicy? policy = null
     )
     {
+        var topics = view is null
+            ? observed.ViewsOf<ImmutableSortedDictionary<string, TopicView>>().GetValueOrDefault(cluster.Key)
+            : null;
         var placement =
             view is not null ? (policy is null ? PlacementReader.Read(view) : PlacementReader.ReadCautiously(view))
-            : observed.ViewsOf<ImmutableSortedDictionary<string, TopicView>>().TryGetValue(cluster.Key, out var topics)
-                ? Of(topics, cluster, observed)
+            : topics is not null ? Of(topics, cluster, observed)
             : null;
         ImmutableSortedSet<int> unavailable =
         [
@@ -88,9 +90,13 @@ internal static class PartitionMovePlanning
             nextRequest is null || isMovingVolumes
                 ? new MovePlan([], [])
                 : Balancer.Plan(withAllBrokers, nextRequest, tolerance);
+        var omitsPartitions = placement.Partitions.Length < topics?.Values.Sum(topic => topic.Partitions.Length);
+        if (omitsPartitions && plan is { IsEmpty: true, Blocked.IsEmpty: true })
+            return effect;
         return effect with
         {
             Plan = plan,
+            IsEstimate = omitsPartitions,
             AssumedRacks = withAllBrokers
                 .Brokers.Where(broker => broker.Rack is not null && unavailable.Contains(broker.Id))
                 .ToImmutableSortedDictionary(broker => broker.Id, broker => broker.Rack!),
@@ -112,21 +118,34 @@ internal static class PartitionMovePlanning
         scaling.Leaving.Except(scaling.Existing) is { IsEmpty: false } removed
         && view.Partitions.Any(partition => !partition.Replicas.IsEmpty && partition.Replicas.All(removed.Contains));
 
-    /// <summary>Removes the moves of the topics that the same plan deletes, which includes a disabled canary.</summary>
-    public static Change WithoutDeletedTopics(Change change, Plan plan)
+    /// <summary>
+    /// Removes the moves of the topics that the same plan deletes, which includes a disabled canary. The replicas that
+    /// it adds or removes make the moves an estimate, because the changes of a plan have no order.
+    /// </summary>
+    public static Change WithTopicsOf(Plan plan, Change change)
     {
         if (change.Desired?.Value is not KafkaCluster cluster)
             return change;
-        var deleted = plan
-            .Changes.Where(other => other is { Operation: ChangeOperation.Delete, Blocked: null })
+        var dependents = plan
+            .Changes.Where(other => other.Blocked is null)
             .Where(other =>
                 ResourceKinds.ParentOf(KubeObject.Of(ResourceKinds.ObjectOf(other.Key).Type, other.Manifest))
                 == cluster.Key
             )
+            .ToList();
+        var deleted = dependents
+            .Where(other => other.Operation == ChangeOperation.Delete)
             .SelectMany(other => other.Effects.OfType<ITopicDeletionEffect>())
             .Select(deletion => deletion.Topic)
             .Concat(cluster.Canary() is null ? [CanaryTopic.Name] : [])
             .ToHashSet(StringComparer.Ordinal);
+        var changesReplicas = dependents.Exists(other =>
+            ResourceKinds.Get(other.Key.Kind).Deletion.Destroys == DestructibleType.Topic
+            && (
+                other.Operation == ChangeOperation.Create
+                || other.Deltas.Any(delta => delta.Path is "spec.partitions" or "spec.replicationFactor")
+            )
+        );
         return change with { Effects = [.. change.Effects.Select(Filter)] };
 
         Effect Filter(Effect effect) =>
@@ -134,6 +153,7 @@ internal static class PartitionMovePlanning
                 ? planned with
                 {
                     Plan = moves with { Moves = moves.Moves.RemoveAll(move => deleted.Contains(move.Topic)) },
+                    IsEstimate = planned.IsEstimate || changesReplicas,
                 }
                 : effect;
     }
@@ -203,8 +223,8 @@ internal static class PartitionMovePlanning
             ?.Key;
 
     /// <summary>
-    /// Omits the partitions in which a running broker lags. They may be moving, and Kafka then lists both their old and
-    /// their new replicas.
+    /// Omits the partitions that may be moving, because Kafka then lists both their old and their new replicas. Such a
+    /// partition has a replica that lags on a running broker, or on any broker during a scaling.
     /// </summary>
     private static Placement Of(
         ImmutableSortedDictionary<string, TopicView> topics,
@@ -212,13 +232,18 @@ internal static class PartitionMovePlanning
         ObservedState observed
     )
     {
-        var running = NodeObjects.Of(cluster, observed).Where(node => node.IsUp).Select(node => node.Id).ToHashSet();
+        var targets = NodeObjects
+            .Of(cluster, observed)
+            .Where(node => node.IsUp)
+            .Select(node => node.Id)
+            .Concat(ScalingRecord.Of(cluster.FindLiveIn(observed))?.All ?? [])
+            .ToHashSet();
         return new(
             [],
             [
                 .. from topic in topics.Values
                 from partition in topic.Partitions
-                where !running.Overlaps(partition.Replicas.Except(partition.InSyncReplicas))
+                where !targets.Overlaps(partition.Replicas.Except(partition.InSyncReplicas))
                 select new PlacedPartition(topic.Name, partition.Id, partition.Replicas),
             ]
         );

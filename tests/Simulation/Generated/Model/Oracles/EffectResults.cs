@@ -161,7 +161,7 @@ internal static class EffectResults
                 .Any(replicas => replicas.Items().Exists(broker => scaling.Leaving.Contains(broker.GetInt32())))
                 ? "a removed broker still has replicas"
                 : null,
-            ClusterEffect.MovePartitions { Plan: { } plan } moves
+            ClusterEffect.MovePartitions { Plan: { } plan, IsEstimate: false } moves
                 when moves.AssumedRacks.All(broker =>
                     step.After.Get($"{server}/cluster").Text("racks", $"{broker.Key}") == broker.Value
                 ) => FindUnmoved(name => step.After.Get($"{server}/topic/{name}"), plan),
