@@ -33,6 +33,7 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
         if (!string.IsNullOrEmpty(target.Cluster.TlsServerName))
             request.Headers.Host = target.Cluster.TlsServerName;
         Impersonate(request, target.User);
+        ObjectDisposedException.ThrowIf(client.HttpClient is null, this);
         return client.HttpClient.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
     }
 
