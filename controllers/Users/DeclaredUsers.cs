@@ -14,9 +14,7 @@ internal sealed class DeclaredUsers(WatchCaches caches) : IDeclaredUsers
 {
     public ResourceKey? FindChanging(ResourceKey cluster) =>
         UsersOf(cluster)
-            .Where(user =>
-                user.At("spec", "acls").Items().Any() || ReportedProgress.Of(user).State == ProgressState.Applying
-            )
+            .Where(user => ReportedProgress.Of(user).State == ProgressState.Applying)
             .Select(user => ResourceKinds.ResourceOf(user.Key))
             .Min();
 

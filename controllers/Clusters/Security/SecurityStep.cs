@@ -82,7 +82,7 @@ internal sealed class SecurityStep(
             return "the backups and the other clients of the internal listener to use its new port";
 
         if ((conversion.Phase, next) is (Permissive, AllowingEveryone))
-            return await FindAclWaitReasonAsync(cluster, snapshot, cancellationToken);
+            return await FindAclWaitReasonAsync(cluster, cancellationToken);
 
         // The annotation was meant for an earlier conversion, and would end the permissive phase immediately.
         var approval = snapshot.Observed.Find(ResourceKinds.ObjectOf(cluster.Key))!.Annotation(MetadataKeys.Finalize);
@@ -106,20 +106,14 @@ internal sealed class SecurityStep(
     }
 
     /// <summary>
-    /// A broker without an authorizer does not show the ACLs that a user must remove. A combined node keeps its authorizer
-    /// longer than the open ACLs, so any other ACL would deny its clients.
+    /// A broker without an authorizer does not show the ACLs that a user must remove. A voter keeps its authorizer longer
+    /// than the open ACLs, so any other ACL would deny its clients.
     /// </summary>
-    private async Task<string?> FindAclWaitReasonAsync(
-        KafkaCluster cluster,
-        ClusterSnapshot snapshot,
-        CancellationToken cancellationToken
-    )
+    private async Task<string?> FindAclWaitReasonAsync(KafkaCluster cluster, CancellationToken cancellationToken)
     {
         if (users.FindChanging(cluster.Key) is { } user)
-            return $"{user} to remove its ACLs or complete its change";
-        return
-            snapshot.Nodes.Nodes.Any(node => node is { IsBroker: true, IsVoter: true })
-            && await openAcls.FindOtherHolderAsync(cluster.Key, cancellationToken) is { } holder
+            return $"the change of {user}";
+        return await openAcls.FindOtherHolderAsync(cluster.Key, cancellationToken) is { } holder
             ? $"the ACLs of user {holder} to be removed, because they would deny other clients during the restarts"
             : null;
     }

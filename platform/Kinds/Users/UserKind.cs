@@ -121,11 +121,21 @@ public sealed class UserKind
     internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed)
     {
         change = KeptSettings.AddTo(change, observed, "quotas");
-        return
-            change.Desired?.Value is KafkaUser user
-            && change.Deltas.Any(delta => delta.Path.StartsWith("spec.acls", StringComparison.Ordinal))
+        return FindUserWithChangedAcls(change) is { } user
             ? SecurityPlanning.AwaitOpenAcls(change, user.ClusterKey, desired, observed)
             : change;
+    }
+
+    /// <summary>A deletion counts only if the user has no credential, whose revocation must not wait.</summary>
+    private static KafkaUser? FindUserWithChangedAcls(Change change)
+    {
+        if (change.Operation == ChangeOperation.Delete)
+            return ResourceJson.TryRead<KafkaUser>(change.Manifest) is { Spec.Authentication: null } deleted
+                ? deleted
+                : null;
+        return change.Deltas.Any(delta => delta.Path.StartsWith("spec.acls", StringComparison.Ordinal))
+            ? change.Desired?.Value as KafkaUser
+            : null;
     }
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>

@@ -136,6 +136,60 @@ public sealed class SecurityChangeTests
         });
 
     [Fact]
+    public void Deleted_user_without_a_credential_keeps_its_acls_until_the_cluster_is_permissive() =>
+        Run(Edit(Secured(Combined), User, spec => spec.Remove("authentication")), async (platform, monitor) =>
+        {
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
+            await PushAsync(
+                platform,
+                Edit(Secured(Combined), Cluster, spec => spec.Remove("authorization")).Without(User)
+            );
+            await platform.WaitAsync(TimeSpan.FromMinutes(5));
+            Assert.Equal(["checkout"], monitor.UsersWithAcls);
+
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, null));
+            await WaitAsync(platform, monitor, () => monitor.Phase is not null);
+            await WaitForEndAsync(platform, monitor);
+
+            Assert.Empty(monitor.UsersWithAcls);
+            return true;
+        });
+
+    [Fact]
+    public void Cluster_stays_permissive_until_a_suspended_user_has_lost_its_acls() =>
+        Run(Secured(Dedicated), async (platform, monitor) =>
+        {
+            await platform.CauseAsync(new Incident.ResourceAnnotated(User, MetadataKeys.Suspend, "true"));
+            await PushAsync(platform, Plain(Dedicated));
+            await platform.WaitAsync(TimeSpan.FromHours(1));
+            Assert.Contains("the ACLs of user checkout to be removed", $"{monitor.Live.At("status")}");
+            Assert.True(monitor.Admits("stranger"));
+
+            await platform.CauseAsync(new Incident.ResourceAnnotated(User, MetadataKeys.Suspend, null));
+
+            await WaitForEndAsync(platform, monitor);
+            return true;
+        });
+
+    [Fact]
+    public void Commit_of_a_removal_that_kubectl_has_already_made_is_blocked_with_its_users() =>
+        Run(Secured(Combined), async (platform, monitor) =>
+        {
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
+            var patch = new JsonObject { ["spec"] = new JsonObject { ["authorization"] = null } };
+            await platform.Environment.Kubernetes.PatchAsync(monitor.Live.Key, patch, "kubectl-edit", default);
+            var open = Edit(Secured(Combined), Cluster, spec => spec.Remove("authorization"));
+            await PushAsync(platform, Edit(open, User, spec => spec.Remove("acls")));
+            await platform.WaitAsync(TimeSpan.FromMinutes(1));
+
+            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, null));
+            await WaitAsync(platform, monitor, () => $"{monitor.Live.At("status")}".Contains("undo that edit"));
+
+            Assert.Equal(["checkout"], monitor.UsersWithAcls);
+            return true;
+        });
+
+    [Fact]
     public void Reverted_removal_of_the_authorizer_needs_no_restart_and_no_approval() =>
         Run(Secured(Combined, isPermissive: true), async (platform, monitor) =>
         {

@@ -375,8 +375,9 @@ internal static class ReasonsPage
         ],
         [
             "InternalTlsChange",
-            "The commit changes `spec.internalTls` of a cluster with ZooKeeper, or a listener has port 9088 or 9089.",
-            "Complete the migration to KRaft, or move the listener, in an earlier commit.",
+            "The commit changes `spec.internalTls` of a cluster with ZooKeeper, a listener has port 9088 or 9089, or "
+                + "kubectl has edited the security of the cluster.",
+            "Complete the migration to KRaft, or move the listener, in an earlier commit. Undo a manual edit.",
         ],
         [
             "InUse",

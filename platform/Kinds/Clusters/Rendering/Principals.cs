@@ -15,6 +15,8 @@ internal static class Principals
 
     public const string AuthorizerClass = "authorizer.class.name";
 
+    public const string StandardAuthorizer = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
     public const string AllowEveryone = "allow.everyone.if.no.acl.found";
 
     /// <summary>
@@ -72,9 +74,7 @@ internal static class Principals
             yield break;
         if (AllowsEveryone(role))
             yield return KeyValuePair.Create(AllowEveryone, "true");
-        var builtIn = role.IsZooKeeperBroker
-            ? "kafka.security.authorizer.AclAuthorizer"
-            : "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+        var builtIn = role.IsZooKeeperBroker ? "kafka.security.authorizer.AclAuthorizer" : StandardAuthorizer;
         yield return KeyValuePair.Create(AuthorizerClass, authorization.ClassName ?? builtIn);
         if (authorization.PrincipalBuilderClass is { } builder)
             yield return KeyValuePair.Create("principal.builder.class", builder);

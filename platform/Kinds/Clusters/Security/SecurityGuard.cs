@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -7,6 +8,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
 /// <summary>Blocks the changes of <c>internalTls</c> that no <see cref="SecurityConversion"/> can make safely. Pure.</summary>
 internal static class SecurityGuard
 {
+    public const string Code = "InternalTlsChange";
+
     /// <param name="cluster">The desired cluster with its layout.</param>
     /// <param name="previous">The previous spec; null if there is none.</param>
     public static BlockReason? Check(KafkaCluster cluster, KafkaCluster? previous, ObservedState observed)
@@ -24,8 +27,7 @@ internal static class SecurityGuard
             : ToBlock(FindConflict(cluster, conversion));
     }
 
-    private static BlockReason? ToBlock(string? problem) =>
-        problem is null ? null : new BlockReason("InternalTlsChange", problem);
+    private static BlockReason? ToBlock(string? problem) => problem is null ? null : new BlockReason(Code, problem);
 
     /// <summary>In an ordinary rolling restart, the first restarted node would be cut off from the others.</summary>
     private static string? FindUnconvertedChange(KafkaCluster cluster, KafkaCluster previous, ObservedState observed)
@@ -35,11 +37,20 @@ internal static class SecurityGuard
             || cluster.Layout.Migration is { IsOver: false };
         if (hasZooKeeper && previous.Spec.InternalTls != cluster.Spec.InternalTls)
             return "spec.internalTls can change only after the migration to KRaft is finalized";
+        var brokers = new ClusterIdentity(cluster, "").Brokers;
+        if (SecurityConversion.FindConfigured(brokers, observed) is not { } configured)
+            return null;
+        if ((configured > SecurityPhase.Plaintext) != cluster.Spec.InternalTls)
+            return "the ConfigMap of the brokers has another protocol between the nodes than the live spec.internalTls, so "
+                + "one of them was edited by hand; undo that edit with kubectl";
         return
-            SecurityConversion.FindConfigured(new ClusterIdentity(cluster, "").Brokers, observed) is { } configured
-            && (configured > SecurityPhase.Plaintext) != cluster.Spec.InternalTls
-            ? "the ConfigMap of the brokers has another protocol between the nodes than the live spec.internalTls, so "
-                + "one of them was edited by hand; undo that edit with kubectl"
+            !hasZooKeeper
+            && (previous.Spec.Authorization ?? cluster.Spec.Authorization) is null
+            && SettingFiles
+                .FindLiveLine(brokers, Principals.AuthorizerClass, observed)
+                ?.EndsWith(Principals.StandardAuthorizer, StringComparison.Ordinal) == true
+            ? "the ConfigMap of the brokers has an authorizer, and the live spec has no authorization, so one of them was "
+                + "edited by hand; undo that edit with kubectl"
             : null;
     }
 

@@ -90,11 +90,12 @@ public static class SecurityPlanning
         var ofCluster = changes
             .TakeWhile(other => ResourceKinds.Rank(other.Key.Kind) <= ResourceKinds.Rank(cluster.Kind))
             .FirstOrDefault(other => other.Key == cluster);
-        if (
-            change.Blocked is not null
-            || ofCluster?.Desired?.Value is not KafkaCluster desired
-            || SecurityConversion.Of(desired, observed) is not { Phase: SecurityPhase.Enforced, Next: not null }
-        )
+        if (change.Blocked is not null || ofCluster?.Desired?.Value is not KafkaCluster desired)
+            return change;
+        var isEnforcing = SecurityConversion.Of(desired, observed) is { } conversion
+            ? conversion is { Phase: SecurityPhase.Enforced, Next: not null }
+            : ofCluster.Blocked?.Code == SecurityGuard.Code && desired.Spec.Authorization is null;
+        if (!isEnforcing)
             return change;
         var message = $"{cluster} would deny this user until it stops enforcing ACLs; this change follows then";
         return change with { Blocked = new BlockReason(OrderingBlocks.ParentChangePending, message) };

@@ -27,7 +27,7 @@ internal static class SecurityText
         if (effect.Conversion.MovesPorts)
             text += "; backups, restores and the canary follow the ports between the nodes";
         if (effect.Conversion is { Phase: >= Permissive, Target: < Permissive })
-            text += "; every client may do everything from the first phase";
+            text += "; every client may do everything from the first phase, which lasts until all ACLs are removed";
         if (effect.Conversion.Target != Enforced)
             return $"{text}; a revert rolls back from any phase";
         var end = effect.Conversion.NeedsApproval ? " and an approval" : "";

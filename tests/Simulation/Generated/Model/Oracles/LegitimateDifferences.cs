@@ -41,6 +41,11 @@ internal static partial class LegitimateDifferences
                     .SelectMany(owner => step.Active.ReferencesOf(owner))
                     .Any(user => step.After.Get(ObjectName.Of(user)).Field("status", "listenerRevisions").Exists()),
         },
+        new(@"\w+", @".*gitopskafka\.io/role|status\.selector", "Former combined nodes keep their immutable selector.")
+        {
+            When = (difference, _) =>
+                difference.Left is { } fresh && Regex.Replace(fresh, "broker$", "combined") == difference.Right,
+        },
         new("KafkaConnector", @"status\.offsetRequests.*", "It lists the requests that the resource has seen."),
         new("KafkaMirror", @"status\.connection\.copiesTopicDefaults", MirrorKeepsDefaults) { When = HadOtherDefaults },
         new("connector", @"config\.(use\.defaults\.from|config\.properties\.exclude)", MirrorKeepsDefaults)

@@ -105,9 +105,9 @@ internal static class PlanOracle
             UserEffect.DeleteSecret former => (name.Sort, name.Name, write.Verb) == ("Secret", former.Secret, "delete"),
             SetClientQuota => write.Verb == "update" && write.Detail.EndsWith("-quotas", StringComparison.Ordinal),
             ClusterEffect.RestartNodes restart => name.Sort == "Pod" && restart.Pods.Contains(name.Name),
-            ClusterEffect.ConvertSecurity conversion => name.Sort == "Pod"
-                ? conversion.ListRestartedPods().Contains(name.Name)
-                : write.Verb == "update" && name.Sort is "ConfigMap" or "StatefulSet",
+            ClusterEffect.ConvertSecurity or ClusterEffect.SplitNodes => name.Sort == "Pod"
+                ? effect.ListRestartedPods().Contains(name.Name)
+                : write.Verb == "update" && name.Sort is "ConfigMap" or "StatefulSet" or "Service" or "NetworkPolicy",
             ClusterEffect.EndBrokers end => (
                 write.Verb == "update" && ObjectName.Of(end.StatefulSet.Key) == write.Target
             ) || FollowsRemoval(end, write),

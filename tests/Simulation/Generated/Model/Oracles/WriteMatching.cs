@@ -11,7 +11,11 @@ internal static class WriteMatching
     private const string Moves = "move |change replication factor|drain|rebalance|copy ";
 
     /// <summary>The words for the ACLs that keep a cluster open while its authorizer is added or removed.</summary>
-    private static readonly Regex OpenAcls = new("every client (may do )?everything|enforce the ACLs");
+    private static readonly Dictionary<string, string> OpenAcls = new()
+    {
+        ["add-acls"] = "^allow every client everything|every client may do everything",
+        ["remove-acls"] = "^remove the ACLs that allow every|^enforce the ACLs|every client may do everything",
+    };
 
     /// <summary>For each operation, the words with which a plan or an event describes it. NAME is its object.</summary>
     private static readonly Dictionary<string, string> Descriptions = new()
@@ -63,7 +67,11 @@ internal static class WriteMatching
         if (ObjectName.Parse(write.Target) is { Sort: "quota" } quota)
             return Regex.IsMatch(effect, $"(set|remove) the quotas of {Regex.Escape(ClientsOf(quota.Name))}(?! with)");
 
-        if (ObjectName.Parse(write.Target) is { Sort: "principal", Name: "*" } && OpenAcls.IsMatch(effect))
+        if (
+            ObjectName.Parse(write.Target) is { Sort: "principal", Name: "*" }
+            && OpenAcls.TryGetValue(OperationOf(write), out var words)
+            && Regex.IsMatch(effect, words)
+        )
             return true;
 
         // The manual counts a replication throttle as a part of the moves.
