@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Confluent.Kafka;
 using GitOpsKafka.Benchmarks.Commits;
 using GitOpsKafka.Platform.BackupProtocol;
@@ -71,6 +72,8 @@ internal sealed class BackupBenchmark : Benchmark
 
         var backups = new List<(JobResult Job, TimeSpan Floor)>();
         var volumeBackups = new List<(JobResult Job, TimeSpan Floor)>();
+        var uploadRatios = new List<double>();
+        using var uploader = new PlainUploader(store);
         var restores = new List<(JobResult Job, TimeSpan Floor)>();
         var restoredSize = 0L;
         for (var run = 0; run < options.Runs; run++)
@@ -84,6 +87,13 @@ internal sealed class BackupBenchmark : Benchmark
             {
                 var toVolume = new MeasuredJobs(broker.BootstrapServers, new StorageLocation { Path = volume.Path });
                 volumeBackups.Add((await toVolume.BackUpAsync(topic, cancellationToken), consumer));
+
+                var started = Stopwatch.GetTimestamp();
+                await Task.WhenAll(
+                    Task.Run(() => clients.Discard(topic, FewPartitions, records), cancellationToken),
+                    uploader.UploadAsync(volume.Path, $"floor-{topic}-{run}", cancellationToken)
+                );
+                uploadRatios.Add(Stopwatch.GetElapsedTime(started) / backups[^1].Job.Elapsed);
             }
 
             var floor = $"{topic}.floor{run}";
@@ -98,6 +108,12 @@ internal sealed class BackupBenchmark : Benchmark
         }
 
         AddThroughput(report, $"backup, {topic}", records, backups);
+        report.Add(
+            $"backup, {topic}: ratio to the uploading floor",
+            Comparison.Median(uploadRatios),
+            "times",
+            "to a consumer that also uploads the stored bytes"
+        );
         AddThroughput(report, $"backup to a volume, {topic}", records, volumeBackups);
         AddThroughput(report, $"restore, {topic}", records, restores);
         var beforeVerification = Comparison.Median(restores.Select(run => run.Floor / run.Job.Copying));

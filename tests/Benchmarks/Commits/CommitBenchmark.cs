@@ -35,20 +35,29 @@ internal sealed class CommitBenchmark : Benchmark
     {
         await using var platform = await CommitPlatform.StartAsync(cancellationToken);
         using var floor = new Floor(platform.Kubectl, platform.BootstrapServers);
+        using var applier = new ConcurrentApplier(platform.Kubectl.KubeconfigPath);
+        using var concurrent = new Floor(platform.Kubectl, platform.BootstrapServers, applier);
         var (created, altered) = (new Comparison(options.Count), new Comparison(options.Count));
         for (var run = 0; run <= options.Runs; run++)
         {
             var names = Names($"orders-{run}", run == 0 ? WarmUpCount : options.Count);
             var createFloor = await floor.CreateTopicsAsync(names, cancellationToken);
             var createStatus = await floor.WriteStatusesAsync("KafkaTopic", names, generation: 1, cancellationToken);
+            var others = names.ConvertAll(name => $"concurrent-{name}");
+            var createConcurrently =
+                await concurrent.CreateTopicsAsync(others, cancellationToken)
+                + await concurrent.WriteStatusesAsync("KafkaTopic", others, generation: 1, cancellationToken);
             var create = await platform.CommitAsync(TopicFiles(names, CommitManifests.OneWeekMs), cancellationToken);
             var alterFloor = await floor.AlterTopicsAsync(names, cancellationToken);
             var alterStatus = await floor.WriteStatusesAsync("KafkaTopic", names, generation: 2, cancellationToken);
+            var alterConcurrently =
+                await concurrent.AlterTopicsAsync(others, cancellationToken)
+                + await concurrent.WriteStatusesAsync("KafkaTopic", others, generation: 2, cancellationToken);
             var alter = await platform.CommitAsync(TopicFiles(names, CommitManifests.OneDayMs), cancellationToken);
             if (run == 0)
                 continue;
-            created.Add(create, createFloor, createStatus);
-            altered.Add(alter, alterFloor, alterStatus);
+            created.Add(create, createFloor, createStatus, createConcurrently);
+            altered.Add(alter, alterFloor, alterStatus, alterConcurrently);
         }
 
         created.AddTo(report, "topics created");

@@ -4,7 +4,7 @@ namespace GitOpsKafka.Benchmarks.Commits;
 /// <param name="count">The number of changes in each commit.</param>
 internal sealed class Comparison(int count)
 {
-    private readonly List<(CommitResult Commit, TimeSpan Floor, TimeSpan Statuses)> _runs = [];
+    private readonly List<(CommitResult Commit, TimeSpan Floor, TimeSpan Statuses, TimeSpan? Concurrent)> _runs = [];
 
     public static double Median(IEnumerable<double> values)
     {
@@ -12,7 +12,9 @@ internal sealed class Comparison(int count)
         return sorted[(sorted.Count - 1) / 2];
     }
 
-    public void Add(CommitResult commit, TimeSpan floor, TimeSpan statuses) => _runs.Add((commit, floor, statuses));
+    /// <param name="concurrent">The floor with statuses and concurrent requests; null if it was not measured.</param>
+    public void Add(CommitResult commit, TimeSpan floor, TimeSpan statuses, TimeSpan? concurrent = null) =>
+        _runs.Add((commit, floor, statuses, concurrent));
 
     public void AddTo(Report report, string what)
     {
@@ -32,6 +34,22 @@ internal sealed class Comparison(int count)
             "times",
             "to a floor that also writes each status"
         );
+        report.Add(
+            $"{what}: ratio of the first commit",
+            _runs[0].Floor / _runs[0].Commit.Elapsed,
+            "times",
+            "to the floor"
+        );
+        if (_runs[0].Concurrent is not null)
+        {
+            report.Add(
+                $"{what}: ratio to the concurrent floor",
+                Median(_runs.Select(run => run.Concurrent!.Value / run.Commit.Elapsed)),
+                "times",
+                "with statuses, and with the worker's number of requests in flight"
+            );
+        }
+
         report.Add(
             $"{what}: CPU",
             reconcilerCpu + workerCpu,

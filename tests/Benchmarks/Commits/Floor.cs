@@ -11,7 +11,9 @@ namespace GitOpsKafka.Benchmarks.Commits;
 /// Does the least that any tool must do for a commit: <c>kubectl apply --server-side</c> of the manifests, followed by
 /// batched admin calls. It writes no events or audit log. GitOpsKafka does not watch its namespace.
 /// </summary>
-internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposable
+/// <param name="concurrent">Replaces kubectl; null to use kubectl.</param>
+internal sealed class Floor(Kubectl kubectl, string bootstrapServers, ConcurrentApplier? concurrent = null)
+    : IDisposable
 {
     public const string Namespace = "floor";
 
@@ -133,7 +135,7 @@ internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposa
     {
         var started = Stopwatch.GetTimestamp();
         var statuses = names.Select(name => CommitManifests.Status(kind, name, Namespace, generation));
-        await ApplyAsync(statuses, cancellationToken, "--subresource=status");
+        await ApplyAsync(statuses, cancellationToken, isStatus: true);
         return Stopwatch.GetElapsedTime(started);
     }
 
@@ -207,9 +209,16 @@ internal sealed class Floor(Kubectl kubectl, string bootstrapServers) : IDisposa
     private async Task ApplyAsync(
         IEnumerable<string> manifests,
         CancellationToken cancellationToken,
-        params string[] flags
+        bool isStatus = false
     )
     {
+        if (concurrent is not null)
+        {
+            await concurrent.ApplyAsync(manifests, isStatus, cancellationToken);
+            return;
+        }
+
+        string[] flags = isStatus ? ["--subresource=status"] : [];
         // With validation, kubectl 1.34 spends about 20 ms of its own CPU time on each object, which would make the
         // floor several times slower than it has to be.
         string[] arguments = ["apply", "--server-side", "--validate=false", .. flags, "-f", "-"];
