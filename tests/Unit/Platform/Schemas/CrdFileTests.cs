@@ -59,8 +59,11 @@ public sealed class CrdFileTests
     [InlineData("removal:")]
     [InlineData("unacknowledgedSince:")]
     public void Every_kind_declares_the_status_fields_of_a_block(string field) =>
-        Assert.All(GeneratedFiles.Where(file => file.Key.StartsWith("manifests/crds/gitopskafka.io_")), file =>
-            Assert.True(file.Value.Contains(field), file.Key)
+        Assert.All(
+            GeneratedFiles.Where(file =>
+                file.Key.StartsWith("manifests/crds/gitopskafka.io_", StringComparison.Ordinal)
+            ),
+            file => Assert.True(file.Value.Contains(field, StringComparison.Ordinal), file.Key)
         );
 
     [Fact]
