@@ -124,7 +124,10 @@ internal static class PartitionMovePlanning
     /// </summary>
     public static Change WithTopicsOf(Plan plan, Change change)
     {
-        if (change.Desired?.Value is not KafkaCluster cluster)
+        if (
+            change.Desired?.Value is not KafkaCluster cluster
+            || !change.Effects.Any(effect => effect is ClusterEffect.MovePartitions)
+        )
             return change;
         var dependents = plan
             .Changes.Where(other => other.Blocked is null)
