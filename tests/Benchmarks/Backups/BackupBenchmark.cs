@@ -85,13 +85,14 @@ internal sealed class BackupBenchmark : Benchmark
             // The S3 server competes with the backup for the CPUs of this machine, and a volume does not.
             using (var volume = new TempFolder("backup-volume"))
             {
-                var toVolume = new MeasuredJobs(broker.BootstrapServers, new StorageLocation { Path = volume.Path });
+                var folder = Directory.CreateDirectory(Path.Combine(volume.Path, "backup")).FullName;
+                var toVolume = new MeasuredJobs(broker.BootstrapServers, new StorageLocation { Path = folder });
                 volumeBackups.Add((await toVolume.BackUpAsync(topic, cancellationToken), consumer));
 
                 var started = Stopwatch.GetTimestamp();
                 await Task.WhenAll(
                     Task.Run(() => clients.Discard(topic, FewPartitions, records), cancellationToken),
-                    uploader.UploadAsync(volume.Path, $"floor-{topic}-{run}", cancellationToken)
+                    uploader.UploadAsync(folder, $"floor-{topic}-{run}", cancellationToken)
                 );
                 uploadRatios.Add(Stopwatch.GetElapsedTime(started) / backups[^1].Job.Elapsed);
             }
