@@ -209,17 +209,23 @@ public sealed class VoterTests(RealPlatform platform, ITestOutputHelper output)
             WaitTimeout
         );
 
-    private Task WaitForVoterAddedAsync(string pod) =>
-        Eventually.TrueAsync(
+    /// <summary>The namespace keeps the events of the earlier clusters with the same name.</summary>
+    private async Task WaitForVoterAddedAsync(string pod)
+    {
+        var cluster = await platform.FindAsync(ExpressCluster.Resource, ExpressCluster.Namespace);
+        var uid = cluster!.Value.GetProperty("metadata").GetProperty("uid").GetString();
+        await Eventually.TrueAsync(
             async () =>
                 (await platform.Kubernetes.CoreV1.ListNamespacedEventAsync(ExpressCluster.Namespace)).Items.Any(
                     kubernetesEvent =>
                         kubernetesEvent.Reason == "VoteGiven"
+                        && kubernetesEvent.InvolvedObject.Uid == uid
                         && kubernetesEvent.Message.Contains(pod, StringComparison.Ordinal)
                 ),
             $"{pod} to be added as a voter",
             WaitTimeout
         );
+    }
 
     private async Task KubectlAsync(params string[] arguments) =>
         (
