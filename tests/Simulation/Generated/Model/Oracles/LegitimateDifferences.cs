@@ -44,7 +44,18 @@ internal static partial class LegitimateDifferences
         new(@"\w+", @".*gitopskafka\.io/role|status\.selector", "Former combined nodes keep their immutable selector.")
         {
             When = (difference, _) =>
-                difference.Left is { } fresh && Regex.Replace(fresh, "broker$", "combined") == difference.Right,
+                difference.Left is { } fresh && Regex.Replace(fresh, "broker(?=$|,)", "combined") == difference.Right,
+        },
+        new(
+            "KafkaCluster",
+            @"status\.conditions\[CertificatesHealthy\]\.message",
+            "The certificates that a later commit has added expire later."
+        )
+        {
+            When = (difference, _) =>
+                new[] { difference.Left, difference.Right }.All(text =>
+                    text?.StartsWith("the next certificate to expire is ", StringComparison.Ordinal) == true
+                ),
         },
         new("KafkaConnector", @"status\.offsetRequests.*", "It lists the requests that the resource has seen."),
         new("KafkaMirror", @"status\.connection\.copiesTopicDefaults", MirrorKeepsDefaults) { When = HadOtherDefaults },
