@@ -155,7 +155,7 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
     public async ValueTask DisposeAsync()
     {
         if (_hasPushed)
-            await PushAsync(null);
+            await platform.WaitForRevisionAsync(await PushAsync(null));
 
         // The webhook denies the deletion of a cluster that is in use, and a user waits for its cluster.
         await KubectlAsync("delete", "kafkatopics,kafkausers,schemas,kafkaconnectors", "--all", "--wait=false");

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Kafka;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Tracing;
 using Microsoft.Extensions.Options;
@@ -122,6 +123,16 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
         await SendHookAsync();
         return sha;
     }
+
+    /// <summary>
+    /// Waits until the reconciler has read a commit. Until then, it recreates what the commit removes if kubectl
+    /// deletes it, and a commit without manifests does not prune it afterwards.
+    /// </summary>
+    public Task WaitForRevisionAsync(string sha) =>
+        Events.WaitForAsync<PlatformEvent.RevisionObserved>(
+            observed => observed.Commit.Sha == sha,
+            $"the reconciler to read commit {sha}"
+        );
 
     public Task SendHookAsync() => SendHookAsync(Reconciler);
 

@@ -88,7 +88,8 @@ internal sealed class NewTenant(LivePlatform platform, string name) : IAsyncDisp
         if (Directory.Exists(Folder))
         {
             Directory.Delete(Folder, recursive: true);
-            await platform.PushAsync(new Dictionary<string, string?>(), "Remove our topics and users");
+            var sha = await platform.PushAsync(new Dictionary<string, string?>(), "Remove our topics and users");
+            await platform.WaitForRevisionAsync(sha);
         }
 
         foreach (var team in new[] { _team, _owner }.OfType<ExternalTeam>())
