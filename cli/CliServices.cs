@@ -1,13 +1,13 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 

@@ -1,6 +1,6 @@
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka;
 

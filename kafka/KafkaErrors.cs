@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka;
 

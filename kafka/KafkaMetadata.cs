@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka;
 

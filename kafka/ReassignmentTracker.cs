@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka;
 

@@ -1,5 +1,5 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka;
 

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Connections;
 using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;

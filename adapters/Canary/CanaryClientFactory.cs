@@ -1,6 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.PortForwarding;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;

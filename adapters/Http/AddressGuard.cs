@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Http;

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Kafka.Connections.Tokens;
 using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Http;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Adapters.Http;

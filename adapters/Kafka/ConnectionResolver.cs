@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

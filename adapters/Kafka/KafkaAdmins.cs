@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.External;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Adapters.Registries;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;

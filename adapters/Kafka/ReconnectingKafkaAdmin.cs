@@ -1,4 +1,4 @@
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kafka;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

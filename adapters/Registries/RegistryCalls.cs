@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 

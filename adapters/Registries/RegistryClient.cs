@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;

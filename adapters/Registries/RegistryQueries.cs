@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

@@ -1,8 +1,8 @@
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,11 +1,10 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Capture;
 

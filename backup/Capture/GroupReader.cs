@@ -1,11 +1,10 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Capture;
 

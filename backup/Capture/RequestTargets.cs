@@ -1,6 +1,6 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Backup.Format;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,7 +1,7 @@
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Capture;
 

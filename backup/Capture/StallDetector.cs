@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Backup.Capture;
 

@@ -1,9 +1,9 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Backup.Comparison;
 

@@ -1,8 +1,7 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Kafka;
 

@@ -1,9 +1,8 @@
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Kafka;
 

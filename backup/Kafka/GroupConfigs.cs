@@ -1,7 +1,7 @@
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Kafka;
 

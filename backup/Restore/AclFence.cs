@@ -1,8 +1,8 @@
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Restore;
 

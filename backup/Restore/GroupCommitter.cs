@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -1,9 +1,8 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Backup.Restore;
 

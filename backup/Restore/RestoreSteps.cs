@@ -3,10 +3,10 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Losses;
 using GitOpsKafka.Backup.Restore.Records;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Cli.Audit;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Import;
 using GitOpsKafka.Import.Live;
 using GitOpsKafka.Kafka.Connections;

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Import.Live;
 using GitOpsKafka.Platform.Connections;
 

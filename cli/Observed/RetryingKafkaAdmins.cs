@@ -1,5 +1,6 @@
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 

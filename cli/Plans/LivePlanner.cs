@@ -1,5 +1,6 @@
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Observers;

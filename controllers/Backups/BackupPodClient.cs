@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;

@@ -1,6 +1,6 @@
 using System.Net;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

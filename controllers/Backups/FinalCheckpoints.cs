@@ -1,5 +1,6 @@
 using System.Globalization;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Topics;
 using GitOpsKafka.Platform.BackupProtocol;

@@ -45,7 +45,7 @@ internal sealed class ClusterPlanner(ClusterReader observer, TrafficHistory traf
     }
 
     /// <summary>Adds the configuration of the running brokers to the snapshot and plans again.</summary>
-    /// <exception cref="GitOpsKafka.Platform.Ports.ServerApiException">The request to Kafka failed.</exception>
+    /// <exception cref="GitOpsKafka.Contracts.ServerApiException">The request to Kafka failed.</exception>
     public async Task<ClusterSnapshot> WithSettingsAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,

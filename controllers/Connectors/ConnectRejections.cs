@@ -1,9 +1,9 @@
 using System.Net;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Connect;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;

@@ -1,7 +1,7 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;

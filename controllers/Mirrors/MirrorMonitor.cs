@@ -1,8 +1,8 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

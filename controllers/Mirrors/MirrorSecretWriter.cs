@@ -1,9 +1,8 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Mirrors;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 

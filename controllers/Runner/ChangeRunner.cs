@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Events;

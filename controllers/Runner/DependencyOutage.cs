@@ -1,5 +1,5 @@
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Controllers.Runner;
 

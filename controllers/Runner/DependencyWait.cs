@@ -1,5 +1,5 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Runner;
 

@@ -1,6 +1,6 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Runner;

@@ -1,7 +1,7 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 

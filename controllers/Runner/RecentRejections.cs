@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Runner;
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;

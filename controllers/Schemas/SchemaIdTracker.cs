@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Observers.Schemas;
 using GitOpsKafka.Platform.Kinds.Schemas;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Runner;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Observers.Topics;
 using GitOpsKafka.Platform.Kinds.Topics;

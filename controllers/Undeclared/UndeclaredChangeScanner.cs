@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Undeclared;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;

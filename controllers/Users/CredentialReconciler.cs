@@ -1,8 +1,8 @@
 using System.Net;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;

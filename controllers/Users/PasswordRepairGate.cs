@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Rolling;
 using GitOpsKafka.Platform.Kinds.Users;

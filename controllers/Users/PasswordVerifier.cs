@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;

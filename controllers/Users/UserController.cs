@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users.Rotations;

@@ -1,13 +1,12 @@
 using System.Net;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

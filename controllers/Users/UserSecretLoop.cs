@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;

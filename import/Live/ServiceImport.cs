@@ -4,11 +4,11 @@ using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Connections;
 

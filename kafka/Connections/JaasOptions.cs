@@ -11,7 +11,7 @@ internal static partial class JaasOptions
     private const string Word = """(?>"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^\s=;"']+)""";
 
     /// <summary>Returns the options of the login module.</summary>
-    /// <exception cref="Platform.Connections.ConnectionException">The text is malformed.</exception>
+    /// <exception cref="Contracts.ConnectionException">The text is malformed.</exception>
     public static Dictionary<string, string> Parse(string text)
     {
         var entry = Entry().Match(text);

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Connections;
 

@@ -1,9 +1,8 @@
 using System.Net.Sockets;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Kafka.Connections;
 

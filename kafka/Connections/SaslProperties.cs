@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Connections;
 
@@ -133,6 +133,6 @@ internal static partial class SaslProperties
     [GeneratedRegex(@"\.kafka(-serverless)?\.(?<region>[a-z0-9-]+)\.amazonaws\.com", RegexOptions.ExplicitCapture)]
     private static partial Regex MskHost();
 
-    [GeneratedRegex(AwsIamSpec.RegionPattern, RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(AwsRegion.Pattern, RegexOptions.ExplicitCapture)]
     private static partial Regex Region();
 }

@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Kafka.Connections;
 

@@ -1,10 +1,9 @@
 using System.Security.Authentication;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections.Tokens;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Kafka.Connections;
 

@@ -1,8 +1,8 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Kafka.Connections;
 

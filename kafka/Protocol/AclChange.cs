@@ -1,10 +1,8 @@
-using GitOpsKafka.Platform.Observation;
-
 namespace GitOpsKafka.Kafka.Protocol;
 
 /// <summary>ACLs to add for one user, or to remove. Immutable.</summary>
 /// <param name="Name">The user name.</param>
-internal sealed record AclChange(string Name, IReadOnlyCollection<AclBinding> Acls, bool IsRemoval) : IBatchedWrite
+internal sealed record AclChange(string Name, IReadOnlyCollection<LiveAcl> Acls, bool IsRemoval) : IBatchedWrite
 {
     /// <summary>
     /// The controller compares each removal with all ACLs of the cluster, and handles no other request meanwhile. This
@@ -17,6 +15,6 @@ internal sealed record AclChange(string Name, IReadOnlyCollection<AclBinding> Ac
     public int Weight =>
         WriteBatch.Weight(
             IsRemoval ? Acls.Count * RemovalWeight : Acls.Count,
-            Acls.SelectMany(acl => new[] { AclFields.Principal(Name), acl.Resource.Name, acl.Host })
+            Acls.SelectMany(acl => new[] { acl.Principal, acl.ResourceName, acl.Host })
         );
 }

@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
 
 /// <summary>
-/// DescribeAcls, versions 2 and 3, which returns ACLs by user and which any broker serves. Confluent's client is not
-/// used, because it supports neither transactional ids nor delegation tokens. Pure. Source:
+/// DescribeAcls, versions 2 and 3, which any broker serves. Confluent's client is not used, because it supports neither
+/// transactional ids nor delegation tokens. Pure. Source:
 /// https://kafka.apache.org/protocol#The_Messages_DescribeAcls.
 /// </summary>
 internal static class AclsMessage
@@ -15,36 +13,27 @@ internal static class AclsMessage
     private const string Operation = "describe ACLs";
     private const ApiKey Key = ApiKey.DescribeAcls;
 
+    /// <summary>The code that matches every value in a filter.</summary>
+    private const byte Any = 1;
+
     private static readonly ApiRange Versions = new(Key, 2, 3);
 
     /// <summary>Requests all ACLs with Kafka's codes. The response is null if the cluster has no authorizer.</summary>
-    public static BrokerRequest<List<LiveAcl>?> Verbatim { get; } = Describe(user: null);
+    public static BrokerRequest<List<LiveAcl>?> Verbatim { get; } = Describe(principal: null);
 
-    /// <summary>Requests all ACLs, including those that no manifest can specify.</summary>
-    public static BrokerRequest<AclsResponse> All { get; } = Verbatim.Map(acls => GroupByUser(acls, users: null));
+    /// <summary>Requests the ACLs of one principal, such as <c>User:anna</c>, or all ACLs if it is null.</summary>
+    public static BrokerRequest<List<LiveAcl>?> Describe(string? principal) =>
+        new(Operation, Versions, version => Write(version, principal), static (_, bytes) => Read(bytes));
 
-    /// <param name="user">The user name; null for all users.</param>
-    public static BrokerRequest<ImmutableDictionary<string, ImmutableHashSet<AclBinding>>> Create(string? user) =>
-        Describe(user).Map(acls => GroupByUser(acls, users: null).ByUser);
-
-    /// <summary>
-    /// Requests all ACLs, because a request has only one filter, and returns those of the given users.
-    /// </summary>
-    public static BrokerRequest<AclsResponse> ForUsers(IReadOnlySet<string> users) =>
-        Verbatim.Map(acls => GroupByUser(acls, users));
-
-    private static BrokerRequest<List<LiveAcl>?> Describe(string? user) =>
-        new(Operation, Versions, version => Write(version, user), static (_, bytes) => Read(bytes));
-
-    private static byte[] Write(short version, string? user) =>
+    private static byte[] Write(short version, string? principal) =>
         new RequestWriter(Key, version)
-            .Byte(AclFields.Any)
+            .Byte(Any)
             .Text(null)
-            .Byte(AclFields.Any)
-            .Text(user is null ? null : AclFields.Principal(user))
+            .Byte(Any)
+            .Text(principal)
             .Text(null)
-            .Byte(AclFields.Any)
-            .Byte(AclFields.Any)
+            .Byte(Any)
+            .Byte(Any)
             .NoTags()
             .ToArray();
 
@@ -80,30 +69,5 @@ internal static class AclsMessage
         }
 
         return acls;
-    }
-
-    /// <param name="users">The users to return; null for all.</param>
-    private static AclsResponse GroupByUser(List<LiveAcl>? acls, IReadOnlySet<string>? users)
-    {
-        var bindings = new List<(string User, AclBinding Acl)>();
-        var unknown = new List<UnknownAcl>();
-        foreach (var acl in acls ?? [])
-        {
-            if (AclFields.UserOf(acl) is not { } user || users?.Contains(user) == false)
-                continue;
-            if (AclFields.Decode(acl) is { } binding)
-                bindings.Add((user, binding));
-            else
-                unknown.Add(new UnknownAcl(user, acl.ResourceType, acl.ResourceName, acl.PatternType, acl.Operation));
-        }
-
-        var byUser = bindings
-            .GroupBy(entry => entry.User, StringComparer.Ordinal)
-            .ToImmutableDictionary(
-                user => user.Key,
-                user => user.Select(entry => entry.Acl).ToImmutableHashSet(),
-                StringComparer.Ordinal
-            );
-        return new AclsResponse(byUser, acls?.Count ?? 0) { Unknown = [.. unknown] };
     }
 }

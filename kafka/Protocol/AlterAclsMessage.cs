@@ -16,8 +16,7 @@ internal static class AlterAclsMessage
     public static BrokerRequest<IReadOnlyList<CallResult<bool>>> Create(IReadOnlyList<AclChange> changes)
     {
         var isRemoval = changes[0].IsRemoval;
-        var groups = changes.Select(change => change.Acls.Select(acl => AclFields.Encode(change.Name, acl)).ToList());
-        var request = Create([.. groups], isRemoval)
+        var request = Create([.. changes.Select(change => change.Acls)], isRemoval)
             .Map<IReadOnlyList<CallResult<bool>>>(errors =>
                 [.. changes.Zip(errors, (change, error) => CallResult.Of(change, error))]
             );

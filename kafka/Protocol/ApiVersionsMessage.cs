@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
 
@@ -25,7 +25,7 @@ internal static class ApiVersionsMessage
     public static byte[] InitialRequest { get; } = Write(3);
 
     /// <summary>Parses a response.</summary>
-    /// <exception cref="GitOpsKafka.Platform.Ports.ServerApiException">The broker reported an error.</exception>
+    /// <exception cref="ServerApiException">The broker reported an error.</exception>
     /// <exception cref="IOException">The response is malformed.</exception>
     public static BrokerVersions ReadResponse(ReadOnlySpan<byte> bytes)
     {

@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
 using System.Net.Sockets;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

@@ -2,9 +2,9 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

@@ -1,6 +1,6 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

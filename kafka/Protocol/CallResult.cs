@@ -1,5 +1,5 @@
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

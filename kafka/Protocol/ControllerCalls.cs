@@ -1,7 +1,6 @@
 using System.Net.Sockets;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

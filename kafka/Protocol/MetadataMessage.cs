@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

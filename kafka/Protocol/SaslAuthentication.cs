@@ -1,7 +1,7 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Text;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

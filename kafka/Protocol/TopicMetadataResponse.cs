@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Protocol;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Kafka.Protocol;
 
@@ -7,8 +6,8 @@ namespace GitOpsKafka.Kafka.Protocol;
 internal static class WriteBatch
 {
     /// <summary>
-    /// The maximum weight of a request. It is far below <see cref="TopicRequests.MaxMetadataRecords"/>, so that a
-    /// request also finishes within its timeout.
+    /// The maximum weight of a request. It is far below the 10,000 metadata records that a KRaft controller writes for
+    /// one request, so that a request also finishes within its timeout.
     /// </summary>
     public const int MaxWeight = 4_000;
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Kafka.Records;
 
@@ -13,7 +13,7 @@ internal sealed record LiveCluster(
     IReadOnlyDictionary<string, LiveTopic> Topics
 )
 {
-    /// <exception cref="Platform.Ports.ServerApiException">An existing topic has an error.</exception>
+    /// <exception cref="Contracts.ServerApiException">An existing topic has an error.</exception>
     public static LiveCluster Of(MetadataView metadata)
     {
         var brokers = metadata.Cluster.Brokers.ToLookup(broker => (int?)broker.Id);

@@ -1,7 +1,7 @@
 using System.Buffers;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Kafka.Records;
 

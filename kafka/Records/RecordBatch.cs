@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Records;
 

@@ -1,8 +1,8 @@
 using System.Buffers.Binary;
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Kafka.ZooKeeper;
 

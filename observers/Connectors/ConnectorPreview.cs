@@ -1,4 +1,5 @@
 using System.Net;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;

@@ -1,4 +1,5 @@
 using System.Runtime.ExceptionServices;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;

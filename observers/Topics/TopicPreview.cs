@@ -1,6 +1,6 @@
 using System.Globalization;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Topics;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 

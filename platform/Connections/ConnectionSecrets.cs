@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Connections;

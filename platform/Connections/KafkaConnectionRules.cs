@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -165,6 +166,6 @@ internal static partial class KafkaConnectionRules
         }
     }
 
-    [GeneratedRegex(AwsIamSpec.RegionPattern, RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(AwsRegion.Pattern, RegexOptions.ExplicitCapture)]
     private static partial Regex Region();
 }

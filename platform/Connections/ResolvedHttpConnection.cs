@@ -1,3 +1,5 @@
+using GitOpsKafka.Contracts;
+
 namespace GitOpsKafka.Platform.Connections;
 
 /// <summary>

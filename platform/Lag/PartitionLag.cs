@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Lag;

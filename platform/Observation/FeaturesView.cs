@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Platform.Observation;
 
@@ -26,6 +27,3 @@ public sealed record FeaturesView(
             ? known.Value.GetValueOrDefault(feature)?.Highest ?? 0
             : null;
 }
-
-/// <summary>A range of feature levels. Both ends are inclusive.</summary>
-public sealed record FeatureLevels(int Lowest, int Highest);

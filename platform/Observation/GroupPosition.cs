@@ -1,3 +1,5 @@
+using GitOpsKafka.Contracts;
+
 namespace GitOpsKafka.Platform.Observation;
 
 /// <summary>The committed offsets of one group, or the start offsets of a share group. Immutable.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Platform.Observation;
 

@@ -1,5 +1,5 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Ports;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Ports;

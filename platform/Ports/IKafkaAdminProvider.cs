@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Ports;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Ports;

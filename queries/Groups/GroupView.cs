@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Charts;
 using GitOpsKafka.Queries.Lists;

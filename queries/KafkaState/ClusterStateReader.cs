@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Queries.KafkaState;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Reconciler.Loop;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Simulation.Faults;

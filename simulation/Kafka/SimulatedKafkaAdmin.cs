@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 

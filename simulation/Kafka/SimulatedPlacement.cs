@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Simulation.Kafka;
 

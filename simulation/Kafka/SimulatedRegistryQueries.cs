@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Simulation.Kafka;

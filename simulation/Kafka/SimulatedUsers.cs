@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Simulation.Kafka;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules.KafkaSettings;

@@ -98,7 +98,8 @@ internal static partial class DeletionGateRule
                 || name.StartsWith("System.IO.", StringComparison.Ordinal);
         if (name.StartsWith("GitOpsKafka.Platform.", StringComparison.Ordinal))
             return type.Namespace == typeof(IKafkaAdmin).Namespace;
-        return !name.StartsWith("GitOpsKafka.Controllers.", StringComparison.Ordinal);
+        return !name.StartsWith("GitOpsKafka.Controllers.", StringComparison.Ordinal)
+            && !name.StartsWith("GitOpsKafka.Contracts.", StringComparison.Ordinal);
     }
 
     private static string NameOf(MethodReference call) => $"{call.DeclaringType.Name}.{call.Name}";

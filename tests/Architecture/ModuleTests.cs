@@ -14,6 +14,7 @@ public sealed partial class ModuleTests
 
     private static readonly string[] Projects =
     [
+        "contracts",
         "platform",
         "network",
         "kafka",

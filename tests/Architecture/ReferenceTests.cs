@@ -2,17 +2,20 @@ using System.Reflection;
 using ArchUnitNET.Domain;
 using ArchUnitNET.Loader;
 using ArchUnitNET.xUnit;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.TestCluster;
 using static ArchUnitNET.Fluent.ArchRuleDefinition;
 using Assembly = System.Reflection.Assembly;
 
 namespace GitOpsKafka.Tests.Architecture;
 
 /// <summary>
-/// Enforces the allowed project references. The adapters and the simulation depend on the platform, the controllers and
-/// the three processes depend on the adapters, and the CLI may depend on all of them.
+/// Enforces the allowed project references. The platform and the Kafka client share only the contracts. The adapters
+/// depend on both, the controllers and the processes depend on the adapters, and the CLI may depend on all of them.
 /// </summary>
 public sealed class ReferenceTests
 {
+    private static readonly Assembly Contracts = Assembly.Load("GitOpsKafka.Contracts");
     private static readonly Assembly Platform = Assembly.Load("GitOpsKafka.Platform");
     private static readonly Assembly Adapters = Assembly.Load("GitOpsKafka.Adapters");
     private static readonly Assembly Reconciler = Assembly.Load("GitOpsKafka.Reconciler");
@@ -21,19 +24,21 @@ public sealed class ReferenceTests
     private static readonly Assembly Simulation = Assembly.Load("GitOpsKafka.Simulation");
 
     private static readonly ArchUnitNET.Domain.Architecture LoadedArchitecture = new ArchLoader()
-        .LoadAssemblies(Platform, Adapters, Reconciler, Worker, Webhook, Simulation)
+        .LoadAssemblies(Contracts, Platform, Adapters, Reconciler, Worker, Webhook, Simulation)
         .Build();
 
-    private static readonly string[] Clients = ["GitOpsKafka.Platform", "GitOpsKafka.Network", "GitOpsKafka.Kafka"];
+    private static readonly string[] Core = ["GitOpsKafka.Contracts", "GitOpsKafka.Platform"];
+    private static readonly string[] Clients = [.. Core, "GitOpsKafka.Network", "GitOpsKafka.Kafka"];
 
     public static TheoryData<string, string[]> AllowedReferences =>
         new()
         {
-            { "GitOpsKafka.Platform", [] },
+            { "GitOpsKafka.Contracts", [] },
+            { "GitOpsKafka.Platform", ["GitOpsKafka.Contracts"] },
             { "GitOpsKafka.Network", [] },
-            { "GitOpsKafka.Kafka", ["GitOpsKafka.Platform", "GitOpsKafka.Network"] },
+            { "GitOpsKafka.Kafka", ["GitOpsKafka.Contracts", "GitOpsKafka.Network"] },
             { "GitOpsKafka.Adapters", Clients },
-            { "GitOpsKafka.Observers", ["GitOpsKafka.Platform"] },
+            { "GitOpsKafka.Observers", Core },
             { "GitOpsKafka.Controllers", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Observers"] },
             { "GitOpsKafka.Reconciler", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Observers"] },
             { "GitOpsKafka.Worker", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Controllers"] },
@@ -43,7 +48,7 @@ public sealed class ReferenceTests
             { "GitOpsKafka.Backup", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Import", [.. Clients, "GitOpsKafka.Adapters"] },
             { "GitOpsKafka.Install", [.. Clients, "GitOpsKafka.Adapters", "GitOpsKafka.Queries"] },
-            { "GitOpsKafka.Simulation", ["GitOpsKafka.Platform"] },
+            { "GitOpsKafka.Simulation", Core },
             {
                 "GitOpsKafka.Standalone",
                 [
@@ -93,7 +98,24 @@ public sealed class ReferenceTests
         );
 
     [Fact]
-    public void Platform_uses_no_files_sockets_timers_or_processes()
+    public void Contracts_reference_only_the_base_library() =>
+        Assert.All(Contracts.GetReferencedAssemblies(), name =>
+            Assert.StartsWith("System.", name.Name, StringComparison.Ordinal)
+        );
+
+    /// <summary>The test reads the lock file, because an assembly does not show the use of a constant.</summary>
+    [Fact]
+    public void Kafka_client_builds_without_the_platform() =>
+        Assert.DoesNotContain(
+            "GitOpsKafka.Platform",
+            File.ReadAllText(Path.Combine(Checkout.Root, "kafka", "packages.lock.json")),
+            StringComparison.OrdinalIgnoreCase
+        );
+
+    [Theory]
+    [InlineData("GitOpsKafka.Contracts")]
+    [InlineData("GitOpsKafka.Platform")]
+    public void Core_uses_no_files_sockets_timers_or_processes(string project)
     {
         string[] ioTypes =
         [
@@ -107,7 +129,7 @@ public sealed class ReferenceTests
         ];
 
         var violations = LoadedArchitecture
-            .Types.Where(type => type.Assembly.Name.StartsWith("GitOpsKafka.Platform", StringComparison.Ordinal))
+            .Types.Where(type => type.Assembly.Name.StartsWith(project, StringComparison.Ordinal))
             .SelectMany(type =>
                 type.Dependencies.Select(dependency => $"{type.FullName} uses {dependency.Target.FullName}")
             )
@@ -144,7 +166,13 @@ public sealed class ReferenceTests
             .That()
             .ResideInNamespaceMatching($@"^GitOpsKafka\.Platform\.({string.Join('|', pureNamespaces)})")
             .Should()
-            .NotDependOnAny(Types().That().ResideInNamespaceMatching(@"^GitOpsKafka\.Platform\.Ports"));
+            .NotDependOnAny(
+                Types()
+                    .That()
+                    .ResideInNamespaceMatching(@"^GitOpsKafka\.Platform\.Ports")
+                    .Or()
+                    .Are(typeof(ServerApiException), typeof(IKafkaQuery<>))
+            );
 
         rule.Check(LoadedArchitecture);
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Observation;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;

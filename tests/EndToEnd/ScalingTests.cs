@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using Xunit.Abstractions;
 

@@ -1,11 +1,11 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Lag;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Lag;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;

@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using System.Net.Sockets;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;

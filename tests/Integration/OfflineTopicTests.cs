@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Bus;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,11 +1,9 @@
 using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 

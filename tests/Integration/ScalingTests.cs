@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;

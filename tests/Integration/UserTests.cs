@@ -1,4 +1,5 @@
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Users;

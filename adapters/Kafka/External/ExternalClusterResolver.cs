@@ -1,4 +1,4 @@
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

@@ -3,8 +3,8 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
 using static GitOpsKafka.Backup.Restore.Expiration.CleanupSettings;
 
 namespace GitOpsKafka.Backup.Restore.Expiration;

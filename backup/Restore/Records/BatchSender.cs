@@ -3,9 +3,9 @@ using System.Runtime.ExceptionServices;
 using System.Threading.Channels;
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Observation;
-using BrokerView = GitOpsKafka.Platform.Observation.BrokerView;
+using BrokerView = GitOpsKafka.Contracts.BrokerView;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

@@ -1,5 +1,5 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Backup.Restore.Records;
 

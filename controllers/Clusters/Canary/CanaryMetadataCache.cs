@@ -1,6 +1,6 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Clusters.Canary;

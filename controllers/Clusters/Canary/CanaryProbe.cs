@@ -1,6 +1,6 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Sla;
 
 namespace GitOpsKafka.Controllers.Clusters.Canary;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;

@@ -1,5 +1,5 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Clusters.Canary;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Observers.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Runner;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Ports;

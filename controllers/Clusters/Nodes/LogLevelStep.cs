@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.LogLevels;
 using GitOpsKafka.Observers.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Automation;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.BackupProtocol;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;

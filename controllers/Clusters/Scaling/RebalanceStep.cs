@@ -1,9 +1,9 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Controllers.Clusters.Volumes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Clusters.Scaling;
 

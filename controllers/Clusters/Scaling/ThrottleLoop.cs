@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Kinds.Clusters;

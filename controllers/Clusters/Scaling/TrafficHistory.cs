@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Controllers.Clusters.Scaling;
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Gating;
@@ -5,9 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Platform.Kinds.Clusters.Security.SecurityPhase;
 

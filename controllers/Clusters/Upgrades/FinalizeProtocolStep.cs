@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Gating;

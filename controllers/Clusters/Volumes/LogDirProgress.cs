@@ -1,6 +1,6 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Controllers.Clusters.Volumes;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Operations;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Controllers.Clusters.Volumes;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Connections.Tokens;
 

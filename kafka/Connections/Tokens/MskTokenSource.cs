@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 using System.Text;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Kafka.Connections.Tokens;
 

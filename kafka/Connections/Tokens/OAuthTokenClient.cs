@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Network;
-using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Kafka.Connections.Tokens;
 

@@ -1,6 +1,6 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters;

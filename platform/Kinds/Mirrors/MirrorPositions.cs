@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 

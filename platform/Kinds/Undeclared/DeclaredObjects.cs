@@ -1,3 +1,4 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Backups;
@@ -13,7 +14,6 @@ using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
 using Fields = System.Collections.Generic.Dictionary<string, string?>;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 
 namespace GitOpsKafka.Platform.Kinds.Users;

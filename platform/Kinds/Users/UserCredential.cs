@@ -1,5 +1,5 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Standalone.Demo.Remote;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Observation;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Confluent.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
 using k8s;

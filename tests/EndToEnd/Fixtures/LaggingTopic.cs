@@ -1,7 +1,7 @@
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

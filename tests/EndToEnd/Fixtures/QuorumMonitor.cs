@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

@@ -1,7 +1,7 @@
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.External;
 using GitOpsKafka.Tests.Integration.Fixtures;

@@ -1,8 +1,8 @@
 using Confluent.Kafka;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 using static GitOpsKafka.Tests.Integration.Backups.RestoreScenario;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Topics;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;

@@ -1,10 +1,9 @@
 using System.Buffers.Binary;
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Certificates;

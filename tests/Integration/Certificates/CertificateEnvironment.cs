@@ -1,10 +1,10 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Controllers.Writes;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;

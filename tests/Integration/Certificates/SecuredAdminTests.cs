@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;

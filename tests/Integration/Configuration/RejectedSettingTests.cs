@@ -1,7 +1,7 @@
 using System.Text.Json;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;

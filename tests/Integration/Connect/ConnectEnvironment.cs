@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Connectors;

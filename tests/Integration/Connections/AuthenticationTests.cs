@@ -1,14 +1,13 @@
 using System.Diagnostics;
 using Confluent.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
-using static GitOpsKafka.Platform.Connections.ConnectionFailure;
+using static GitOpsKafka.Contracts.ConnectionFailure;
 
 namespace GitOpsKafka.Tests.Integration.Connections;
 

@@ -1,8 +1,8 @@
 using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Import;
 using GitOpsKafka.Import.Live;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Integration.Connections;

@@ -2,7 +2,7 @@ using System.Formats.Asn1;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.TestCluster;
 

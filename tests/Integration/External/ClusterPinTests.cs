@@ -1,7 +1,6 @@
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.TestCluster;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Queries.KafkaState;

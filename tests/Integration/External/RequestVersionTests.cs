@@ -1,10 +1,10 @@
 using System.Text;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Architecture.ToyKind;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;

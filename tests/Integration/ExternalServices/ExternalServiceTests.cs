@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Schemas;

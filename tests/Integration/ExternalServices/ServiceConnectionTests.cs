@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Unit.Tracing;

@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using System.Text;
 using Confluent.Kafka;
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Confluent.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Connections;
 
 namespace GitOpsKafka.Tests.Integration.Import;
 

@@ -1,6 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Confluent.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Mirrors;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Integration.Backups;

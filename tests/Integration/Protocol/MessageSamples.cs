@@ -1,7 +1,7 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Integration.Protocol;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.Moving;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Observation;
 

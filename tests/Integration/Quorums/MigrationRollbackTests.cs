@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Confluent.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.ZooKeeper;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.TestCluster;

@@ -1,4 +1,5 @@
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Lag;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

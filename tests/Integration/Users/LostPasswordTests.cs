@@ -1,6 +1,6 @@
 using System.Text.Json;
-using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;

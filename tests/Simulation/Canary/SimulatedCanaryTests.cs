@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Tests.Simulation.Histories;

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Tests.Simulation.Operations;
 

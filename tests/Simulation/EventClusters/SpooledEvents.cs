@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;

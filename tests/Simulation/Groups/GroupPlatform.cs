@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Objects;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -8,7 +9,6 @@ using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Simulation.Histories;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;

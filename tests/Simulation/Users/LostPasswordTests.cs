@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;

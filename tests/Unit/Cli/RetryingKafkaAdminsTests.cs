@@ -1,5 +1,6 @@
 using Confluent.Kafka;
 using GitOpsKafka.Cli.Observed;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

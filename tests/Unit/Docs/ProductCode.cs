@@ -1,6 +1,7 @@
 using System.Reflection;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Reconciler;
@@ -16,6 +17,7 @@ internal static class ProductCode
 {
     private static readonly Type[] OneTypePerProject =
     [
+        typeof(PartitionId),
         typeof(PlatformEvent),
         typeof(SwitchTable),
         typeof(WorkerOptions),

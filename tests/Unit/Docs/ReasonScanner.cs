@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Docs;

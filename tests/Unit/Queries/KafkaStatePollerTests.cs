@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

@@ -1,6 +1,6 @@
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;

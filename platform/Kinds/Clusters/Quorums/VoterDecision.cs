@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Quorums;
 

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Quotas;

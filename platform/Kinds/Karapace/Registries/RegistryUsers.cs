@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Platform.Kinds.Karapace.Registries;
 

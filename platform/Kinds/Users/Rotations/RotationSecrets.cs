@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;

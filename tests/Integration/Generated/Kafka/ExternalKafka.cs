@@ -1,11 +1,11 @@
 using Confluent.Kafka.Admin;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Simulation.Generated.Model;
-using QuotaEntity = GitOpsKafka.Platform.Observation.QuotaEntity;
-using QuotaLimits = GitOpsKafka.Platform.Observation.QuotaLimits;
-using QuotaName = GitOpsKafka.Platform.Observation.QuotaName;
+using QuotaEntity = GitOpsKafka.Contracts.QuotaEntity;
+using QuotaLimits = GitOpsKafka.Contracts.QuotaLimits;
+using QuotaName = GitOpsKafka.Contracts.QuotaName;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Kafka;
 

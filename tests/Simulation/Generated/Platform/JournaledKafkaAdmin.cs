@@ -1,5 +1,4 @@
-using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kafka;
 

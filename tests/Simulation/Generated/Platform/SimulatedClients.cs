@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Http;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.External;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;

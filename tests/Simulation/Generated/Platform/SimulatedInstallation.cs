@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Simulation.Faults;

@@ -1,10 +1,9 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Backups;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Backups;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
 using GitOpsKafka.Tests.Unit.Adapters.PortForwarding;

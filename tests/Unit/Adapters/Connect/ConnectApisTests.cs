@@ -1,8 +1,8 @@
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
 using Microsoft.Extensions.Options;

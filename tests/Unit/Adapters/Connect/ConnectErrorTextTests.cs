@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;

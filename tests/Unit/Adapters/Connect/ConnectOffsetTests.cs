@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Connect;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;

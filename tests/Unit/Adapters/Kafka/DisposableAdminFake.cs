@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
 

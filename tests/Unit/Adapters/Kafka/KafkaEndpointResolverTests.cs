@@ -1,6 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

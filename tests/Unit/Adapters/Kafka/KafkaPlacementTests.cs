@@ -1,6 +1,7 @@
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Clusters;

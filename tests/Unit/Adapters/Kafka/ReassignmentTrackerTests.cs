@@ -1,5 +1,5 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;
 

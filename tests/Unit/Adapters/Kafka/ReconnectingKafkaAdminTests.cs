@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Credentials;
-using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka;

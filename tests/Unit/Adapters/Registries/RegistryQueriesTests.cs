@@ -1,7 +1,7 @@
 using System.Net;
 using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Schemas;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Registries;

@@ -3,7 +3,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Records;
-using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
+using PartitionId = GitOpsKafka.Contracts.PartitionId;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

@@ -1,9 +1,9 @@
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

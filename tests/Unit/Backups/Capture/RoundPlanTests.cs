@@ -6,7 +6,7 @@ using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.BackupProtocol;
-using PartitionId = GitOpsKafka.Platform.Observation.PartitionId;
+using PartitionId = GitOpsKafka.Contracts.PartitionId;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Capture;
 

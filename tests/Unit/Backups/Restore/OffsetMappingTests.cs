@@ -3,9 +3,9 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Restore.Records;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Unit.Backups.Format;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;

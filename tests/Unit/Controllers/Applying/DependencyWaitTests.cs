@@ -1,6 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Canary;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Canary;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;

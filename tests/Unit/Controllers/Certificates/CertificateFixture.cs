@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;

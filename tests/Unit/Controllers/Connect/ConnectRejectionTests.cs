@@ -1,5 +1,4 @@
 using GitOpsKafka.Controllers.Runner;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Connect;

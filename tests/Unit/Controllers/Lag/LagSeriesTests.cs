@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Platform.Lag;
 using GitOpsKafka.Platform.Observation;

@@ -1,6 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Quorums;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;

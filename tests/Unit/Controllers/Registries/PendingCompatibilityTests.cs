@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Karapace;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Planning;

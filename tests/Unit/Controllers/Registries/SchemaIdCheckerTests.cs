@@ -1,8 +1,8 @@
 using GitOpsKafka.Adapters.Registries;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Observers.Schemas;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Tests.Unit.Adapters.Registries;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Registries;

@@ -168,7 +168,7 @@ public sealed class TenantGuardTests
             Assert.IsType<Outcome.Applied>(await worker.ApplyAsync(ChangeRequests.Of(Web), Web));
             await _platform.Orders.SetPasswordAsync(
                 nameInStatus,
-                GitOpsKafka.Platform.Credentials.Password.Create(),
+                GitOpsKafka.Contracts.Password.Create(),
                 4096,
                 default
             );

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Scaling;
 using GitOpsKafka.Platform.Observation;
 using Microsoft.Extensions.Time.Testing;

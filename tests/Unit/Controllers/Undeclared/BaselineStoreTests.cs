@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Undeclared;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Undeclared;

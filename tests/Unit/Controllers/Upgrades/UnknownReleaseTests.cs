@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
@@ -8,10 +9,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
-using Supported = System.Collections.Immutable.ImmutableSortedDictionary<
-    string,
-    GitOpsKafka.Platform.Observation.FeatureLevels
->;
+using Supported = System.Collections.Immutable.ImmutableSortedDictionary<string, GitOpsKafka.Contracts.FeatureLevels>;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Upgrades;
 

@@ -1,10 +1,9 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users;

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;

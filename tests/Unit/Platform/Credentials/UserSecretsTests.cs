@@ -1,6 +1,6 @@
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Kinds.Users;

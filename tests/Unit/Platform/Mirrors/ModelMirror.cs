@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Unit.Platform.Rules;

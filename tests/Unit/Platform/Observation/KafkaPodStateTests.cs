@@ -1,7 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Observation;
 

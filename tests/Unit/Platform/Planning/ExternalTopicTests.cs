@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Servers;
 using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;
 

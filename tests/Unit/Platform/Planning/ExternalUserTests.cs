@@ -1,11 +1,10 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Connections;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
 using static GitOpsKafka.Tests.Unit.Platform.Planning.ExternalWorld;

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using CsCheck;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Quorums;

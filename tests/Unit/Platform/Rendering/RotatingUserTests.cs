@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Credentials;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Users;

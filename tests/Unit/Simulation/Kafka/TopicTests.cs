@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 

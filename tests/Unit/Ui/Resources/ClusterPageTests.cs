@@ -1,6 +1,6 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;

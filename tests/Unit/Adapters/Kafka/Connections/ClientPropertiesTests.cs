@@ -1,6 +1,6 @@
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
-using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.TestCluster;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Connections;

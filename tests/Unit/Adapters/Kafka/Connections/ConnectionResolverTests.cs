@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka;
-using GitOpsKafka.Kafka;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;

@@ -1,5 +1,5 @@
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections.Tokens;
-using GitOpsKafka.Platform.Connections;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Connections;

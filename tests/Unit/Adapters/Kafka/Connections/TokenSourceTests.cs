@@ -1,8 +1,8 @@
 using System.Buffers.Text;
 using System.Net;
 using System.Text;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections.Tokens;
-using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.TestCluster;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Moving;
 

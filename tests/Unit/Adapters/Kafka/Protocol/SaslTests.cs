@@ -1,9 +1,8 @@
 using System.Security.Authentication;
 using System.Security.Cryptography;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Connections;
-using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
 

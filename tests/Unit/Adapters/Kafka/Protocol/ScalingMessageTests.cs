@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
-using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Contracts;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol;
 

@@ -1,7 +1,7 @@
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
-using GitOpsKafka.Platform.Credentials;
 using GitOpsKafka.Platform.Observation;
-using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Adapters.Kafka.Protocol.Hex;
 
@@ -40,11 +40,11 @@ public sealed class UserMessageTests
     {
         AssertBytes(
             $"0000 001e 001d 0003 00000000 {Client} 00 01 00 01 00 00 01 01 00",
-            AclsMessage.Create(null).Write(3)
+            UserAcls.Create(null).Write(3)
         );
         AssertBytes(
             $"0000 0027 001d 0003 00000000 {Client} 00 01 00 01 {UserAnna} 00 01 01 00",
-            AclsMessage.Create("anna").Write(3)
+            UserAcls.Create("anna").Write(3)
         );
     }
 
@@ -52,7 +52,7 @@ public sealed class UserMessageTests
     public void ACL_response_is_grouped_by_principal_and_skips_unknown_operations()
     {
         const string Group = "08 47726f75703a61"; // Group:a
-        var acls = AclsMessage
+        var acls = UserAcls
             .Create(null)
             .Read(
                 3,
@@ -69,7 +69,7 @@ public sealed class UserMessageTests
     [Fact]
     public void ACL_with_an_unknown_resource_type_is_returned_separately()
     {
-        var response = AclsMessage.All.Read(
+        var response = UserAcls.All.Read(
             3,
             Bytes($"{ResponseHeader} 0000 00 02 63 {Orders} 04 02 {UserAnna} 02 2a 04 03 00 00 00")
         );
@@ -80,18 +80,18 @@ public sealed class UserMessageTests
 
     [Fact]
     public void Cluster_without_an_authorizer_has_no_ACLs() =>
-        Assert.Empty(AclsMessage.Create(null).Read(3, Bytes($"{ResponseHeader} 0036 03 6e6f 01 00")));
+        Assert.Empty(UserAcls.Create(null).Read(3, Bytes($"{ResponseHeader} 0036 03 6e6f 01 00")));
 
     [Fact]
     public void Add_and_remove_requests_list_each_ACL()
     {
         AssertBytes(
             $"0000 0031 001e 0003 00000000 {Client} 00 02 02 {Orders} 04 {UserAnna} 02 2a 04 03 00 00",
-            AlterAclsMessage.Create([new("anna", [WriteAcl], IsRemoval: false)]).Write(3)
+            AlterAclsMessage.Create([UserAcls.Change("anna", [WriteAcl], isRemoval: false)]).Write(3)
         );
         AssertBytes(
             $"0000 002c 001f 0003 00000000 {Client} 00 02 05 03 7478 03 {UserAnna} 02 2a 08 02 00 00",
-            AlterAclsMessage.Create([new("anna", [DescribeAcl], IsRemoval: true)]).Write(3)
+            AlterAclsMessage.Create([UserAcls.Change("anna", [DescribeAcl], isRemoval: true)]).Write(3)
         );
     }
 
@@ -100,7 +100,7 @@ public sealed class UserMessageTests
     {
         Assert.True(
             AlterAclsMessage
-                .Create([new("anna", [DescribeAcl], IsRemoval: true)])
+                .Create([UserAcls.Change("anna", [DescribeAcl], isRemoval: true)])
                 .Read(
                     3,
                     Bytes($"{ResponseHeader} 02 0000 00 02 0000 00 05 03 7478 03 {UserAnna} 02 2a 08 02 00 00 00")
@@ -109,7 +109,7 @@ public sealed class UserMessageTests
         );
         var failure = Assert.Throws<ServerApiException>(() =>
             AlterAclsMessage
-                .Create([new("anna", [WriteAcl, DescribeAcl], IsRemoval: false)])
+                .Create([UserAcls.Change("anna", [WriteAcl, DescribeAcl], isRemoval: false)])
                 .Read(3, Bytes($"{ResponseHeader} 03 0000 00 00 002a 03 6e6f 00 00"))[0]
                 .GetOrThrow()
         );
@@ -169,7 +169,10 @@ public sealed class UserMessageTests
     public void Rejected_ACL_does_not_fail_the_change_of_another_user()
     {
         var results = AlterAclsMessage
-            .Create([new("anna", [WriteAcl, DescribeAcl], IsRemoval: false), new("bob", [WriteAcl], IsRemoval: false)])
+            .Create([
+                UserAcls.Change("anna", [WriteAcl, DescribeAcl], isRemoval: false),
+                UserAcls.Change("bob", [WriteAcl], isRemoval: false),
+            ])
             .Read(3, Bytes($"{ResponseHeader} 04 0000 00 00 002a 03 6e6f 00 0000 00 00 00"));
 
         Assert.Equal(
@@ -182,7 +185,7 @@ public sealed class UserMessageTests
     public void ACLs_of_users_that_were_not_requested_are_counted_and_skipped()
     {
         const string UserB = "07 557365723a62"; // User:b
-        var response = AclsMessage
+        var response = UserAcls
             .ForUsers(new HashSet<string>(StringComparer.Ordinal) { "anna" })
             .Read(
                 3,

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Users;

@@ -1,0 +1,60 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Kafka.Admin;
+
+/// <summary>Reads and upgrades feature levels. Thread-safe.</summary>
+/// <param name="timeout">The timeout of one request.</param>
+internal sealed class KafkaFeatures(
+    BrokerCalls calls,
+    Func<CancellationToken, Task<KafkaView>> describeCluster,
+    TimeSpan timeout
+) : IKafkaFeatures
+{
+    private readonly ControllerCalls _controller = new(calls, describeCluster);
+
+    /// <summary>
+    /// Takes the finalized features from the broker with the highest epoch, because a broker may lag behind the others.
+    /// </summary>
+    public async Task<FeaturesView> DescribeFeaturesAsync(CancellationToken cancellationToken)
+    {
+        var responses = await calls.RequestEachAsync(
+            (await describeCluster(cancellationToken)).Brokers,
+            ApiVersionsMessage.Request,
+            cancellationToken
+        );
+        var latest = responses.Values.OfType<Observed<BrokerVersions>.Known>().MaxBy(known => known.Value.Epoch)?.Value
+            ?? throw new ServerApiException(
+                isRejection: false,
+                $"{ApiVersionsMessage.Request.Operation}: "
+                    + $"{string.Join("; ", responses.Values.OfType<Observed<BrokerVersions>.Unknown>().Select(unknown => unknown.Reason))}"
+            );
+        return new FeaturesView(
+            latest.Finalized,
+            responses.ToImmutableSortedDictionary(broker => broker.Key, broker => SupportedFeatures(broker.Value))
+        );
+    }
+
+    public Task UpgradeFeaturesAsync(
+        IReadOnlyDictionary<string, int> levels,
+        bool validateOnly,
+        CancellationToken cancellationToken
+    ) => _controller.RequestAsync(UpdateFeaturesMessage.Create(levels, validateOnly, timeout / 2), cancellationToken);
+
+    private static Observed<ImmutableSortedDictionary<string, FeatureLevels>> SupportedFeatures(
+        Observed<BrokerVersions> response
+    ) =>
+        response switch
+        {
+            Observed<BrokerVersions>.Known known => new Observed<
+                ImmutableSortedDictionary<string, FeatureLevels>
+            >.Known(known.Value.Supported),
+            Observed<BrokerVersions>.Unknown unknown => new Observed<
+                ImmutableSortedDictionary<string, FeatureLevels>
+            >.Unknown(unknown.Reason),
+            _ => throw new System.Diagnostics.UnreachableException(),
+        };
+}

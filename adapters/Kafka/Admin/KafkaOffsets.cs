@@ -1,0 +1,180 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Confluent.Kafka;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Platform.Observation;
+
+namespace GitOpsKafka.Adapters.Kafka.Admin;
+
+/// <summary>
+/// Reads the offsets of partitions from their leaders, and the IDs and retention of topics. Thread-safe.
+/// </summary>
+internal sealed class KafkaOffsets(KafkaMetadata metadata, BrokerCalls calls)
+{
+    private const int PartitionsPerRequest = 5000;
+    private const int TopicsPerRequest = 2000;
+
+    /// <summary>Retention beyond this counts as unlimited. Some users set the largest 64-bit number.</summary>
+    private static readonly TimeSpan MaxRetention = TimeSpan.FromDays(36_500);
+
+    public Task<IReadOnlyDictionary<PartitionId, Observed<OffsetRange>>> ListAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        CancellationToken cancellationToken
+    ) =>
+        ReadFromLeadersAsync(partitions, (leader, led) => ListAsync(leader, led, cancellationToken), cancellationToken);
+
+    public Task<IReadOnlyDictionary<PartitionId, Observed<TimedOffset?>>> FindAsync(
+        IReadOnlyCollection<PartitionId> partitions,
+        DateTimeOffset time,
+        CancellationToken cancellationToken
+    ) =>
+        ReadFromLeadersAsync(
+            partitions,
+            (leader, led) => SendAsync(leader, led, time.ToUnixTimeMilliseconds(), ToRecord, cancellationToken),
+            cancellationToken
+        );
+
+    public Task<IReadOnlyDictionary<PartitionId, NextRecord>> FindNextRecordsAsync(
+        IReadOnlyDictionary<PartitionId, OffsetRange> ranges,
+        CancellationToken cancellationToken
+    ) => new NextRecordFinder(metadata, calls).FindAsync(ranges, cancellationToken);
+
+    public async Task<IReadOnlyDictionary<string, string>> DescribeTopicIdsAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = await metadata.RequestAsync(MetadataMessage.ForLeaders(topics), cancellationToken);
+        return cluster
+            .Topics.Values.Where(topic => topic.Id != Guid.Empty)
+            .ToDictionary(topic => topic.Name, topic => $"{topic.Id:N}", StringComparer.Ordinal);
+    }
+
+    public async Task<IReadOnlyDictionary<string, TimeSpan>> DescribeRetentionAsync(
+        IReadOnlyCollection<string> topics,
+        CancellationToken cancellationToken
+    )
+    {
+        var policies = await ReadSettingAsync(topics, "cleanup.policy", cancellationToken);
+        var deleting = policies.Keys.Where(topic => policies[topic].Contains("delete", StringComparison.Ordinal));
+        var retention = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
+        foreach (var (topic, text) in await ReadSettingAsync(deleting, "retention.ms", cancellationToken))
+        {
+            var isLimited = long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var milliseconds);
+            if (isLimited && milliseconds < MaxRetention.TotalMilliseconds)
+                retention[topic] = TimeSpan.FromMilliseconds(milliseconds);
+        }
+
+        return retention;
+    }
+
+    private static async Task<Dictionary<PartitionId, Observed<OffsetRange>>> ListAsync(
+        BrokerBatches leader,
+        List<PartitionId> led,
+        CancellationToken cancellationToken
+    )
+    {
+        // The start is read first, so that it is never beyond the end.
+        var starts = await SendAsync(
+            leader,
+            led,
+            ListOffsetsMessage.Earliest,
+            found => found.Offset,
+            cancellationToken
+        );
+        var ends = await SendAsync(leader, led, ListOffsetsMessage.Latest, found => found.Offset, cancellationToken);
+        return led.ToDictionary(partition => partition, partition => ToRange(starts[partition], ends[partition]));
+    }
+
+    private static Task<Dictionary<PartitionId, Observed<T>>> SendAsync<T>(
+        BrokerBatches leader,
+        List<PartitionId> led,
+        long timestamp,
+        Func<(long Offset, long Timestamp), T> convert,
+        CancellationToken cancellationToken
+    ) =>
+        leader.SendAsync(
+            led,
+            PartitionsPerRequest,
+            chunk => ListOffsetsMessage.Create([.. chunk.Select(id => (id, ListOffsetsMessage.AnyEpoch))], timestamp),
+            convert,
+            cancellationToken
+        );
+
+    private static Observed<OffsetRange> ToRange(Observed<long> start, Observed<long> end)
+    {
+        if (start is Observed<long>.Known first && end is Observed<long>.Known last)
+            return new Observed<OffsetRange>.Known(new OffsetRange(first.Value, last.Value));
+        var unknown = start as Observed<long>.Unknown ?? (Observed<long>.Unknown)end;
+        return new Observed<OffsetRange>.Unknown(unknown.Reason);
+    }
+
+    /// <summary>A producer can set any timestamp, including one that is beyond the range of dates.</summary>
+    private static TimedOffset? ToRecord((long Offset, long Timestamp) found)
+    {
+        if (found.Offset < 0)
+            return null;
+        var timestamp = Math.Clamp(found.Timestamp, 0, DateTimeOffset.MaxValue.ToUnixTimeMilliseconds());
+        return new TimedOffset(found.Offset, DateTimeOffset.FromUnixTimeMilliseconds(timestamp));
+    }
+
+    private async Task<IReadOnlyDictionary<PartitionId, Observed<T>>> ReadFromLeadersAsync<T>(
+        IReadOnlyCollection<PartitionId> partitions,
+        Func<BrokerBatches, List<PartitionId>, Task<Dictionary<PartitionId, Observed<T>>>> read,
+        CancellationToken cancellationToken
+    )
+    {
+        if (partitions.Count == 0)
+            return ImmutableDictionary<PartitionId, Observed<T>>.Empty;
+        var names = partitions.Select(partition => partition.Topic).ToHashSet(StringComparer.Ordinal);
+        var view = await metadata.ReadAsync(names, cancellationToken);
+        var topics = view.Topics.ToDictionary(topic => topic.Name, StringComparer.Ordinal);
+        var ledByBroker = view.Cluster.Brokers.ToDictionary(broker => broker.Id, _ => new List<PartitionId>());
+        var results = new Dictionary<PartitionId, Observed<T>>();
+        foreach (var partition in partitions)
+        {
+            var topic = topics.GetValueOrDefault(partition.Topic);
+            if (topic is not null && IsMissing(topic, partition))
+                continue;
+            var leader = topic?.Partitions.ElementAtOrDefault(partition.Number)?.Leader;
+            if (leader is not null && ledByBroker.TryGetValue(leader.Value, out var led))
+                led.Add(partition);
+            else
+                results[partition] = new Observed<T>.Unknown($"list the offsets of {partition}: it has no leader");
+        }
+
+        var responses = await Task.WhenAll(
+            view.Cluster.Brokers.Select(broker => read(new BrokerBatches(calls, broker), ledByBroker[broker.Id]))
+        );
+        foreach (var (partition, result) in responses.SelectMany(response => response))
+            results[partition] = result;
+        return results;
+    }
+
+    /// <summary>The assignment of a classic group comes from a client, and can name any topic and number.</summary>
+    private static bool IsMissing(TopicMetadataResponse topic, PartitionId partition) =>
+        topic.Error == ErrorCode.NoError
+            ? partition.Number < 0 || partition.Number >= topic.Partitions.Length
+            : topic.Error is ErrorCode.UnknownTopicOrPart or ErrorCode.TopicException;
+
+    private async Task<Dictionary<string, string>> ReadSettingAsync(
+        IEnumerable<string> topics,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        var values = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var chunk in topics.Chunk(TopicsPerRequest))
+        {
+            foreach (var topic in await metadata.RequestAsync(ConfigsMessage.ForTopics(chunk, name), cancellationToken))
+            {
+                if (topic.Settings.FirstOrDefault(setting => setting.Name == name)?.Value is { } value)
+                    values[topic.Name] = value;
+            }
+        }
+
+        return values;
+    }
+}

@@ -1,0 +1,142 @@
+using Confluent.Kafka;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Kafka.Admin;
+
+/// <summary>
+/// Creates, expands and deletes topics at the controller, and combines concurrent calls into one request.
+/// Failures throw <see cref="ServerApiException"/>. Thread-safe.
+/// </summary>
+internal sealed class KafkaTopicWrites
+{
+    /// <summary>The estimate for a topic that uses the cluster's default, which only the controller knows.</summary>
+    private const int AssumedDefaultPartitions = 50;
+
+    private readonly ControllerCalls _controller;
+    private readonly TopicPropagation _propagation;
+    private readonly TimeSpan _controllerTimeout;
+    private readonly KafkaBatcher<Creation, bool> _creations;
+    private readonly KafkaBatcher<Creation, bool> _validations;
+    private readonly KafkaBatcher<Expansion, bool> _expansions;
+    private readonly KafkaBatcher<Deletion, bool> _deletions;
+    private long _throttledUntilMs;
+
+    /// <param name="timeout">The timeout of one request.</param>
+    public KafkaTopicWrites(ControllerCalls controller, KafkaMetadata metadata, TimeSpan timeout)
+    {
+        _controller = controller;
+        _propagation = new TopicPropagation(metadata, timeout / 2);
+        _controllerTimeout = timeout / 2;
+        _creations = KafkaBatcher.ForWrites<Creation>(SendCreationsAsync);
+        _validations = KafkaBatcher.ForWrites<Creation>(writes =>
+            SendAsync(writes, RequestFor(writes, validateOnly: true))
+        );
+        _expansions = KafkaBatcher.ForWrites<Expansion>(SendExpansionsAsync);
+        _deletions = KafkaBatcher.ForWrites<Deletion>(SendDeletionsAsync);
+    }
+
+    public Task CreateAsync(NewTopic topic, CancellationToken cancellationToken) =>
+        _creations.RequestAsync(new Creation(topic), cancellationToken);
+
+    /// <summary>Fails as <see cref="CreateAsync"/> would, but creates nothing.</summary>
+    public Task ValidateAsync(NewTopic topic, CancellationToken cancellationToken) =>
+        _validations.RequestAsync(new Creation(topic), cancellationToken);
+
+    /// <param name="count">The new total number of partitions.</param>
+    public Task IncreasePartitionsAsync(string name, int count, CancellationToken cancellationToken) =>
+        _expansions.RequestAsync(new Expansion(name, count), cancellationToken);
+
+    /// <returns>False if the topic did not exist.</returns>
+    public Task<bool> DeleteAsync(string name, CancellationToken cancellationToken) =>
+        _deletions.RequestAsync(new Deletion(name), cancellationToken);
+
+    /// <summary>The next request is sent only after a broker has caught up with this one.</summary>
+    private async Task<IReadOnlyList<CallResult<bool>>> SendCreationsAsync(IReadOnlyList<Creation> writes)
+    {
+        var results = await SendAsync(writes, RequestFor(writes, validateOnly: false));
+        var created = writes.Where((_, index) => results[index].Failure is null);
+        await _propagation.WaitAsync([.. created.Select(write => write.Name)]);
+        return results;
+    }
+
+    private BrokerRequest<List<(string Topic, Error Error)>> RequestFor(
+        IReadOnlyList<Creation> writes,
+        bool validateOnly
+    ) =>
+        CreateTopicsMessage
+            .Create([.. writes.Select(write => write.Topic)], _controllerTimeout, validateOnly)
+            .Map(results => results.ConvertAll(result => (result.Topic, result.Error)));
+
+    private Task<IReadOnlyList<CallResult<bool>>> SendExpansionsAsync(IReadOnlyList<Expansion> writes)
+    {
+        var topics = writes.Select(write => (write.Name, write.Count)).ToList();
+        return SendAsync(writes, CreatePartitionsMessage.Create(topics, _controllerTimeout, validateOnly: false));
+    }
+
+    private Task<IReadOnlyList<CallResult<bool>>> SendDeletionsAsync(IReadOnlyList<Deletion> writes)
+    {
+        var request = DeleteTopicsMessage
+            .ByName(writes.Select(write => write.Name), _controllerTimeout)
+            .Map(results => results.ConvertAll(result => (result.Topic, result.Error)));
+        return SendAsync(writes, request, notFound: ErrorCode.UnknownTopicOrPart);
+    }
+
+    /// <summary>Matches the results by name, because Kafka returns them in any order.</summary>
+    private async Task<IReadOnlyList<CallResult<bool>>> SendAsync(
+        IReadOnlyList<IBatchedWrite> writes,
+        BrokerRequest<List<(string Topic, Error Error)>> request,
+        ErrorCode? notFound = null
+    )
+    {
+        request = request with
+        {
+            Operation = WriteBatch.Describe(writes, request.Operation),
+            OnThrottled = delay =>
+                Volatile.Write(ref _throttledUntilMs, Environment.TickCount64 + (long)delay.TotalMilliseconds),
+        };
+        // Do not wait here. The caller must check again, because a revert or the mode Observe can cancel the write.
+        if (Environment.TickCount64 < Volatile.Read(ref _throttledUntilMs))
+        {
+            var message = $"{request.Operation}: waiting until Kafka's quota controller_mutation_rate allows it";
+            throw new ServerApiException(isRejection: false, message) { Reason = ServerApiException.QuotaReason };
+        }
+
+        var results = await _controller.RequestAsync(request, CancellationToken.None);
+        var errors = results.ToLookup(result => result.Topic, result => result.Error, StringComparer.Ordinal);
+        return [.. writes.Select(write => CallResult.Of(write, errors[write.Name].FirstOrDefault(), notFound))];
+    }
+
+    private sealed record Creation(NewTopic Topic) : IBatchedWrite
+    {
+        public string Name => Topic.Name;
+
+        public string Operation => $"create topic {Name}";
+
+        public int Weight =>
+            WriteBatch.Weight(
+                TopicRequests.MetadataRecords(
+                    Topic.Partitions > 0 ? Topic.Partitions : AssumedDefaultPartitions,
+                    Topic.Config.Count
+                ),
+                [Name, .. Topic.Config.Keys, .. Topic.Config.Values]
+            );
+    }
+
+    private sealed record Expansion(string Name, int Count) : IBatchedWrite
+    {
+        public string Operation => $"increase the partition count of topic {Name} to {Count}";
+
+        /// <summary>Each new partition is one record. The new total is the upper bound of their number.</summary>
+        public int Weight => WriteBatch.Weight(Count, Name);
+    }
+
+    private sealed record Deletion(string Name) : IBatchedWrite
+    {
+        public string Operation => $"delete topic {Name}";
+
+        public int Weight => WriteBatch.Weight(1, Name);
+    }
+}

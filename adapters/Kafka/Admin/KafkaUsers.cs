@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.Kafka;
+using GitOpsKafka.Kafka.Protocol;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Adapters.Kafka.Admin;
+
+/// <summary>
+/// Reads and alters SCRAM credentials, ACLs and quotas, and combines concurrent calls into one request. The requests
+/// are shared, so no caller can cancel them. Each has a timeout. Thread-safe.
+/// </summary>
+internal sealed class KafkaUsers : IKafkaUsers, IKafkaQuotas
+{
+    /// <summary>The lowest number of SCRAM iterations that Kafka accepts.</summary>
+    private const int MinIterations = 4096;
+
+    private readonly KafkaUserReader _reader;
+    private readonly Func<CancellationToken, Task<ImmutableDictionary<QuotaEntity, QuotaLimits>>> _describeQuotas;
+    private readonly KafkaBatcher<PasswordChange, bool> _passwordChanges;
+    private readonly KafkaBatcher<AclChange, bool> _aclAdditions;
+    private readonly KafkaBatcher<AclChange, bool> _aclRemovals;
+    private readonly KafkaBatcher<QuotaChange, bool> _quotaChanges;
+
+    /// <param name="controller">In ZooKeeper mode, only the controller accepts changes to SCRAM credentials.</param>
+    public KafkaUsers(KafkaMetadata metadata, ControllerCalls controller)
+    {
+        _reader = new KafkaUserReader(metadata);
+        _describeQuotas = KafkaBatcher.Share(() =>
+            metadata.RequestAsync(QuotasMessage.Request, CancellationToken.None)
+        );
+        _passwordChanges = KafkaBatcher.ForWrites<PasswordChange>(changes =>
+            controller.RequestAsync(SetPasswordMessage.Create(changes), CancellationToken.None)
+        );
+        _aclAdditions = KafkaBatcher.ForWrites<AclChange>(SendAclsAsync);
+        _aclRemovals = KafkaBatcher.ForWrites<AclChange>(SendAclsAsync);
+        _quotaChanges = KafkaBatcher.ForWrites<QuotaChange>(changes =>
+            metadata.RequestAsync(SetQuotaMessage.Create(changes), CancellationToken.None)
+        );
+
+        Task<IReadOnlyList<CallResult<bool>>> SendAclsAsync(IReadOnlyList<AclChange> changes) =>
+            metadata.RequestAsync(AlterAclsMessage.Create(changes), CancellationToken.None);
+    }
+
+    public Task<ImmutableSortedDictionary<string, UserView>> DescribeUsersAsync(
+        string? name,
+        CancellationToken cancellationToken
+    ) => _reader.DescribeAsync(name, cancellationToken);
+
+    /// <inheritdoc cref="IKafkaAdmin.ListUsersAsync"/>
+    public Task<UserListing> ListAsync(string? name, CancellationToken cancellationToken) =>
+        _reader.ListAsync(name, cancellationToken);
+
+    /// <summary>Hashes the password before the call is queued, so that concurrent callers use all CPUs.</summary>
+    public Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken) =>
+        _passwordChanges.RequestAsync(PasswordChange.Set(user, password, iterations), cancellationToken);
+
+    /// <summary>
+    /// Replaces a password with a random one, and removes that. A controller may have lost the password
+    /// (<see cref="LostPasswords"/>), which no request reveals. The active controller would then write no removal, and
+    /// the brokers would keep accepting the password. A standby would stop with a fatal error when it replays one.
+    /// Source: <c>ScramControlManager</c> in Kafka.
+    /// </summary>
+    public async Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken)
+    {
+        await SetPasswordAsync(user, Password.Create(), MinIterations, cancellationToken);
+        return await _passwordChanges.RequestAsync(PasswordChange.Remove(user), cancellationToken);
+    }
+
+    public Task AddAclsAsync(string user, IReadOnlyCollection<AclBinding> acls, CancellationToken cancellationToken) =>
+        _aclAdditions.RequestAsync(UserAcls.Change(user, acls, isRemoval: false), cancellationToken);
+
+    public Task RemoveAclsAsync(
+        string user,
+        IReadOnlyCollection<AclBinding> acls,
+        CancellationToken cancellationToken
+    ) => _aclRemovals.RequestAsync(UserAcls.Change(user, acls, isRemoval: true), cancellationToken);
+
+    public Task<ImmutableDictionary<QuotaEntity, QuotaLimits>> DescribeQuotasAsync(
+        CancellationToken cancellationToken
+    ) => _describeQuotas(cancellationToken);
+
+    public Task SetQuotaAsync(QuotaEntity entity, QuotaLimits limits, CancellationToken cancellationToken) =>
+        _quotaChanges.RequestAsync(new QuotaChange(entity, limits), cancellationToken);
+}

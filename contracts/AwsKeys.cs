@@ -1,0 +1,5 @@
+namespace GitOpsKafka.Contracts;
+
+/// <summary>An AWS access key. Immutable. Its string form contains no secret.</summary>
+/// <param name="SessionToken">Null unless the key is temporary.</param>
+public sealed record AwsKeys(string AccessKeyId, SensitiveText SecretAccessKey, SensitiveText? SessionToken = null);

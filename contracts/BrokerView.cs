@@ -1,0 +1,3 @@
+namespace GitOpsKafka.Contracts;
+
+public sealed record BrokerView(int Id, string Host, int Port, string? Rack);

@@ -1,0 +1,4 @@
+namespace GitOpsKafka.Contracts;
+
+/// <summary>A range of feature levels. Both ends are inclusive.</summary>
+public sealed record FeatureLevels(int Lowest, int Highest);
