@@ -64,7 +64,7 @@ done
 tier=${tier:-quick}
 if [[ $tier =~ ^(all|soak)$ || ${CI:-} = true ]]; then strict=1; fi
 if [ -z "$strict" ]; then format=''; fi
-if [ -n "$filter" ] || [ "$tier" = chaos ]; then export GITOPSKAFKA_SOAK_TESTS=1; fi # See tests/runner/SoakFilter.cs.
+if [ -n "$filter" ] || [ "$tier" = chaos ]; then export GITOPSKAFKA_SOAK_TESTS=1; fi # See tests/Support/SoakFilter.cs.
 if [ -n "$shard" ]; then
   if [ "$tier" != soak ] || [ -n "$filter" ]; then reject "--shard needs the tier soak, and excludes --filter"; fi
   tests/runner/shards select "$shard" <<< GitOpsKafka.Tests.Unit.Any.Test > /dev/null # Validates the option.

@@ -78,6 +78,17 @@ public sealed class ReferenceTests
         Assert.Empty(references.Except(allowed));
     }
 
+    /// <summary>The mutation tests are exempt, because they compile the unit tests for another xUnit version.</summary>
+    [Fact]
+    public void Test_projects_link_no_sources() =>
+        Assert.Equal(
+            ["Mutation"],
+            from folder in new DirectoryInfo(Path.Combine(Checkout.Root, "tests")).GetDirectories()
+            from project in folder.GetFiles("*.csproj")
+            where File.ReadAllText(project.FullName).Contains("<Compile Include=\"..", StringComparison.Ordinal)
+            select folder.Name
+        );
+
     [Theory]
     [InlineData("Confluent.Kafka")]
     [InlineData("LibGit2Sharp")]

@@ -1,7 +1,6 @@
 using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Tests.Architecture.ToyKind;
-using GitOpsKafka.Tests.Unit.Install;
 using GitOpsKafka.Webhook.Admission;
 using Microsoft.Extensions.Logging.Abstractions;
 

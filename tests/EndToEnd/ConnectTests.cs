@@ -5,6 +5,7 @@ using System.Text;
 using Confluent.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using Xunit.Abstractions;
 

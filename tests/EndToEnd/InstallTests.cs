@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using Xunit.Abstractions;
 

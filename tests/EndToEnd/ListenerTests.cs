@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using GitOpsKafka.Tests.Integration.Certificates;
 using k8s;
 using k8s.Models;
 using Xunit.Abstractions;

@@ -9,7 +9,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
-using GitOpsKafka.Tests.Integration.Mirrors;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;
 using Xunit.Abstractions;

@@ -10,7 +10,6 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using GitOpsKafka.Tests.Integration.Crashes;
 using k8s;
 using k8s.Models;
 using Xunit.Abstractions;

@@ -4,6 +4,7 @@ using Confluent.Kafka;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;
 using Xunit.Abstractions;

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
-using GitOpsKafka.Tests.Integration.Crashes;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd;

@@ -4,7 +4,7 @@ using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using GitOpsKafka.Tests.Integration.Crashes;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;
 using Xunit.Abstractions;

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using k8s;
 using k8s.Models;
 using YamlDotNet.Serialization;

@@ -3,7 +3,6 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Users;
 
 namespace GitOpsKafka.Tests.Integration;

@@ -7,8 +7,8 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Backups.Format;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Backups;
+using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;

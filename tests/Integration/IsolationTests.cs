@@ -12,7 +12,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Controllers;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Worker.Consuming;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -4,7 +4,6 @@ using System.Globalization;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 

@@ -3,7 +3,6 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 

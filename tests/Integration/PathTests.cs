@@ -1,7 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Tracing;
+using GitOpsKafka.Tests.Support.Tracing;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;

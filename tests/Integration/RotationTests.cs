@@ -3,7 +3,6 @@ using System.Text;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 

@@ -7,8 +7,8 @@ using GitOpsKafka.Cli.Run;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Reconciler.Files;
-using GitOpsKafka.Tests.Unit.Tracing;
+using GitOpsKafka.Tests.Support.Git;
+using GitOpsKafka.Tests.Support.Tracing;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration;

@@ -6,7 +6,6 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;

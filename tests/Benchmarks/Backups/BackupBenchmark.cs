@@ -3,7 +3,7 @@ using Confluent.Kafka;
 using GitOpsKafka.Benchmarks.Commits;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Backups;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Benchmarks.Backups;
 

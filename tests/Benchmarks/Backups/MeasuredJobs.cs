@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Integration.Backups;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Benchmarks.Backups;
 

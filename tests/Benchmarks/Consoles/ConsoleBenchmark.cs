@@ -1,7 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Benchmarks.Backups;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Ui.Access;
+using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui;
 
 namespace GitOpsKafka.Benchmarks.Consoles;

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text.Json;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Ui.Access;
+using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui;
 
 namespace GitOpsKafka.Benchmarks.Consoles;

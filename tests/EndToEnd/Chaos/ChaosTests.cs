@@ -2,7 +2,6 @@ using System.Globalization;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Chaos.Schedule;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
-using GitOpsKafka.Tests.Integration.Crashes;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Chaos;

@@ -5,6 +5,7 @@ using Confluent.Kafka;
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;
 

@@ -3,6 +3,7 @@ using Confluent.Kafka;
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures.Load;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Models;
 

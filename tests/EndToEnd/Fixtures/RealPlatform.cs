@@ -5,6 +5,7 @@ using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s;
 using k8s.Autorest;
 using Xunit.Abstractions;

@@ -1,4 +1,5 @@
 using Confluent.Kafka;
+using GitOpsKafka.Tests.Support.Scenarios;
 
 namespace GitOpsKafka.Tests.EndToEnd.Fixtures;
 

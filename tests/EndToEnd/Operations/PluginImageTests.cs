@@ -5,6 +5,7 @@ using Confluent.Kafka.Admin;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Tests.Support.Scenarios;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.EndToEnd.Operations;

@@ -1,5 +1,6 @@
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
+using GitOpsKafka.Tests.Support.Scenarios;
 using k8s.Models;
 using Xunit.Abstractions;
 

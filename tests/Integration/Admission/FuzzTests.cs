@@ -2,9 +2,8 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Webhook;
+using GitOpsKafka.Tests.Support.Admission;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Admission;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Standalone.Demo;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support.Scenarios;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Admission;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Integration.Admission;
 

@@ -1,6 +1,5 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Crashes;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Applying;

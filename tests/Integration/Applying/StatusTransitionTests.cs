@@ -11,7 +11,6 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Crashes;
 using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Ui.Access;
+using GitOpsKafka.Tests.Support.Consoles;
 
 namespace GitOpsKafka.Tests.Integration.Auditing;
 

@@ -4,7 +4,6 @@ using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.External;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Auditing;

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -3,6 +3,7 @@ using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -8,6 +8,7 @@ using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

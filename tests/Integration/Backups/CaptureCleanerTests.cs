@@ -1,5 +1,4 @@
 using Confluent.Kafka;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -3,7 +3,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

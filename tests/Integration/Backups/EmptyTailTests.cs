@@ -1,5 +1,4 @@
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

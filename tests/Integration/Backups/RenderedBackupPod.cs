@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Backups;
 using k8s;
 using k8s.Models;
 

@@ -12,7 +12,7 @@ using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Integration.Backups.RestoreScenario;
 

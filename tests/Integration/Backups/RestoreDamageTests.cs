@@ -3,7 +3,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 using static GitOpsKafka.Tests.Integration.Backups.RestoreScenario;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -4,7 +4,7 @@ using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 using static GitOpsKafka.Tests.Integration.Backups.RestoreScenario;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Backups;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

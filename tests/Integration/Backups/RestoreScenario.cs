@@ -9,7 +9,7 @@ using GitOpsKafka.Kafka;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -2,6 +2,7 @@ using GitOpsKafka.Backup.Drills;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

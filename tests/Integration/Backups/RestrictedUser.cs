@@ -1,7 +1,6 @@
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

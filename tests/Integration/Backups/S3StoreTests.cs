@@ -6,7 +6,7 @@ using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -5,7 +5,7 @@ using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -4,7 +4,7 @@ using GitOpsKafka.Backup.Drills;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -3,6 +3,7 @@ using Confluent.Kafka;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support.Backups;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups;

@@ -1,7 +1,6 @@
 using Confluent.Kafka;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

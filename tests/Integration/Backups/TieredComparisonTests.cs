@@ -2,7 +2,6 @@ using Confluent.Kafka;
 using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 

@@ -3,7 +3,6 @@ using System.Globalization;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Crashes;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Bus;

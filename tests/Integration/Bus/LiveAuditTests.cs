@@ -2,7 +2,6 @@ using Confluent.Kafka;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
-using GitOpsKafka.Tests.Integration.Crashes;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 

@@ -19,7 +19,6 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Admission;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using k8s;
 using k8s.Autorest;
 using k8s.Models;

@@ -1,8 +1,7 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Ui.Access;
+using GitOpsKafka.Tests.Support.Consoles;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Charts;

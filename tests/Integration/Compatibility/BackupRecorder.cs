@@ -3,6 +3,7 @@ using Confluent.Kafka;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support.Backups;
 using static GitOpsKafka.Tests.Integration.Compatibility.BackupRecording;
 
 namespace GitOpsKafka.Tests.Integration.Compatibility;

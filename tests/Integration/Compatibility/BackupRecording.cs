@@ -4,8 +4,8 @@ using Confluent.Kafka;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Users;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Integration.Compatibility;
 

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;
 

@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Integration.Configuration;
 

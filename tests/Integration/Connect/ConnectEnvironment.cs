@@ -14,7 +14,7 @@ using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Certificates;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Controllers;
+using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 

@@ -4,7 +4,6 @@ using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 using static GitOpsKafka.Contracts.ConnectionFailure;

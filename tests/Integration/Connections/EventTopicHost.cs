@@ -5,7 +5,6 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Bus;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -64,7 +64,7 @@ public sealed class ApiServerOutageTests(CrashServers servers, ITestOutputHelper
         Func<bool> shouldKill
     )
     {
-        await Fixtures.Eventually.TrueAsync(
+        await Support.Eventually.TrueAsync(
             () => Task.FromResult(shouldKill()),
             $"the moment to kill the API server {phase}"
         );

@@ -1,6 +1,6 @@
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Simulation.Pushes.Model;
+using GitOpsKafka.Tests.Support.Pushes;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;

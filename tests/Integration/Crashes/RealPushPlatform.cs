@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Simulation.Pushes.Model;
+using GitOpsKafka.Tests.Support.Pushes;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
 

@@ -2,7 +2,6 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Reconciler.Feedback;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.External.ExternalTeam;
 

@@ -5,7 +5,6 @@ using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Protocol;
 using GitOpsKafka.Kafka.Records;
-using GitOpsKafka.Tests.Architecture.ToyKind;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Fixtures;
 

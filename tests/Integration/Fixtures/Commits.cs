@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Controllers;
+using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 

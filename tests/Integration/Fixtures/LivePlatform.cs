@@ -4,7 +4,7 @@ using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Tracing;
+using GitOpsKafka.Tests.Support.Tracing;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Fixtures;

@@ -1,5 +1,3 @@
-using GitOpsKafka.Tests.Integration.Crashes;
-
 namespace GitOpsKafka.Tests.Integration.Fixtures;
 
 /// <summary>

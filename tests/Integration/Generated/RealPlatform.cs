@@ -11,8 +11,8 @@ using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Generated.Kafka;
 using GitOpsKafka.Tests.Integration.Generated.Kubernetes;
 using GitOpsKafka.Tests.Integration.Generated.Services;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Integration.Generated;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using GitOpsKafka.Tests.Integration.Generated.Comparison;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Integration.Generated;
 

@@ -1,6 +1,6 @@
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Simulation.Generated;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated;
+using GitOpsKafka.Tests.Support.Generated.Model;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Generated;

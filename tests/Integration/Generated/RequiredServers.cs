@@ -4,9 +4,9 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using YamlDotNet.Core;
 
 namespace GitOpsKafka.Tests.Integration.Generated;

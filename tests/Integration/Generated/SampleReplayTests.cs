@@ -1,4 +1,4 @@
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Generated;

@@ -2,7 +2,6 @@ using System.Text;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Integration.Git;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Git;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Integration.Git;
 

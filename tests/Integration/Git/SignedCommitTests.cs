@@ -1,7 +1,6 @@
 using System.Text;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Integration.Git;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Integration.Git;
 

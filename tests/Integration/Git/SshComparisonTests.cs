@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Integration.Git;
 

@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 namespace GitOpsKafka.Tests.Integration.Git;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Integration.Crashes;
-using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Integration.Groups.GroupScenario;
 

@@ -6,7 +6,6 @@ using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Previews;

@@ -1,6 +1,5 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Quorums;
 

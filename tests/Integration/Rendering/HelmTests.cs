@@ -3,8 +3,8 @@ using System.Net.Sockets;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Reconciler.Rendering;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Files;
-using static GitOpsKafka.Tests.Unit.Reconciler.Files.SampleRepository;
+using GitOpsKafka.Tests.Support.Git;
+using static GitOpsKafka.Tests.Support.Git.SampleRepository;
 
 namespace GitOpsKafka.Tests.Integration.Rendering;
 

@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Rendering;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Files;
+using GitOpsKafka.Tests.Support.Git;
 using static GitOpsKafka.Tests.Integration.Rendering.HiddenTopic;
 
 namespace GitOpsKafka.Tests.Integration.Rendering;

@@ -1,8 +1,8 @@
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Files;
-using static GitOpsKafka.Tests.Unit.Reconciler.Files.SampleRepository;
+using GitOpsKafka.Tests.Support.Git;
+using static GitOpsKafka.Tests.Support.Git.SampleRepository;
 
 namespace GitOpsKafka.Tests.Integration.Rendering;
 

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Platform.Rendering;
+using GitOpsKafka.Tests.Support.Rendering;
 
 namespace GitOpsKafka.Tests.Integration.Rendering;
 

@@ -4,8 +4,8 @@ using GitOpsKafka.Adapters.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.TestCluster;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
+using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
+using static GitOpsKafka.Tests.Support.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Integration.Schemas;
 

@@ -3,8 +3,8 @@ using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;
+using GitOpsKafka.Tests.Support.Rules;
+using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
 
 namespace GitOpsKafka.Tests.Integration.Schemas;
 

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Consoles;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Integration.Ui;

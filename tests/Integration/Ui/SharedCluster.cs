@@ -10,8 +10,8 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Unit.Queries.History;
-using static GitOpsKafka.Tests.Unit.Queries.History.HistoryLog;
+using GitOpsKafka.Tests.Support.Events;
+using static GitOpsKafka.Tests.Support.Events.HistoryLog;
 
 namespace GitOpsKafka.Tests.Integration.Ui;
 

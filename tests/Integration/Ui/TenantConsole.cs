@@ -9,6 +9,7 @@ using GitOpsKafka.Queries.Groups;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui.Hosting;
 using GitOpsKafka.Ui.Pages.Resources;
 using GitOpsKafka.Ui.Views;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Tests.Unit.Ui;
+using GitOpsKafka.Tests.Support.Consoles;
 using Microsoft.Playwright;
 using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;

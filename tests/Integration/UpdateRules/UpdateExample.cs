@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Admission;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Integration.UpdateRules;
 

@@ -9,7 +9,7 @@ using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Certificates;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Controllers;
+using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Integration.Users;

@@ -1,7 +1,6 @@
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 

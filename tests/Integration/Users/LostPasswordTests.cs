@@ -2,7 +2,6 @@ using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
 
 namespace GitOpsKafka.Tests.Integration.Users;
 

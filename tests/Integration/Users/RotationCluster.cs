@@ -13,7 +13,7 @@ using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Certificates;
 using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Unit.Controllers;
+using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.DependencyInjection;
 using CertificateAuthority = GitOpsKafka.Platform.Certificates.CertificateAuthority;
 

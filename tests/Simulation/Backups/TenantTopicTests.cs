@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Backups;
 

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 using static GitOpsKafka.Tests.Simulation.Backups.BackupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Backups;

@@ -6,8 +6,8 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
-using GitOpsKafka.Tests.Simulation.Histories;
-using GitOpsKafka.Tests.Unit.Controllers;
+using GitOpsKafka.Tests.Support.Histories;
+using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 using static GitOpsKafka.Tests.Simulation.Canary.CanaryPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Canary;

@@ -3,8 +3,8 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
 using GitOpsKafka.Tests.Simulation.Operations;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Compatibility;
 

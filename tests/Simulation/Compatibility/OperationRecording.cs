@@ -5,8 +5,8 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Kubernetes.Apply;
-using GitOpsKafka.Tests.Simulation.Histories;
 using GitOpsKafka.Tests.Simulation.Operations;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Compatibility;
 

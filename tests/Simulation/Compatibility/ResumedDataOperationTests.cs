@@ -2,8 +2,8 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Operations;
+using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Compatibility;
 

@@ -6,7 +6,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Tests.Simulation.Backups;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Deletions;
 

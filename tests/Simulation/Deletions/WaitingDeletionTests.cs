@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Deletions;

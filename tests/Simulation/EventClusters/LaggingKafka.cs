@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.EventClusters;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 

@@ -3,7 +3,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated;
+using GitOpsKafka.Tests.Support.Generated.Model;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Chains;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;

@@ -2,10 +2,11 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
+using GitOpsKafka.Tests.Support.Generated;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;

@@ -1,4 +1,4 @@
-using GitOpsKafka.Tests.Simulation.Generated.Model.Chains;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;

@@ -4,9 +4,9 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 

@@ -6,7 +6,7 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Plans;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;

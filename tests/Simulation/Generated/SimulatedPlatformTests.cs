@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Generated;
 
@@ -83,7 +84,7 @@ public sealed class SimulatedPlatformTests
     public void Mirror_copies_the_records_and_catches_up() =>
         Run(async platform =>
         {
-            await CommitAsync(platform, Model.Fields.Baselines.Get("mirror").Manifests.ToFiles());
+            await CommitAsync(platform, Baselines.Get("mirror").Manifests.ToFiles());
 
             var snapshot = await platform.SnapshotAsync();
             var copies = snapshot.Under("kafka/").Where(topic => topic.Value.Field("isMirrored").Exists());

@@ -2,9 +2,9 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Groups;

@@ -5,8 +5,8 @@ using GitOpsKafka.Platform.Kinds.Groups;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Simulation.Generated;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
+using GitOpsKafka.Tests.Support.Generated;
 using Xunit.Abstractions;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 

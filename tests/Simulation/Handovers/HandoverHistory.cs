@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Tests.Simulation.Handovers;

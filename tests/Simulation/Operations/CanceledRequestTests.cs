@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

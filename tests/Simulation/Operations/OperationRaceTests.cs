@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

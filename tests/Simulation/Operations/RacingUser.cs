@@ -1,5 +1,5 @@
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 

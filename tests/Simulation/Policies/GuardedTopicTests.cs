@@ -6,8 +6,8 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
 using GitOpsKafka.Tests.Simulation.Groups;
+using GitOpsKafka.Tests.Support.Generated.Model;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 
 namespace GitOpsKafka.Tests.Simulation.Policies;

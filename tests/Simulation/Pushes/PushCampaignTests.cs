@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using GitOpsKafka.Tests.Support.Pushes;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Pushes;
@@ -69,7 +70,7 @@ public sealed class PushCampaignTests(ITestOutputHelper output)
                 && failure.EndsWith("no valid head lacked it", StringComparison.Ordinal)
         );
 
-    private static Model.PushHistory Run(int seed, bool fallsBackIntoPushes = false)
+    private static PushHistory Run(int seed, bool fallsBackIntoPushes = false)
     {
         using var platform = new SimulatedPushPlatform(seed, fallsBackIntoPushes);
         platform.Run();

@@ -8,8 +8,8 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Bus;
 using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Simulation.Time;
-using GitOpsKafka.Tests.Simulation.Histories;
-using GitOpsKafka.Tests.Simulation.Pushes.Model;
+using GitOpsKafka.Tests.Support.Histories;
+using GitOpsKafka.Tests.Support.Pushes;
 
 namespace GitOpsKafka.Tests.Simulation.Pushes;
 

@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Pushes;
 

@@ -2,13 +2,13 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 using GitOpsKafka.Tests.Simulation.Security;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Quorums;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Simulation.Time;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Restores;
 

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Security;
 

@@ -1,6 +1,6 @@
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Statuses;
 

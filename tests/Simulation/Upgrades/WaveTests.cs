@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Time;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Upgrades;
 

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Cli;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 using Microsoft.Extensions.Logging.Abstractions;

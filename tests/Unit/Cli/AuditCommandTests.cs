@@ -3,6 +3,7 @@ using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 
 namespace GitOpsKafka.Tests.Unit.Cli;

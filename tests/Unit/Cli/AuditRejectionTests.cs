@@ -1,6 +1,6 @@
 using System.Text.Json;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

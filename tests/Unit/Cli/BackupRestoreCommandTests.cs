@@ -2,7 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 

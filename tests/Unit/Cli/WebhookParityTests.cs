@@ -8,9 +8,10 @@ using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Support.Admission;
+using GitOpsKafka.Tests.Support.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Platform.Rules;
-using GitOpsKafka.Tests.Unit.Webhook;
 using GitOpsKafka.Webhook.Admission;
 using Microsoft.Extensions.Time.Testing;
 

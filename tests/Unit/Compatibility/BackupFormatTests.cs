@@ -5,7 +5,7 @@ using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Backup.Verification;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Compatibility;
 

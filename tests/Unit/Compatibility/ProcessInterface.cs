@@ -9,7 +9,6 @@ using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using GitOpsKafka.Ui.Hosting;
 using GitOpsKafka.Webhook;
 using GitOpsKafka.Worker;

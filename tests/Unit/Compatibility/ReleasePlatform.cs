@@ -28,7 +28,6 @@ using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Standalone;
 using GitOpsKafka.Standalone.Demo;
 using GitOpsKafka.Tests.Unit.Adapters.Bus;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using GitOpsKafka.Webhook.Admission;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Ui.Resources;
 using Microsoft.Extensions.DependencyInjection;
 

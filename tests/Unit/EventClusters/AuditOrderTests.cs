@@ -2,7 +2,7 @@ using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Audit;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.EventClusters;
 

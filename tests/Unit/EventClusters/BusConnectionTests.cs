@@ -7,8 +7,8 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Adapters.Bus;
-using GitOpsKafka.Tests.Unit.Platform.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.EventClusters;

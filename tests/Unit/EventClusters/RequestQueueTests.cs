@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 using static GitOpsKafka.Tests.Unit.EventClusters.SampleEventCluster;
 
 namespace GitOpsKafka.Tests.Unit.EventClusters;

@@ -1,7 +1,7 @@
 using Avro;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
 using Newtonsoft.Json;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;
+using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
 
 namespace GitOpsKafka.Tests.Unit.Libraries;
 

@@ -4,8 +4,8 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Webhook;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
 
 namespace GitOpsKafka.Tests.Unit.Policies;

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers;
 using GitOpsKafka.Tests.Unit.Controllers.Runner;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;

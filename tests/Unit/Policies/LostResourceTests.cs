@@ -2,10 +2,11 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Admission;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers;
 using GitOpsKafka.Tests.Unit.Controllers.Runner;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Webhook;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
 
 namespace GitOpsKafka.Tests.Unit.Policies;

@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Webhook;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Tests.Unit.Policies;

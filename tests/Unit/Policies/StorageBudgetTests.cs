@@ -1,4 +1,4 @@
-using GitOpsKafka.Tests.Unit.Webhook;
+using GitOpsKafka.Tests.Support.Admission;
 using static GitOpsKafka.Tests.Unit.Policies.PolicyManifests;
 
 namespace GitOpsKafka.Tests.Unit.Policies;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Tests.Support.Tracing;
 using GitOpsKafka.Tests.Unit.Reconciler.Sources;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;

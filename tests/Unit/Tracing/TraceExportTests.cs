@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Tracing;
+using GitOpsKafka.Tests.Support.Tracing;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Tracing;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
+using GitOpsKafka.Tests.Support.Tracing;
 using Microsoft.Extensions.Configuration;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;

@@ -8,11 +8,10 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Verification;
-using GitOpsKafka.Tests.Unit.Platform.Events;
-using GitOpsKafka.Tests.Unit.Queries.History;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Ui;
 using Microsoft.Extensions.DependencyInjection;
-using static GitOpsKafka.Tests.Unit.Queries.History.HistoryLog;
+using static GitOpsKafka.Tests.Support.Events.HistoryLog;
 
 namespace GitOpsKafka.Tests.Unit.Ui;
 

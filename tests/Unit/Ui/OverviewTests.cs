@@ -10,7 +10,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Overview;
-using GitOpsKafka.Tests.Unit.Queries.History;
+using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Unit.Ui;

@@ -1,5 +1,6 @@
 using System.Net;
 using GitOpsKafka.Queries;
+using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui.Pages.Errors;
 using GitOpsKafka.Ui.Views;
 using Microsoft.AspNetCore.Routing;

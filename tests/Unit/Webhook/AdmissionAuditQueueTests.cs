@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.Extensions.Logging.Abstractions;
 

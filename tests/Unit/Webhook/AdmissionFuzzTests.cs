@@ -1,7 +1,8 @@
 using System.Buffers;
 using System.Text.Json;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Admission;
+using GitOpsKafka.Tests.Support.Rules;
 using GitOpsKafka.Webhook.Admission;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,7 +1,8 @@
 using System.Text;
 using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Admission;
+using GitOpsKafka.Tests.Support.Rules;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Tests.Unit.Webhook;

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Tests.Unit.Webhook;

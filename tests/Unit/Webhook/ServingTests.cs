@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using System.Text;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Webhook.Certificates;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.Extensions.DependencyInjection;

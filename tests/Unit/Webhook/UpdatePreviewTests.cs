@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Webhook.Admission;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Admission;
+using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Webhook.Admission;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.Extensions.Time.Testing;

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Unit.Docs;
 using GitOpsKafka.Tests.Unit.Policies;
 using GitOpsKafka.Webhook.Admission;

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using GitOpsKafka.Tests.Integration.Crashes;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Backups.Histories;

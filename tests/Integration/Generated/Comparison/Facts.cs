@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Comparison;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Comparison;
 

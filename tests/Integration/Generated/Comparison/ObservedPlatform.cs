@@ -6,8 +6,8 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Controllers.Undeclared;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Comparison;
 

@@ -1,8 +1,7 @@
 using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 using QuotaEntity = GitOpsKafka.Contracts.QuotaEntity;
 using QuotaLimits = GitOpsKafka.Contracts.QuotaLimits;
 using QuotaName = GitOpsKafka.Contracts.QuotaName;

@@ -1,8 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.ExternalServices;
-using GitOpsKafka.Tests.Integration.Fixtures;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Services;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Tests.Integration.Schemas;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Integration.Generated.Services;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using static GitOpsKafka.Tests.Simulation.Generated.Crashes.WrittenWorkloads;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;

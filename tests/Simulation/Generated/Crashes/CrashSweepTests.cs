@@ -2,9 +2,10 @@ using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Chains;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 

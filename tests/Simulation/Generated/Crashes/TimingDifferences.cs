@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 

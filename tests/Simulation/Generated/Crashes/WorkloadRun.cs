@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Platform;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 

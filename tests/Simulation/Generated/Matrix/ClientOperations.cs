@@ -5,10 +5,10 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Connect;
 using GitOpsKafka.Simulation.Kafka;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
 using GitOpsKafka.Tests.Simulation.Operations;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 using static GitOpsKafka.Tests.Simulation.Generated.Crashes.WrittenWorkloads;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
-using GitOpsKafka.Tests.Simulation.Generated.Model;
-using GitOpsKafka.Tests.Simulation.Generated.Platform;
 using GitOpsKafka.Tests.Simulation.Operations;
+using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;

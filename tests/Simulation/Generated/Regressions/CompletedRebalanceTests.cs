@@ -1,6 +1,6 @@
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Chains;
+using GitOpsKafka.Tests.Support.Generated.Model.Chains;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Servers;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 

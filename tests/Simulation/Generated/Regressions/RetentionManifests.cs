@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 

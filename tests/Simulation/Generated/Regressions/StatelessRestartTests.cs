@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Fields;
+using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Tests.Simulation.Generated.Model.Oracles;
+using GitOpsKafka.Tests.Support.Generated.Model.Oracles;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 

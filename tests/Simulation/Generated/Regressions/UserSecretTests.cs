@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Tests.Simulation.Generated.Model.Comparison;
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 

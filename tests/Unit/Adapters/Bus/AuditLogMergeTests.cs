@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,7 +1,7 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
 

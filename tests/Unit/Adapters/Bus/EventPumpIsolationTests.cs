@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Bus;
 

@@ -2,6 +2,7 @@ using CsCheck;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 

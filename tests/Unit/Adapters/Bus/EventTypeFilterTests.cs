@@ -1,6 +1,7 @@
 using System.Text;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Bus;

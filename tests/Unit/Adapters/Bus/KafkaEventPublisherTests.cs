@@ -1,6 +1,6 @@
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Bus;

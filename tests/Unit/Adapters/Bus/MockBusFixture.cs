@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 

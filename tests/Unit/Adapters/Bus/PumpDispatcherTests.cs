@@ -4,6 +4,7 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 

@@ -5,7 +5,6 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;

@@ -1,7 +1,7 @@
 using System.Net;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.Time.Testing;
 using static GitOpsKafka.Tests.Unit.Adapters.Kubernetes.Json;
 

@@ -4,7 +4,8 @@ using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Verification;
 using GitOpsKafka.Platform.BackupProtocol;
-using static GitOpsKafka.Tests.Unit.Backups.Format.SampleDamage;
+using GitOpsKafka.Tests.Support.Backups;
+using static GitOpsKafka.Tests.Support.Backups.SampleDamage;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 

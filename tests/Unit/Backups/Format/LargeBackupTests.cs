@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using GitOpsKafka.Backup.Format;
+using GitOpsKafka.Tests.Support.Backups;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;

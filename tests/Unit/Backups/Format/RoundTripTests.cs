@@ -4,6 +4,7 @@ using System.Text.Json;
 using CsCheck;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 

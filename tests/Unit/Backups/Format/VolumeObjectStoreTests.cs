@@ -2,6 +2,7 @@ using GitOpsKafka.Backup;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Format;
 

@@ -1,8 +1,7 @@
 using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Backup.Storage;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Unit.Backups.Format;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Backups;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;

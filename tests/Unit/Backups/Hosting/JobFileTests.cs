@@ -1,6 +1,5 @@
 using GitOpsKafka.Backup.Hosting;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Hosting;

@@ -4,7 +4,7 @@ using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;
 

@@ -2,7 +2,7 @@ using GitOpsKafka.Backup.Comparison;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Repair;
 using GitOpsKafka.Backup.Verification;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;
 

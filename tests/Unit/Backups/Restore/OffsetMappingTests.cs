@@ -6,7 +6,7 @@ using GitOpsKafka.Backup.Restore.Records;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;
 

@@ -2,7 +2,7 @@ using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore;
 using GitOpsKafka.Backup.Restore.Expiration;
 using GitOpsKafka.Platform.BackupProtocol;
-using GitOpsKafka.Tests.Unit.Backups.Format;
+using GitOpsKafka.Tests.Support.Backups;
 
 namespace GitOpsKafka.Tests.Unit.Backups.Restore;
 

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;

@@ -5,6 +5,7 @@ using GitOpsKafka.Adapters.Leases;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Sources;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.AuditCheckpoints;
 using GitOpsKafka.Tests.Unit.EventClusters;
 using GitOpsKafka.Webhook;

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.Time.Testing;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 

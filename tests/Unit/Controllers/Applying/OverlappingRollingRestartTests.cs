@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 

@@ -13,6 +13,7 @@ using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Bus;
 using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 

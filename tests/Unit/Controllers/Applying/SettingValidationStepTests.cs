@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Applying;
 

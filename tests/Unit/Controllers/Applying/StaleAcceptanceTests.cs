@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.Time.Testing;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 

@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Certificates;
 

@@ -6,6 +6,7 @@ using GitOpsKafka.Controllers.Clusters.Lag;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;

@@ -9,6 +9,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Sla;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Applying;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using Microsoft.Extensions.DependencyInjection;

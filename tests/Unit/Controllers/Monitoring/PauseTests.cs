@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Workers;
 using static GitOpsKafka.Tests.Unit.Controllers.Monitoring.MonitoredCluster;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Monitoring;

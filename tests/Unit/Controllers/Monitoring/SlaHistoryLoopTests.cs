@@ -2,6 +2,7 @@ using System.Net;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using static GitOpsKafka.Tests.Unit.Controllers.Monitoring.MonitoredCluster;
 

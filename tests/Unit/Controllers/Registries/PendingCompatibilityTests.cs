@@ -5,6 +5,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Runner;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using Microsoft.Extensions.DependencyInjection;

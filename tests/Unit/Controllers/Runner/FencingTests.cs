@@ -5,6 +5,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using Microsoft.Extensions.DependencyInjection;
 

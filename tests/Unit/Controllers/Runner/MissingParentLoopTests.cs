@@ -1,6 +1,7 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Runner;

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;

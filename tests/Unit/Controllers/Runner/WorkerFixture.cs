@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Teardowns;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Simulation.Nodes;

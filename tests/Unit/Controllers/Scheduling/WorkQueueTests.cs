@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Workers;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Scheduling;
 

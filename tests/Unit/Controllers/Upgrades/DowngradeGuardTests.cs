@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Applying;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Upgrades;

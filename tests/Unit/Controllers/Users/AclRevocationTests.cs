@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 

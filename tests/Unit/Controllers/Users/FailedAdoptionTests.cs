@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Workers;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Users;

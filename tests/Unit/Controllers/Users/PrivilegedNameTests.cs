@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;

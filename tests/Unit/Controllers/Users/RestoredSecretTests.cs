@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 

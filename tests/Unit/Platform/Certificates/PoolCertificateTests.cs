@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using k8s;
-using Samples = GitOpsKafka.Tests.Unit.Platform.Rendering.Clusters;
+using Samples = GitOpsKafka.Tests.Support.Rendering.Clusters;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
 

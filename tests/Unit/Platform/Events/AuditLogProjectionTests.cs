@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Events;
 

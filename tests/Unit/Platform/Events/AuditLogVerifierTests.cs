@@ -1,5 +1,6 @@
 using CsCheck;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Events;
 

@@ -4,6 +4,7 @@ using CloudNative.CloudEvents;
 using CloudNative.CloudEvents.SystemTextJson;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Events;
 

@@ -5,6 +5,7 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Events;
 

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Mirrors;
 

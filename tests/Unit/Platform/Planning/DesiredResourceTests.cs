@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 

@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Webhook;
+using GitOpsKafka.Tests.Support.Admission;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 

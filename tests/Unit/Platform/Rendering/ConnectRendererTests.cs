@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Rendering;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 

@@ -1,3 +1,5 @@
+using GitOpsKafka.Tests.Support.Rendering;
+
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
 /// <summary>Runs the rendered start script of Connect workers in a real shell.</summary>

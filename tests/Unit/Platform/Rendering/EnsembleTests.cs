@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Rendering;
 using k8s;
 using k8s.Models;
 

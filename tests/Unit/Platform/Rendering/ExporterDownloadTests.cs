@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Rendering;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;

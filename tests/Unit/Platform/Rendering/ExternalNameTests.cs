@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Status;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Tests.Support.Rendering;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;

@@ -2,7 +2,8 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rendering;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 

@@ -2,6 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Rendering;
 using k8s;
 using k8s.Models;
 

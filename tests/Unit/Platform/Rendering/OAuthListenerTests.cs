@@ -2,7 +2,8 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Connect.Rendering;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rendering;
+using GitOpsKafka.Tests.Support.Rules;
 using k8s;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;

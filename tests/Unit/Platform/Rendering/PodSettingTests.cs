@@ -9,7 +9,8 @@ using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rendering;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 

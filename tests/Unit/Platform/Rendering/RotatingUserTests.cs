@@ -4,7 +4,8 @@ using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rendering;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Rendering;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Quorums;
+using GitOpsKafka.Tests.Support.Rendering;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 

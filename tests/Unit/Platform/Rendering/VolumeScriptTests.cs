@@ -1,3 +1,5 @@
+using GitOpsKafka.Tests.Support.Rendering;
+
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
 /// <summary>Runs the start script of a node whose volume 0 is being replaced by volume 1.</summary>

@@ -1,6 +1,7 @@
 using CsCheck;
 using GitOpsKafka.Platform.Kinds.Schemas.Rules.Avro;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.RegistrySamples;
+using GitOpsKafka.Tests.Support.Rules;
+using static GitOpsKafka.Tests.Support.Rules.RegistrySamples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 

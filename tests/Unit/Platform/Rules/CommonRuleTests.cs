@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Schemas;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;

@@ -3,9 +3,10 @@ using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.ConnectorSamples;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.ConnectSamples;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
+using GitOpsKafka.Tests.Support.Rules;
+using static GitOpsKafka.Tests.Support.Rules.ConnectorSamples;
+using static GitOpsKafka.Tests.Support.Rules.ConnectSamples;
+using static GitOpsKafka.Tests.Support.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 

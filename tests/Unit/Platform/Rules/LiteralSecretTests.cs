@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
+using GitOpsKafka.Tests.Support.Rules;
+using static GitOpsKafka.Tests.Support.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 

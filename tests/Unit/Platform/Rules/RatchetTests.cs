@@ -3,7 +3,8 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
+using GitOpsKafka.Tests.Support.Rules;
+using static GitOpsKafka.Tests.Support.Rules.Samples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 

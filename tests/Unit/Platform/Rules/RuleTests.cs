@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 

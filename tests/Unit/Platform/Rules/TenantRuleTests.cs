@@ -2,8 +2,9 @@ using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.Samples;
-using static GitOpsKafka.Tests.Unit.Platform.Rules.TenantSamples;
+using GitOpsKafka.Tests.Support.Rules;
+using static GitOpsKafka.Tests.Support.Rules.Samples;
+using static GitOpsKafka.Tests.Support.Rules.TenantSamples;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rules;
 

@@ -5,6 +5,7 @@ using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Feed;
 using GitOpsKafka.Queries.Live;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Adapters.Bus;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -7,8 +7,9 @@ using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
-using static GitOpsKafka.Tests.Unit.Queries.History.HistoryLog;
+using static GitOpsKafka.Tests.Support.Events.HistoryLog;
 
 namespace GitOpsKafka.Tests.Unit.Queries.History;
 

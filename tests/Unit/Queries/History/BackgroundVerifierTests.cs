@@ -5,10 +5,10 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Verification;
-using GitOpsKafka.Tests.Unit.Platform.Events;
+using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
-using static GitOpsKafka.Tests.Unit.Queries.History.HistoryLog;
+using static GitOpsKafka.Tests.Support.Events.HistoryLog;
 
 namespace GitOpsKafka.Tests.Unit.Queries.History;
 

@@ -1,5 +1,6 @@
 using System.Text;
-using static GitOpsKafka.Tests.Unit.Reconciler.Files.SampleRepository;
+using GitOpsKafka.Tests.Support.Git;
+using static GitOpsKafka.Tests.Support.Git.SampleRepository;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Files;
 

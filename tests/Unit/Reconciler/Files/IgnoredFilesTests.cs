@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.TestCluster;
-using static GitOpsKafka.Tests.Unit.Reconciler.Files.SampleRepository;
+using GitOpsKafka.Tests.Support.Git;
+using static GitOpsKafka.Tests.Support.Git.SampleRepository;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Files;
 

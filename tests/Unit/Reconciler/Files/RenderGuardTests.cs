@@ -3,7 +3,8 @@ using System.IO.Compression;
 using System.Text;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Rendering;
-using static GitOpsKafka.Tests.Unit.Reconciler.Files.SampleRepository;
+using GitOpsKafka.Tests.Support.Git;
+using static GitOpsKafka.Tests.Support.Git.SampleRepository;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Files;
 

@@ -1,6 +1,7 @@
 using System.Text;
 using GitOpsKafka.Platform.Kinds.Schemas;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Support.Git;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Files;
 

@@ -1,3 +1,5 @@
+using GitOpsKafka.Tests.Support.Git;
+
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 public sealed class CommitHistoryTests : IDisposable

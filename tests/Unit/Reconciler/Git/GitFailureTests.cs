@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;

@@ -1,3 +1,4 @@
+using GitOpsKafka.Tests.Support.Git;
 using Microsoft.AspNetCore.Http;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using GitOpsKafka.Tests.Support.Git;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;

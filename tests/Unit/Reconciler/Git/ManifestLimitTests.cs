@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Cli;
 using GitOpsKafka.Tests.Unit.Platform.Manifests;
 using Microsoft.Extensions.Options;

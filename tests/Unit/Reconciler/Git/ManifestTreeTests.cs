@@ -1,5 +1,6 @@
 using System.Text;
 using GitOpsKafka.Reconciler.Files;
+using GitOpsKafka.Tests.Support.Git;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git;

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using GitOpsKafka.Reconciler.Hooks;
 using GitOpsKafka.Reconciler.Loop;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;

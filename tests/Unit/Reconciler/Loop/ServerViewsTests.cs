@@ -5,9 +5,9 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Cli;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 

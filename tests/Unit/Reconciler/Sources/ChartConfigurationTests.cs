@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Sources;

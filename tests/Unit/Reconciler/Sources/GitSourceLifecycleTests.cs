@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Reconciler.Hooks;
+using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Sources;

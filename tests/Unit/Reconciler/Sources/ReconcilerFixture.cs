@@ -11,7 +11,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Tests.Unit.Reconciler.Git;
+using GitOpsKafka.Tests.Support.Git;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Tests.Support.Consoles;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;

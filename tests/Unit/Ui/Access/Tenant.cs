@@ -19,7 +19,7 @@ using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Queries.KafkaState;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.TestCluster;
-using GitOpsKafka.Tests.Unit.Queries.History;
+using GitOpsKafka.Tests.Support.Events;
 
 namespace GitOpsKafka.Tests.Unit.Ui.Access;
 

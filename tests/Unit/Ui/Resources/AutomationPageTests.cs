@@ -2,8 +2,8 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.History;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Cli;
-using GitOpsKafka.Tests.Unit.Queries.History;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Unit.Ui.Resources;

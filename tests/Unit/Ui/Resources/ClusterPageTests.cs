@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Sla;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Live;
-using GitOpsKafka.Tests.Unit.Queries.History;
+using GitOpsKafka.Tests.Support.Events;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Tests.Unit.Ui.Resources;

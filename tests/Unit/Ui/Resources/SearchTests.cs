@@ -2,8 +2,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
-using GitOpsKafka.Tests.Unit.Platform.Events;
-using GitOpsKafka.Tests.Unit.Queries.History;
+using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Ui;
 using Microsoft.Extensions.DependencyInjection;
 

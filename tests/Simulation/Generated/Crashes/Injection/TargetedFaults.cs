@@ -1,6 +1,6 @@
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Faults;
-using GitOpsKafka.Tests.Simulation.Histories;
+using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Workers;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;

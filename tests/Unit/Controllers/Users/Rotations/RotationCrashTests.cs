@@ -2,6 +2,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Workers;
 using static GitOpsKafka.Tests.Unit.Controllers.Users.Rotations.RotationFixture;
 
 namespace GitOpsKafka.Tests.Unit.Controllers.Users.Rotations;

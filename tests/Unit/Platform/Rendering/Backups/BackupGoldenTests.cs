@@ -5,8 +5,8 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering.Backups;
 

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
-using GitOpsKafka.Tests.Unit.Platform.Rules;
+using GitOpsKafka.Tests.Support.Rules;
 using k8s;
 using k8s.Models;
 

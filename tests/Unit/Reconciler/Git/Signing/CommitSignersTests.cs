@@ -2,6 +2,7 @@ using System.Text;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git.Signing;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support.Git;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Git.Signing;

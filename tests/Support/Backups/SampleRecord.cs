@@ -1,0 +1,67 @@
+using System.Buffers;
+using System.Text;
+using GitOpsKafka.Backup.Format;
+
+namespace GitOpsKafka.Tests.Support.Backups;
+
+/// <summary>A record whose bytes are in hexadecimal, so that records compare by value. Immutable.</summary>
+/// <param name="Headers">Each header as <c>KEY=VALUE;</c>, or as <c>KEY;</c> if its value is null.</param>
+internal sealed record SampleRecord(
+    long Offset,
+    long Timestamp,
+    string? Key,
+    string? Value,
+    string Headers = "",
+    bool IsLogAppendTime = false
+)
+{
+    public static SampleRecord At(long offset) =>
+        new(offset, 1_700_000_000_000 + offset, Hex($"customer-{offset % 7}"), Hex($"{{\"order\":{offset}}}"));
+
+    public static string Hex(string text) => Convert.ToHexString(Encoding.UTF8.GetBytes(text));
+
+    public static List<SampleRecord> ReadAll(DecodedBlock block)
+    {
+        var records = new List<SampleRecord>();
+        foreach (var record in block)
+        {
+            var key = record.IsKeyNull ? null : Convert.ToHexString(record.Key);
+            var value = record.IsValueNull ? null : Convert.ToHexString(record.Value);
+            var headers = ReadHeaders(record.Headers);
+            records.Add(new SampleRecord(record.Offset, record.Timestamp, key, value, headers, record.IsLogAppendTime));
+        }
+
+        return records;
+    }
+
+    public void AppendTo(BlockBuilder block)
+    {
+        var headers = Headers.Split(';')[..^1];
+        var encoded = new ArrayBufferWriter<byte>();
+        encoded.WriteSigned(headers.Length);
+        foreach (var parts in headers.Select(header => header.Split('=')))
+        {
+            encoded.WriteNullable(Convert.FromHexString(parts[0]), isNull: false);
+            encoded.WriteNullable(Convert.FromHexString(parts[^1]), isNull: parts.Length == 1);
+        }
+
+        var key = Convert.FromHexString(Key ?? "");
+        var value = Convert.FromHexString(Value ?? "");
+        block.Append(Offset, Timestamp, IsLogAppendTime, key, Key is null, value, Value is null, encoded.WrittenSpan);
+    }
+
+    private static string ReadHeaders(ReadOnlySpan<byte> encoded)
+    {
+        var text = new StringBuilder();
+        var reader = new ByteReader(encoded);
+        for (var count = reader.ReadSigned(); count > 0; count--)
+        {
+            text.Append(Convert.ToHexString(reader.ReadNullable(out _)));
+            var value = Convert.ToHexString(reader.ReadNullable(out var isNull));
+            text.Append(isNull ? ";" : $"={value};");
+        }
+
+        Assert.True(reader.IsAtEnd);
+        return text.ToString();
+    }
+}

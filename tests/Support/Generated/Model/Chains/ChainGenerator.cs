@@ -1,0 +1,78 @@
+using System.Collections.Immutable;
+
+namespace GitOpsKafka.Tests.Support.Generated.Model.Chains;
+
+/// <summary>
+/// Composes histories from the general moves in <see cref="Move.All"/>. A seed always gives the same result.
+/// </summary>
+internal static class ChainGenerator
+{
+    private const int MaxAttempts = 200;
+    private const int AttemptsPerMove = 12;
+
+    private static readonly ImmutableArray<Move> WeightedMoves =
+    [
+        .. Move.All.SelectMany(move => Enumerable.Repeat(move, move.Weight)),
+    ];
+
+    public static GeneratedHistory Generate(int seed, ChainScope scope = ChainScope.Simulator) =>
+        Compose(seed, scope).Build();
+
+    public static ChainRecipe Compose(int seed, ChainScope scope = ChainScope.Simulator)
+    {
+        // Consecutive seeds give related first numbers, so the seed is scrambled.
+        var dice = new Dice(unchecked(seed * seed * 7919) ^ seed);
+        var recipe = new ChainRecipe($"chain-{seed}", scope, ChainPlatforms.Pick(dice, scope));
+        var steps = scope == ChainScope.Simulator ? dice.Between(4, 9) : dice.Between(3, 5);
+        var chain = recipe.Install();
+        for (var attempt = 0; attempt < MaxAttempts && chain.Steps.Count + chain.FollowUps.Count <= steps; attempt++)
+        {
+            var move = dice.OneOf(WeightedMoves.AsSpan());
+            var moveSeed = dice.Random.Next();
+            if (ChainRecipe.Play(chain, move, moveSeed) is not { } next)
+                continue;
+            chain = next;
+            recipe = recipe with { Moves = recipe.Moves.Add((move, moveSeed)) };
+        }
+
+        return recipe;
+    }
+
+    /// <summary>
+    /// Returns a short history for each move, platform and kind of target, such as
+    /// <c>move-rename-external-KafkaTopic</c>. A move that needs an earlier commit follows a rename.
+    /// </summary>
+    public static IEnumerable<GeneratedHistory> ForEachMove() =>
+        from move in Move.All
+        from platform in ChainPlatforms.Smallest
+        where (platform.Name == "replicated") == move.Name.StartsWith("lose-", StringComparison.Ordinal)
+        from recipe in RecipesOf(move, platform.Name, platform.Tree).DistinctBy(recipe => recipe.Name)
+        select recipe.Build();
+
+    private static IEnumerable<ChainRecipe> RecipesOf(Move move, string name, WorkTree platform)
+    {
+        var rename = Move.All.Single(candidate => candidate.Name == "rename");
+        var empty = new ChainRecipe("", ChainScope.Simulator, platform);
+        var installed = empty.Install();
+        for (var attempt = 1; attempt <= AttemptsPerMove; attempt++)
+        {
+            var seed = attempt * attempt * 7919;
+            var moves = empty.Moves.Add((move, seed));
+            var chain = ChainRecipe.Play(installed, move, seed);
+            if (chain is null && move.NeedsHistory && ChainRecipe.Play(installed, rename, seed) is { } renamed)
+            {
+                moves = moves.Insert(0, (rename, seed));
+                chain = ChainRecipe.Play(renamed, move, seed);
+            }
+
+            if (chain is not null)
+                yield return empty with
+                {
+                    Name = $"move-{move.Name}-{name}-{chain.Focus?.Split('/')[0]}",
+                    Moves = moves,
+                };
+            if (chain is not null && !move.DependsOnKind)
+                yield break;
+        }
+    }
+}

@@ -1,0 +1,36 @@
+namespace GitOpsKafka.Tests.Support.Generated.Model.Chains.Moves;
+
+/// <summary>The moves that are about commits instead of resources.</summary>
+internal static class GitMoves
+{
+    /// <summary>Returns the repository to its state of one to three commits ago.</summary>
+    public static Chain? Revert(Chain chain, Dice dice)
+    {
+        var count = Math.Min(dice.OneOf(1, 1, 2, 3), chain.Commits.Count - 1);
+        var earlier = chain.Commits[^(count + 1)];
+        if (earlier == chain.Draft || chain.Draft != chain.Commits[^1])
+            return null;
+        return chain.Change(earlier, count == 1 ? "revert the last commit" : $"revert the last {count} commits");
+    }
+
+    /// <summary>
+    /// Moves a manifest to another file and breaks it. The commits until its repair are rejected, so the repair applies
+    /// all their changes together.
+    /// </summary>
+    public static Chain? MakeTypo(Chain chain, Dice dice)
+    {
+        if (chain.Typo is not null)
+            return null;
+        var target = chain.Pick(dice, _ => true)!;
+        var text = target.Json.GetRawText();
+        var (mistake, content) = dice.OneOf(
+            ("an unknown field", target.EditSpec(spec => spec["partitons"] = 3).Json.GetRawText()),
+            ("a syntax error", text[..^1]),
+            ("two copies", $"---\n{text}\n---\n{text}\n")
+        );
+        var broken = chain with { Typo = new Typo(target, "team/moved.yaml", content) };
+        return broken
+            .Note($"move {target.Key} to a file with {mistake}", target)
+            .Later(dice.Between(1, 2), "typo", later => (later with { Typo = null }).Note("repair the typo"));
+    }
+}

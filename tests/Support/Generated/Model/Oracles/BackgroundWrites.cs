@@ -1,0 +1,50 @@
+using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
+
+namespace GitOpsKafka.Tests.Support.Generated.Model.Oracles;
+
+/// <summary>The writes that the worker's loops make outside any change, each with the reason.</summary>
+internal static class BackgroundWrites
+{
+    /// <summary>Returns why a write belongs to no change, or null if it must belong to one.</summary>
+    public static string? Explain(StepRecord step, PlatformWrite write)
+    {
+        var name = ObjectName.Parse(write.Target);
+        return (name.Sort, write.Verb) switch
+        {
+            ("Pod", "update") when IsOwnedBy("KafkaCluster") =>
+                "Annotations give a scheduled pod its rack, its addresses and its restart requests.",
+            ("Pod" or "PersistentVolumeClaim", "create") when IsOwnedBy("KafkaCluster") && FollowsRetiredBroker() =>
+                "The worker recreates a detached pod and its PVCs, as a StatefulSet would.",
+            ("Secret", not "delete") when IsOwnedBy("KafkaCluster") && !IsOwnerDenied() =>
+                "The CAs and the certificates of a cluster are issued and renewed when they are needed.",
+            ("Secret", "update") when (IsOwnedBy("KafkaUser") || IsOwnedBy("KafkaMirror")) && KeepsPassword() =>
+                "The Secret of a user or a mirror follows the listeners and the CAs of its cluster.",
+            _ when write.Detail == "release" && name.Resource is { } key && step.WasDeletedByAdministrator(key) =>
+                "Removing a finalizer only completes the deletion that an administrator requested.",
+            ("PodDisruptionBudget", "update") when IsOwnedBy("KafkaCluster") =>
+                "The eviction guard follows the health of the partitions.",
+            ("topic", _) when IsCanaryTopic(write.Target) => "The canary manages its own topic.",
+            _ => null,
+        };
+
+        bool IsOwnedBy(string kind) => WriteMatching.OwnersOf(step, write.Target).Any(owner => owner.Kind == kind);
+
+        bool FollowsRetiredBroker() =>
+            step.Before.Get(write.Target).Exists()
+            && WriteMatching
+                .OwnersOf(step, write.Target)
+                .SelectMany(owner => step.Before.Get(ObjectName.Of(owner)).Items("spec", "retiredBrokers"))
+                .Any();
+
+        bool IsOwnerDenied() =>
+            step is { IsRejected: false, IsImpaired: false, Preview: { } preview }
+            && WriteMatching.OwnersOf(step, write.Target).Any(owner => PlannedWork.IsDenied(preview, owner));
+
+        bool KeepsPassword() =>
+            step.Before.Get(write.Target).Text("data", "password") is not { } old
+            || old == step.After.Get(write.Target).Text("data", "password");
+    }
+
+    public static bool IsCanaryTopic(string objectName) =>
+        ObjectName.Parse(objectName) is { Sort: "topic", Name: "__gitopskafka_canary" };
+}

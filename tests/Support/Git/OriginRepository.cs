@@ -1,0 +1,71 @@
+using System.Text;
+using LibGit2Sharp;
+
+namespace GitOpsKafka.Tests.Support.Git;
+
+/// <summary>A bare repository that plays the role of the remote. Commits are created without a working tree.</summary>
+internal sealed class OriginRepository : IDisposable
+{
+    private readonly Repository _repository;
+    private int _minute;
+
+    public OriginRepository(string path)
+    {
+        Repository.Init(path, isBare: true);
+        _repository = new Repository(path);
+        _repository.Refs.Add("HEAD", "refs/heads/main", allowOverwrite: true);
+        Path = path;
+    }
+
+    public string Path { get; }
+
+    /// <summary>The author of subsequent commits.</summary>
+    public string Author { get; set; } = "Ada Lovelace";
+
+    /// <summary>Commits the files on top of the branch. Null content deletes the file.</summary>
+    /// <returns>The SHA of the commit.</returns>
+    public string Commit(string branch, params (string Path, string? Content)[] files) => Commit(branch, tree =>
+        {
+            foreach (var (path, content) in files)
+                _ = content is null ? tree.Remove(path) : tree.Add(path, CreateBlob(content), Mode.NonExecutableFile);
+        });
+
+    public string CommitLink(string branch, string path, string target) =>
+        Commit(branch, tree => tree.Add(path, CreateBlob(target), Mode.SymbolicLink));
+
+    public string CommitSubmodule(string branch, string path) =>
+        Commit(branch, tree => tree.AddGitLink(path, new ObjectId(new string('a', 40))));
+
+    /// <summary>Deletes the branch, so that the next commit to it starts a new history.</summary>
+    public void DeleteBranch(string branch) => _repository.Refs.Remove("refs/heads/" + branch);
+
+    public void Tag(string name, string sha) =>
+        _repository.Refs.Add("refs/tags/" + name, new ObjectId(sha), allowOverwrite: true);
+
+    public void PointHeadTo(string branch) => _repository.Refs.UpdateTarget("HEAD", "refs/heads/" + branch);
+
+    public void Reset(string branch, string sha) => _repository.Refs.UpdateTarget("refs/heads/" + branch, sha);
+
+    public void Dispose() => _repository.Dispose();
+
+    private string Commit(string branch, Action<TreeDefinition> change)
+    {
+        var parent = _repository.Branches[branch]?.Tip;
+        var tree = parent is null ? new TreeDefinition() : TreeDefinition.From(parent);
+        change(tree);
+        var timestamp = new DateTimeOffset(2026, 3, 1, 8, 0, 0, TimeSpan.Zero).AddMinutes(_minute++);
+        var commit = _repository.ObjectDatabase.CreateCommit(
+            new Signature(Author, "ada@example.com", timestamp),
+            new Signature("Merge Bot", "bot@example.com", timestamp),
+            $"Change {_minute} of the platform\n\nBecause of the orders.\n",
+            _repository.ObjectDatabase.CreateTree(tree),
+            parent is null ? [] : [parent],
+            prettifyMessage: false
+        );
+        _repository.Refs.Add("refs/heads/" + branch, commit.Id, allowOverwrite: true);
+        return commit.Sha;
+    }
+
+    private Blob CreateBlob(string content) =>
+        _repository.ObjectDatabase.CreateBlob(new MemoryStream(Encoding.UTF8.GetBytes(content)));
+}

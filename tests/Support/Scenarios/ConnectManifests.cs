@@ -1,0 +1,62 @@
+namespace GitOpsKafka.Tests.Support.Scenarios;
+
+/// <summary>The manifests of the <c>archive</c> Connect cluster, whose connector copies a topic to a file.</summary>
+internal static class ConnectManifests
+{
+    /// <summary>The only Connect worker.</summary>
+    public const string Pod = "archive-connect-0";
+
+    /// <summary>The file in <see cref="Pod"/> to which the connector writes one line per record.</summary>
+    public const string OutputFile = "/tmp/archive.txt";
+
+    /// <summary>
+    /// Returns the KafkaConnect and its connector. The connector's class is not on the class path of the image, so it
+    /// works only if the pod downloads the plugin.
+    /// </summary>
+    /// <param name="user">The KafkaUser of the Connect worker, or null to connect without authentication.</param>
+    public static string Archive(string cluster, string? user, string topic, Uri pluginUrl, string pluginSha512) =>
+        $$"""
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaConnect
+            metadata: {name: archive, namespace: streaming}
+            spec:
+              clusterRef: {name: {{cluster}} }
+              {{(user is null ? "" : $"userRef: {{name: {user}}}")}}
+              plugins:
+                - name: file
+                  artifacts: [{type: jar, url: "{{pluginUrl}}", sha512: "{{pluginSha512}}"}]
+              config: {offset.storage.partitions: 1, status.storage.partitions: 1}
+              resources: {requests: {cpu: 50m, memory: 384Mi} }
+              jvm: {heap: 256Mi}
+            ---
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaConnector
+            metadata: {name: archive, namespace: streaming}
+            spec:
+              connectRef: {name: archive}
+              class: org.apache.kafka.connect.file.FileStreamSinkConnector
+              config:
+                topics: {{topic}}
+                file: {{OutputFile}}
+                key.converter: org.apache.kafka.connect.storage.StringConverter
+                value.converter: org.apache.kafka.connect.storage.StringConverter
+
+            """;
+
+    /// <summary>The user for the <c>market</c> sample, with the ACLs that the Kafka Connect guide asks for.</summary>
+    public const string MarketUser = """
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaUser
+        metadata: {name: archivist, namespace: streaming}
+        spec:
+          clusterRef: {name: market}
+          authentication: {type: mtls}
+          acls:
+            - {resource: {type: group, name: archive}, operations: [Read]}
+            - resource: {type: topic, name: archive-, patternType: prefixed}
+              operations: [Create, Describe, DescribeConfigs, Read, Write]
+            - {resource: {type: group, name: connect-archive}, operations: [Read]}
+            - {resource: {type: topic, name: sales.v1}, operations: [Read]}
+
+        """;
+}
