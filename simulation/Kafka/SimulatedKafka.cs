@@ -81,18 +81,6 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
         }
     }
 
-    /// <summary>
-    /// Simulates the failure of a node's machine. The Kafka node stops responding immediately, regardless of the pod's
-    /// status.
-    /// </summary>
-    /// <param name="pod">A pod of a Kafka cluster.</param>
-    public void MakeUnresponsive(KubeObject pod) =>
-        Cluster(KeyOf(pod, pod.Label(MetadataKeys.Cluster)!)).MakeUnresponsive(NodeOf(pod));
-
-    /// <summary>Simulates the loss of the disk of a node that is down.</summary>
-    /// <param name="pod">A pod of a Kafka cluster.</param>
-    public void LoseDisk(KubeObject pod) => Cluster(KeyOf(pod, pod.Label(MetadataKeys.Cluster)!)).LoseDisk(NodeOf(pod));
-
     internal SimulatedRegistry RegistryOf(ResourceKey key)
     {
         lock (_lock)
@@ -145,7 +133,7 @@ public sealed class SimulatedKafka : IKafkaAdminProvider, ICanaryClientFactory
                 .OnPodChanged(pod.Key.Name, isReady);
     }
 
-    private static ResourceKey KeyOf(KubeObject changed, string name) =>
+    internal static ResourceKey KeyOf(KubeObject changed, string name) =>
         ResourceKey.Of(KafkaCluster.KindName, changed.Key.Namespace, name);
 
     internal static KafkaNode NodeOf(KubeObject pod)

@@ -1,12 +1,10 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Time;
 
@@ -20,9 +18,7 @@ namespace GitOpsKafka.Simulation.Kafka;
 /// </summary>
 public sealed class SimulatedKafkaCluster
 {
-    private readonly Lock _lock = new();
     private readonly TimeProvider _clock;
-    private readonly SimulatedReplication _replication;
 
     internal SimulatedKafkaCluster(
         ResourceKey key,
@@ -43,24 +39,18 @@ public sealed class SimulatedKafkaCluster
             new SimulatedReplicaTransfer(Settings, partitionBytes),
             clock
         );
-        _replication = new SimulatedReplication(key.Name, Topics, Brokers, Features, trace);
+        Replication = new SimulatedReplication(key.Name, Topics, Brokers, Features, trace);
     }
 
     /// <summary>Each occasion on which a partition fell below its <c>min.insync.replicas</c>, oldest first.</summary>
     public IReadOnlyList<UnavailableWrite> UnavailableWrites =>
-        Read<IReadOnlyList<UnavailableWrite>>(() => [.. _replication.UnavailableWrites]);
+        Read<IReadOnlyList<UnavailableWrite>>(() => [.. Replication.UnavailableWrites]);
 
     /// <summary>The response to each <see cref="IKafkaQuery{TResponse}"/>, by its operation.</summary>
     public ConcurrentDictionary<string, object> QueryResponses { get; } = [];
 
-    /// <summary>How often the controller quorum lost its majority.</summary>
-    public int QuorumLosses => Read(() => Quorum.Losses);
-
-    /// <summary>Each step of a migration after which real Kafka would have lost metadata or failed.</summary>
-    public IReadOnlyList<string> MigrationMistakes => Read<IReadOnlyList<string>>(() => [.. Migration.Mistakes]);
-
-    /// <inheritdoc cref="SimulatedLogDirs.AbandonedReplicas"/>
-    public int AbandonedReplicas => Read(() => Placement.AbandonedReplicas);
+    /// <summary>Guards all components.</summary>
+    internal Lock Gate { get; } = new();
 
     internal ResourceKey Key { get; }
 
@@ -91,77 +81,22 @@ public sealed class SimulatedKafkaCluster
 
     internal SimulatedPlacement Placement { get; }
 
-    /// <summary>Returns the names of the topics that have a replica on the broker.</summary>
-    public ImmutableArray<string> TopicsOn(int broker) =>
-        Read(() =>
-            Topics
-                .Health.Where(health => health.Partition.Replicas.Contains(broker))
-                .Select(health => health.Topic)
-                .Distinct()
-                .ToImmutableArray()
-        );
-
-    /// <summary>Returns the registered brokers, including those that are down.</summary>
-    public ImmutableArray<int> RegisteredBrokers() => Read(() => Brokers.Registered);
-
-    /// <summary>Returns the configuration that a broker runs with, even if the broker is unreachable.</summary>
-    public ImmutableSortedDictionary<string, BrokerSetting> SettingsOf(int broker) =>
-        Read(() => Settings.ForBroker(broker));
-
-    /// <summary>Returns whether a client can authenticate with this user name and password.</summary>
-    public bool Accepts(string user, string password) => Read(() => Users.Accepts(user, password));
-
-    /// <summary>Returns whether any broker has a password for the user.</summary>
-    public bool HasPassword(string user) => Read(() => Users.PasswordOf(user) is not null);
-
-    /// <summary>Makes one broker lose its SCRAM passwords, as a restart can.</summary>
-    /// <inheritdoc cref="SimulatedUsers.LosePasswords" path="/param"/>
-    public void LosePasswords(bool onRespondingBroker = false)
-    {
-        lock (_lock)
-            Users.LosePasswords(onRespondingBroker);
-    }
+    internal SimulatedReplication Replication { get; }
 
     /// <summary>Simulates producers that write to a topic at a constant rate, whenever that topic exists.</summary>
     /// <param name="recordsPerSecond">The rate of the least busy partition.</param>
     /// <param name="since">When the producers started, which may be before the topic was created.</param>
     public void SetTraffic(string topic, double recordsPerSecond, DateTimeOffset since)
     {
-        lock (_lock)
+        lock (Gate)
             Groups.SetTraffic(topic, recordsPerSecond, since);
-    }
-
-    /// <summary>Replaces the sizes that the brokers report for their log directories.</summary>
-    public void MeasureDisksWith(DiskMeter meter)
-    {
-        lock (_lock)
-            Placement.MeasureDisk = meter;
     }
 
     /// <summary>Adds a consumer group, or replaces the group that has the same id.</summary>
     public void SetGroup(SimulatedGroup group)
     {
-        lock (_lock)
+        lock (Gate)
             Groups.Set(group);
-    }
-
-    /// <summary>Deletes a consumer group, if it exists.</summary>
-    public void DeleteGroup(string id)
-    {
-        lock (_lock)
-            Groups.Delete(id);
-    }
-
-    /// <summary>Removes the newest records of a partition, as an unclean leader election does.</summary>
-    /// <exception cref="ArgumentException">The topic does not exist.</exception>
-    public void LoseRecords(PartitionId partition, int records)
-    {
-        lock (_lock)
-        {
-            var topic = Topics.Find(partition.Topic)
-                ?? throw new ArgumentException($"{partition} does not exist.", nameof(partition));
-            topic.Partitions[partition.Number].LoseRecords(records);
-        }
     }
 
     /// <summary>Starts the brokers of a cluster that runs outside Kubernetes and has an authorizer.</summary>
@@ -173,44 +108,11 @@ public sealed class SimulatedKafkaCluster
             OnNodeChanged(new KafkaNode(broker, "combined", host, Version: null), isReady: true);
     }
 
-    /// <summary>
-    /// Applies what has happened since the last request, and removes the stored records that the configuration no
-    /// longer retains.
-    /// </summary>
-    internal void Advance()
-    {
-        lock (_lock)
-        {
-            _replication.AdvanceTo(Now);
-            foreach (var (topic, partition) in Topics.Partitions)
-            {
-                if (partition.Records.Count > 0 && partition.View.Leader is { } leader)
-                    partition.Records.Clean(CleanupPolicy.Of(topic.Config, name => Settings.ValueOf(leader, name)));
-            }
-        }
-    }
-
-    /// <summary>Erases the disk of a node that is down, with the partitions that have no other replica.</summary>
-    internal void LoseDisk(KafkaNode node)
-    {
-        if (node.IsZooKeeper)
-            return;
-        lock (_lock)
-        {
-            Quorum.LoseDisk(node.Id);
-            foreach (var (_, partition) in Topics.Partitions)
-            {
-                if (partition.View.Replicas is [var only] && only == node.Id)
-                    partition.Records.Lose();
-            }
-        }
-    }
-
     /// <summary>Applies a change of the KafkaCluster.</summary>
     /// <param name="cluster">The resource; null if it was deleted, which discards the cluster's data.</param>
     internal void Configure(KubeObject? cluster)
     {
-        lock (_lock)
+        lock (Gate)
         {
             Topics.DefaultMinimumInSync = NumberOrOne("min.insync.replicas");
             Topics.DefaultPartitions = NumberOrOne("num.partitions");
@@ -247,25 +149,9 @@ public sealed class SimulatedKafkaCluster
             int.TryParse(cluster?.At("spec", "config", name)?.ToString(), out var number) ? number : 1;
     }
 
-    /// <summary>
-    /// Simulates the failure of the node's machine. The node does not respond until its pod has been observed as not
-    /// ready.
-    /// </summary>
-    internal void MakeUnresponsive(KafkaNode node)
-    {
-        if (node.IsZooKeeper)
-            return;
-        lock (_lock)
-        {
-            _replication.AdvanceTo(Now);
-            Brokers.Unresponsive.Add(node.Id, Now);
-            Quorum.OnNodeChanged(node, isReady: false, Now);
-        }
-    }
-
     internal void OnNodeChanged(KafkaNode node, bool isReady)
     {
-        lock (_lock)
+        lock (Gate)
         {
             Migration.OnNodeChanged(node, isReady, Id);
             if (node.IsZooKeeper)
@@ -275,7 +161,7 @@ public sealed class SimulatedKafkaCluster
             // Retained volumes have the ID of a migrated cluster.
             if (isReady && node is { Role: "controller", ClusterId: { } formatted } && Id.Length > 0)
                 Id = formatted;
-            _replication.AdvanceTo(Now);
+            Replication.AdvanceTo(Now);
             // Kubernetes still reports the pod as Ready for a while.
             if (isReady && Brokers.Unresponsive.Contains(node.Id))
                 return;
@@ -287,9 +173,9 @@ public sealed class SimulatedKafkaCluster
                 return;
             if (!isReady)
             {
-                _replication.Stop(node.Id, Now);
+                Replication.Stop(node.Id, Now);
             }
-            else if (_replication.TryStart(node, Now))
+            else if (Replication.TryStart(node, Now))
             {
                 Settings.Start(node.Id);
                 Placement.OnBrokerStarted(node);
@@ -306,11 +192,11 @@ public sealed class SimulatedKafkaCluster
     {
         if (cancellationToken.IsCancellationRequested)
             return Task.FromCanceled<T>(cancellationToken);
-        lock (_lock)
+        lock (Gate)
         {
             try
             {
-                _replication.AdvanceTo(Now);
+                Replication.AdvanceTo(Now);
                 if (Brokers.Live.All(broker => Brokers.Unresponsive.Contains(broker.Id)))
                     throw new ServerApiException(isRejection: false, $"no broker of {Key} is reachable");
                 if (isWrite && Quorum.IsLost)
@@ -330,7 +216,7 @@ public sealed class SimulatedKafkaCluster
     /// <summary>Serves a request that goes directly to ZooKeeper or to a controller.</summary>
     internal Task<T> RespondWithoutBrokerAsync<T>(Func<bool> isAvailable, Func<T> call)
     {
-        lock (_lock)
+        lock (Gate)
         {
             return isAvailable()
                 ? Task.FromResult(call())
@@ -338,9 +224,9 @@ public sealed class SimulatedKafkaCluster
         }
     }
 
-    private T Read<T>(Func<T> read)
+    internal T Read<T>(Func<T> read)
     {
-        lock (_lock)
+        lock (Gate)
             return read();
     }
 }

@@ -11,9 +11,6 @@ internal sealed class StoredRecords
 {
     public static readonly TimeSpan Age = TimeSpan.FromDays(1);
 
-    private const int RecordBytes = 1024;
-    private const int DistinctKeys = 10;
-
     public long StartOffset { get; private set; }
 
     public long EndOffset { get; private set; }
@@ -34,17 +31,16 @@ internal sealed class StoredRecords
         Count += records;
     }
 
-    /// <summary>Removes the records that the log cleaner and the retention would remove.</summary>
-    public void Clean(CleanupPolicy policy)
+    /// <summary>Keeps at most this many records, without moving the start offset.</summary>
+    public void Compact(long keys) => Count = Math.Min(Count, keys);
+
+    /// <summary>Keeps at most this many of the newest records.</summary>
+    public void Retain(long records)
     {
-        if (policy.Compacts)
-            Count = Math.Min(Count, DistinctKeys);
-        var retained = policy.RetentionMs <= Age.TotalMilliseconds ? 0 : policy.RetentionBytes / RecordBytes;
-        if (retained < Count)
-        {
-            Count = retained;
-            StartOffset = EndOffset - retained;
-        }
+        if (records >= Count)
+            return;
+        Count = records;
+        StartOffset = EndOffset - records;
     }
 
     /// <summary>Empties the log, as the loss of its only replica does.</summary>

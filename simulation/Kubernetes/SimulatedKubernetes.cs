@@ -11,9 +11,7 @@ namespace GitOpsKafka.Simulation.Kubernetes;
 /// <summary>
 /// An in-memory Kubernetes API server for namespaced objects of any type. It supports resource versions, watches,
 /// server-side apply with managed fields, defaulting, the status and scale subresources, admission, finalizers and
-/// garbage collection. By default, every namespace exists.
-/// Calls complete synchronously, and <see cref="Faults.FaultyKubernetes"/>
-/// adds delays and failures. Thread-safe.
+/// garbage collection. By default, every namespace exists. Calls complete synchronously. Thread-safe.
 /// </summary>
 public sealed class SimulatedKubernetes : IKubernetesApi
 {
@@ -52,11 +50,6 @@ public sealed class SimulatedKubernetes : IKubernetesApi
     /// <summary>Registers a mutating webhook, which precedes the validating webhook for a new resource.</summary>
     public void UseDefaulting(Func<ReadOnlyMemory<byte>, byte[]> webhook) =>
         Writer.DefaultingWebhook = new WebhookAdmission(webhook, _values);
-
-    /// <summary>
-    /// Discards the history, as an etcd compaction does. Watches from earlier versions then fail with HTTP 410.
-    /// </summary>
-    public void Compact() => Store.Compact();
 
     public Task<ObjectList> ListAsync(
         ResourceType type,
@@ -189,45 +182,10 @@ public sealed class SimulatedKubernetes : IKubernetesApi
             cancellationToken
         );
 
-    /// <summary>Removes all conditions, as <c>kubectl patch --subresource=status</c> can.</summary>
-    public Task<KubeObject> ClearConditionsAsync(ObjectKey key, CancellationToken cancellationToken) =>
-        Execute(
-            () =>
-                Verbs.Update(key, new WriteRequest("kubectl", "status", SimulatedUser.Person), json =>
-                    JsonMergePatch.Apply(json, new JsonObject { ["status"] = new JsonObject { ["conditions"] = null } })
-                ),
-            cancellationToken
-        );
-
-    /// <summary>
-    /// Sets the number of replicas through the scale subresource, as <c>kubectl scale</c> and autoscalers do.
-    /// </summary>
-    /// <exception cref="KubernetesApiException">
-    /// The object or the subresource does not exist, or the write was rejected.
-    /// </exception>
-    public Task<KubeObject> ScaleAsync(
-        ObjectKey key,
-        int replicas,
-        string manager,
-        CancellationToken cancellationToken
-    ) =>
-        Execute(
-            () =>
-            {
-                var traits = KindTraits.Of(key.Type);
-                if (traits.ScalePath is null)
-                    throw ApiErrors.NotFound(key);
-                return Verbs.Update(key, new WriteRequest(manager, "scale", SimulatedUser.Person), json =>
-                    ScaleSubresource.Set(json, traits, replicas)
-                );
-            },
-            cancellationToken
-        );
-
     /// <summary>
     /// Runs a call as a real client would: a canceled call has no effect, and an API error returns a faulted task.
     /// </summary>
-    private static Task<T> Execute<T>(Func<T> call, CancellationToken cancellationToken)
+    internal static Task<T> Execute<T>(Func<T> call, CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
             return Task.FromCanceled<T>(cancellationToken);

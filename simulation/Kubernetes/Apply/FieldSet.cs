@@ -38,8 +38,6 @@ internal sealed class FieldSet
             _children[step] = child;
     }
 
-    public void Remove(string step) => _children.Remove(step);
-
     public FieldSet Union(FieldSet other)
     {
         var union = new FieldSet { IsMember = IsMember || other.IsMember };

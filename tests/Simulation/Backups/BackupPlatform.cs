@@ -12,6 +12,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Backups;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Support.Histories;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Simulation.Backups;
 

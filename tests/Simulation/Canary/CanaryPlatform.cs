@@ -7,8 +7,8 @@ using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
-using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Support.Histories;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Simulation.Canary;
 

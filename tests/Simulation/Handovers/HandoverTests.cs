@@ -2,9 +2,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Bus;
-using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Tests.Simulation.Backups;
+using GitOpsKafka.Tests.Support.Bus;
+using GitOpsKafka.Tests.Support.Faults;
 
 namespace GitOpsKafka.Tests.Simulation.Handovers;
 

@@ -16,7 +16,7 @@ using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
-using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Tests.Support.Pushes;
 using GitOpsKafka.Tests.Support.Workers;

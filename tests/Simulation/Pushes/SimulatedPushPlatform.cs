@@ -5,11 +5,11 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Bus;
-using GitOpsKafka.Simulation.Faults;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Bus;
+using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Tests.Support.Pushes;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Simulation.Pushes;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Support.Histories;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Simulation.Restores;
 

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Support.Histories;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Simulation.Upgrades;
 

@@ -1,5 +1,5 @@
-using GitOpsKafka.Simulation.Bus;
-using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Bus;
+using GitOpsKafka.Tests.Support.Faults;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

@@ -1,4 +1,5 @@
 using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

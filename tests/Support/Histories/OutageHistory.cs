@@ -10,6 +10,7 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Faults;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

@@ -2,9 +2,9 @@ using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Bus;
-using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Bus;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

@@ -23,7 +23,7 @@ using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Reconciler.Sources;
-using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Worker;
 using Microsoft.Extensions.Configuration;

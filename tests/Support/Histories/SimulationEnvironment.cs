@@ -1,12 +1,13 @@
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Simulation.Bus;
 using GitOpsKafka.Simulation.Connect;
-using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Bus;
+using GitOpsKafka.Tests.Support.Faults;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Support.Histories;
 

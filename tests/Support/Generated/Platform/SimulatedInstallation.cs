@@ -2,8 +2,8 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git;
-using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Histories;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -3,12 +3,13 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Histories;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;
 

@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Sla;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Time;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 

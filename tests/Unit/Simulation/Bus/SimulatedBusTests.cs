@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Bus;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Bus;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Bus;
 

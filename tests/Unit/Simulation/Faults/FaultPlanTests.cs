@@ -1,7 +1,8 @@
 using GitOpsKafka.Platform.Ports;
-using GitOpsKafka.Simulation.Faults;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Faults;
+using GitOpsKafka.Tests.Support.Time;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Faults;

@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kubernetes;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Time;
 using static GitOpsKafka.Tests.Unit.Simulation.Kubernetes.Manifests;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Kubernetes;

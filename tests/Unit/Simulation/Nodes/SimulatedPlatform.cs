@@ -5,6 +5,7 @@ using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Nodes;
 

@@ -1,4 +1,4 @@
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Unit.Simulation.Time;
 

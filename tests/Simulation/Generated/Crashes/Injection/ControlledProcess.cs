@@ -1,5 +1,5 @@
-using GitOpsKafka.Simulation.Faults;
-using GitOpsKafka.Simulation.Time;
+using GitOpsKafka.Tests.Support.Faults;
+using GitOpsKafka.Tests.Support.Time;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;
 

@@ -1,5 +1,5 @@
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Tests.Support.Faults;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Crashes.Injection;

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Tests.Support.Time;
 
 /// <summary>
 /// A clock that moves only when it is advanced. Timers fire in order of their due time, and then in the order in which

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Bus;
+namespace GitOpsKafka.Tests.Support.Bus;
 
 /// <summary>Decides randomly which delivery faults affect each event. Thread-safe.</summary>
 internal sealed class BusDelivery(TimeProvider clock, Random random, Func<BusFaults> faults)

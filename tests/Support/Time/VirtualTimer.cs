@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Tests.Support.Time;
 
 /// <summary>
 /// A timer of a <see cref="VirtualClock"/>. Each change increments its version, and alarms of older versions are

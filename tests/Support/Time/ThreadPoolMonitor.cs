@@ -1,6 +1,6 @@
 using System.Diagnostics.Tracing;
 
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Tests.Support.Time;
 
 /// <summary>
 /// Detects when and where code on the current thread queues work to the thread pool. The runtime raises an event for

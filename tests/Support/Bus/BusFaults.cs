@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Bus;
+namespace GitOpsKafka.Tests.Support.Bus;
 
 /// <summary>
 /// The delivery faults of a simulated bus, as probabilities per event from 0 to 1. All are zero by default, so each

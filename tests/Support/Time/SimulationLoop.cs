@@ -1,6 +1,6 @@
 using System.Runtime.ExceptionServices;
 
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Tests.Support.Time;
 
 /// <summary>
 /// Runs asynchronous code on the calling thread only, one continuation at a time. When no continuation is ready, the

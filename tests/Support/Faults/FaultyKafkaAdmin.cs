@@ -1,7 +1,7 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Simulation.Faults;
+namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>Injects faults into the calls of one process to one Kafka cluster. Thread-safe.</summary>
 public sealed class FaultyKafkaAdmin(IKafkaAdmin inner, FaultPlan plan, ProcessIncarnation process)

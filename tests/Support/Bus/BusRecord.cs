@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Simulation.Bus;
+namespace GitOpsKafka.Tests.Support.Bus;
 
 /// <summary>An event in the log of a simulated bus. Immutable.</summary>
 /// <param name="Offset">The position in the log, starting at 0 and without gaps.</param>

@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Simulation.Faults;
+namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>
 /// Injects faults into the Kafka admin clients of one process. Schema registry clients get no faults. Thread-safe.

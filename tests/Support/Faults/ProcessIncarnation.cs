@@ -1,4 +1,6 @@
-namespace GitOpsKafka.Simulation.Faults;
+using GitOpsKafka.Simulation.Kubernetes;
+
+namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>
 /// One run of a simulated process, from its start to its crash. After the crash, every call through its ports throws,

@@ -1,7 +1,7 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Ports;
 
-namespace GitOpsKafka.Simulation.Faults;
+namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>
 /// Injects faults into the event publisher of one process. If a response is lost, the events are still published.

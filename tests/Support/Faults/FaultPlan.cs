@@ -1,6 +1,6 @@
 using GitOpsKafka.Simulation.Time;
 
-namespace GitOpsKafka.Simulation.Faults;
+namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>
 /// Decides from a seeded random generator which faults occur, and records them in the trace. The same seed and the same

@@ -1,7 +1,7 @@
 using System.Runtime.ExceptionServices;
 using GitOpsKafka.Platform.Resources;
 
-namespace GitOpsKafka.Simulation.Bus;
+namespace GitOpsKafka.Tests.Support.Bus;
 
 /// <summary>
 /// One subscription of a consumer. It keeps a queue for each key and tracks the offset below which all events are

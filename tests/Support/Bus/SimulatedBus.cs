@@ -3,7 +3,7 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Time;
 
-namespace GitOpsKafka.Simulation.Bus;
+namespace GitOpsKafka.Tests.Support.Bus;
 
 /// <summary>
 /// An in-memory event topic: a single log that is never truncated, with an offset for each consumer group. Thread-safe.

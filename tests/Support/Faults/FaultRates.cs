@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Faults;
+namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>
 /// The probability of each fault per call, from 0 to 1, and the maximum delays. All probabilities are zero by default.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Tests.Support.Time;
 
 /// <summary>The limits at which a simulation fails. Immutable.</summary>
 /// <param name="MaxSteps">The maximum total number of continuations and timers.</param>

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Tests.Support.Time;
 
 /// <summary>The continuation queue of a <see cref="SimulationLoop"/>. It also detects work on other threads.</summary>
 /// <param name="threadPoolTimeout">

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Time;
+namespace GitOpsKafka.Tests.Support.Time;
 
 /// <summary>
 /// A part of a simulated program ran outside the thread of the loop. <see cref="SimulationLoop"/> lists the causes.

@@ -1,4 +1,4 @@
-namespace GitOpsKafka.Simulation.Faults;
+namespace GitOpsKafka.Tests.Support.Faults;
 
 /// <summary>Injects the faults of a plan into the calls of one process.</summary>
 /// <param name="unavailable">Creates the exception for a call that was not executed or whose response was lost.</param>
