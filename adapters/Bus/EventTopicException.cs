@@ -6,7 +6,4 @@ namespace GitOpsKafka.Adapters.Bus;
 /// </summary>
 /// <param name="risks">All causes, each with its remedy.</param>
 public sealed class EventTopicException(string topic, IReadOnlyList<string> risks)
-    : Exception($"topic {topic} cannot store the audit log: {string.Join("; ", risks)}")
-{
-    public IReadOnlyList<string> Risks => risks;
-}
+    : Exception($"topic {topic} cannot store the audit log: {string.Join("; ", risks)}");

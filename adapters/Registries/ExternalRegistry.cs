@@ -13,10 +13,6 @@ public static class ExternalRegistry
 {
     private const int MaxConcurrentRequests = 4;
 
-    /// <summary>Creates a client without Kubernetes. The caller owns <paramref name="http"/>.</summary>
-    /// <param name="timeout">The timeout of one request.</param>
-    public static ISchemaRegistry Create(ExternalHttpClient http, TimeSpan timeout) => Create(http.SendAsync, timeout);
-
     /// <summary>
     /// Reads the latest version and the own compatibility level of subjects, sorted by name. It takes two requests for
     /// each subject, because Confluent Schema Registry lists at most 1,000 schemas by default.

@@ -127,11 +127,4 @@ internal sealed class BackupReader
             .ListAsync(cancellationToken)
             .Where(_retained.Contains);
     }
-
-    /// <summary>Yields the blocks that some topics have at a checkpoint, and fails if any may be missing.</summary>
-    public IAsyncEnumerable<BlockEntry> ListBlocksAsync(
-        Checkpoint checkpoint,
-        IEnumerable<TopicState> topics,
-        CancellationToken cancellationToken
-    ) => ListBlocksAsync(checkpoint, topics, onLoss: null, cancellationToken);
 }

@@ -109,16 +109,6 @@ internal sealed class BackupRepository
         }
     }
 
-    public async Task<Checkpoint> ReadCheckpointAsync(long sequence, CancellationToken cancellationToken)
-    {
-        var key = ObjectKeys.Checkpoint(sequence);
-        var document = await Store.GetAsync(key, cancellationToken) ?? throw Damage.Missing(Location, key);
-        var checkpoint = DecodeDocument<Checkpoint>(key, 0, document);
-        if (checkpoint.Sequence != sequence)
-            throw Damage.Corrupt(Location, key, $"it contains checkpoint {checkpoint.Sequence}");
-        return checkpoint with { Hash = Documents.HashOf(document) };
-    }
-
     /// <summary>Fills a buffer from an object that must exist and be long enough.</summary>
     public async Task ReadExactlyAsync(
         string key,

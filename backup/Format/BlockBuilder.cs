@@ -52,28 +52,6 @@ internal sealed class BlockBuilder(int targetLength = BlockBuilder.DefaultTarget
         _records.WriteBytes(body);
     }
 
-    /// <summary>Appends a record. Offsets must ascend.</summary>
-    /// <param name="headers">The headers in Kafka's encoding, starting with their count. Empty means none.</param>
-    public void Append(
-        long offset,
-        long timestamp,
-        bool isLogAppendTime,
-        ReadOnlySpan<byte> key,
-        bool isKeyNull,
-        ReadOnlySpan<byte> value,
-        bool isValueNull,
-        ReadOnlySpan<byte> headers
-    )
-    {
-        if (headers.IsEmpty)
-            headers = "\0"u8;
-        var length = ByteWriting.SizeOfNullable(key, isKeyNull) + ByteWriting.SizeOfNullable(value, isValueNull);
-        BeginRecord(offset, timestamp, isLogAppendTime, length + headers.Length);
-        _records.WriteNullable(key, isKeyNull);
-        _records.WriteNullable(value, isValueNull);
-        _records.WriteBytes(headers);
-    }
-
     /// <summary>Appends records until the block is full or the cursor ends.</summary>
     /// <param name="keepsBatches">Whether compressed batches are stored as they are.</param>
     /// <returns>Whether the block has records.</returns>

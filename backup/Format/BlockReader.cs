@@ -27,12 +27,6 @@ internal sealed class BlockReader(BackupRepository repository)
         }
     }
 
-    /// <summary>Yields the blocks in the order of the entries, and fails at a damaged one.</summary>
-    public IAsyncEnumerable<DecodedBlock> ReadAsync(
-        IAsyncEnumerable<BlockEntry> entries,
-        CancellationToken cancellationToken
-    ) => ReadAsync(entries, onDamage: null, cancellationToken);
-
     /// <summary>
     /// Yields the blocks in the order of the entries. It reads neighboring blocks with one request, and downloads up
     /// to 16 MiB ahead.

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Numerics;
 
 namespace GitOpsKafka.Backup.Format;
 
@@ -27,17 +26,6 @@ internal static class ByteWriting
         bytes.CopyTo(writer.GetSpan(bytes.Length));
         writer.Advance(bytes.Length);
     }
-
-    public static void WriteNullable(this ArrayBufferWriter<byte> writer, ReadOnlySpan<byte> bytes, bool isNull)
-    {
-        writer.WriteSigned(isNull ? -1 : bytes.Length);
-        if (!isNull)
-            writer.WriteBytes(bytes);
-    }
-
-    /// <summary>Returns the number of bytes that <see cref="WriteNullable"/> writes.</summary>
-    public static int SizeOfNullable(ReadOnlySpan<byte> bytes, bool isNull) =>
-        isNull ? 1 : (BitOperations.Log2((ulong)Zigzag(bytes.Length)) / 7) + 1 + bytes.Length;
 
     private static long Zigzag(long value) => (value << 1) ^ (value >> 63);
 }

@@ -59,13 +59,6 @@ internal sealed record PlannedBlock(PlannedTopic Topic, BlockEntry Entry, long F
         }
     }
 
-    /// <summary>Downloads blocks, and fails at a damaged one.</summary>
-    public static IAsyncEnumerable<(PlannedBlock Block, DecodedBlock Records)> ReadAsync(
-        BackupReader reader,
-        IAsyncEnumerable<PlannedBlock> blocks,
-        CancellationToken cancellationToken
-    ) => ReadAsync(reader, blocks, Fail, cancellationToken);
-
     /// <summary>Downloads blocks in the given order. The caller disposes the records of each one.</summary>
     /// <param name="onLoss">Is called in place of each damaged block.</param>
     public static async IAsyncEnumerable<(PlannedBlock Block, DecodedBlock Records)> ReadAsync(

@@ -14,7 +14,6 @@ public sealed class KindSchema
     private KindSchema(ResourceKind kind)
     {
         var fields = ((SchemaNode.Object)SchemaReflection.Of(kind.ClrType)).Properties;
-        Kind = kind;
         Description = SchemaReflection.Description(kind.ClrType);
         _spec = fields.Single(field => field.Name == "spec");
         _status = fields.SingleOrDefault(field => field.Name == "status");
@@ -28,8 +27,6 @@ public sealed class KindSchema
             ManifestSchema.OneOf([.. ResourceKinds.All.Select(kind => kind.Type.Kind)]),
             new SchemaProperty("spec", new SchemaNode.Any(), false, null, "")
         );
-
-    public ResourceKind Kind { get; }
 
     public string Description { get; }
 

@@ -26,15 +26,6 @@ public sealed class AuditLogProjection
     /// <summary>The history of each change, by change id.</summary>
     public ImmutableSortedDictionary<string, ChangeHistory> Changes { get; }
 
-    /// <summary>The requested changes that have no outcome, oldest request first.</summary>
-    public ImmutableArray<ChangeHistory> Open =>
-        [
-            .. Changes
-                .Values.Where(change => change.IsOpen)
-                .OrderBy(change => change.Requested!.Time)
-                .ThenBy(change => change.ChangeId, StringComparer.Ordinal),
-        ];
-
     /// <summary>Builds the projection of the events.</summary>
     /// <param name="events">The events of each resource must be in topic order. Resources may be interleaved.</param>
     public static AuditLogProjection Of(IEnumerable<EventEnvelope> events) => Empty.With(events);

@@ -71,10 +71,6 @@ public sealed record AutomaticAction
 
     [Description("When the action entered its state.")]
     public DateTimeOffset Since { get; init; }
-
-    /// <summary>Returns the action, its reason and what it waits for, in one line.</summary>
-    public string Describe() =>
-        $"{Action}, because {Reason}{(WaitingFor is null ? "" : $"; waiting for {WaitingFor}")}";
 }
 
 public enum AutomationFeature

@@ -32,10 +32,6 @@ public sealed class Viewer
     /// <summary>Whether the viewer may read at least one kind in one namespace.</summary>
     public bool CanReadAnything => _grants is not { Count: 0 };
 
-    /// <summary>Creates a viewer who may read every kind in the given namespaces.</summary>
-    public static Viewer OfNamespaces(params IEnumerable<string> namespaces) =>
-        new(namespaces.SelectMany(name => ResourceKinds.All.Select(kind => new ReadGrant(kind.Name, name))));
-
     public bool CanRead(ResourceKey resource) => CanRead(resource.Kind, resource.Namespace);
 
     public bool CanRead(string kind, string @namespace) =>

@@ -44,7 +44,7 @@ internal sealed class BackupFolder : IDisposable
             default
         );
         var records = new List<(long, string)>();
-        await foreach (var block in new BlockReader(reader.Repository).ReadAsync(entries, default))
+        await foreach (var block in new BlockReader(reader.Repository).ReadAsync(entries, onDamage: null, default))
         {
             using (block)
             {

@@ -51,7 +51,7 @@ internal sealed class SampleBackup(BackupRepository repository, BackupWriter wri
             .Topics.SelectMany(topic => topic.Partitions.Select(partition => $"{topic.Name}/{partition.Partition}"))
             .ToDictionary(name => name, _ => new List<SampleRecord>());
         var entries = reader.ListBlocksAsync(checkpoint, checkpoint.Topics, None);
-        await foreach (var block in new BlockReader(reader.Repository).ReadAsync(entries, None))
+        await foreach (var block in new BlockReader(reader.Repository).ReadAsync(entries, onDamage: null, None))
         {
             var history = block.Entry.History;
             using (block)

@@ -38,16 +38,22 @@ internal sealed record SampleRecord(
     {
         var headers = Headers.Split(';')[..^1];
         var encoded = new ArrayBufferWriter<byte>();
+        WriteNullable(encoded, Key);
+        WriteNullable(encoded, Value);
         encoded.WriteSigned(headers.Length);
         foreach (var parts in headers.Select(header => header.Split('=')))
         {
-            encoded.WriteNullable(Convert.FromHexString(parts[0]), isNull: false);
-            encoded.WriteNullable(Convert.FromHexString(parts[^1]), isNull: parts.Length == 1);
+            WriteNullable(encoded, parts[0]);
+            WriteNullable(encoded, parts.Length == 1 ? null : parts[^1]);
         }
 
-        var key = Convert.FromHexString(Key ?? "");
-        var value = Convert.FromHexString(Value ?? "");
-        block.Append(Offset, Timestamp, IsLogAppendTime, key, Key is null, value, Value is null, encoded.WrittenSpan);
+        block.Append(Offset, Timestamp, IsLogAppendTime, encoded.WrittenSpan);
+    }
+
+    private static void WriteNullable(ArrayBufferWriter<byte> writer, string? hex)
+    {
+        writer.WriteSigned(hex is null ? -1 : hex.Length / 2);
+        writer.WriteBytes(Convert.FromHexString(hex ?? ""));
     }
 
     private static string ReadHeaders(ReadOnlySpan<byte> encoded)

@@ -77,7 +77,14 @@ public sealed class OffsetMappingTests
                     var timestamps = new List<long>();
 
                     var blocks = PlannedBlock.ListAsync(reader, [topic], None);
-                    await foreach (var (block, records) in PlannedBlock.ReadAsync(reader, blocks, None))
+                    await foreach (
+                        var (block, records) in PlannedBlock.ReadAsync(
+                            reader,
+                            blocks,
+                            loss => Assert.Fail($"{loss}"),
+                            None
+                        )
+                    )
                     {
                         foreach (var batch in BlockEncoder.Encode(block, records, partition, written, out _))
                         {
