@@ -7,7 +7,7 @@ using GitOpsKafka.Ui;
 namespace GitOpsKafka.Benchmarks.Consoles;
 
 /// <summary>
-/// Measures the startup, the memory and the response time of every view of the console. There are 100 audit events for
+/// Measures the startup, a restart, the memory and the response time of every view of the console. There are 100 audit events for
 /// each topic, so <c>--count 10000</c> gives a million.
 /// </summary>
 internal sealed class ConsoleBenchmark : Benchmark
@@ -43,20 +43,30 @@ internal sealed class ConsoleBenchmark : Benchmark
         var consumer = report.Add("bare consumer", discarded.TotalSeconds, "s", "reads and discards the events");
 
         await using var issuer = await OidcIssuer.StartAsync(TimeProvider.System);
-        await using var console = new ConsoleProcess(platform, issuer);
-        await MeasureStartupAsync(console, consumer, events.Records, report, cancellationToken);
-        var timer = new ViewTimer(console, options.Runs * RequestsPerRun, cancellationToken);
-        if (options.Includes("views"))
-            await MeasureViewsAsync(platform, console, size, timer, report, cancellationToken);
-        report.Add("memory at the end", console.MemoryMiB, "MiB", "resident");
-        report.Add("peak memory", console.PeakMemoryMiB, "MiB", "resident, with a heap limit of 384 MiB");
-        report.Add("scratch files", console.ScratchMiB, "MiB");
+        using var scratch = new TempFolder("bench-console-scratch");
+        ViewTimer timer;
+        await using (var console = new ConsoleProcess(platform, issuer, scratch.Path))
+        {
+            await MeasureStartupAsync("start", console, consumer, events.Records, report, cancellationToken);
+            timer = new ViewTimer(console, options.Runs * RequestsPerRun, cancellationToken);
+            if (options.Includes("views"))
+                await MeasureViewsAsync(platform, console, size, timer, report, cancellationToken);
+            report.Add("memory at the end", console.MemoryMiB, "MiB", "resident");
+            report.Add("peak memory", console.PeakMemoryMiB, "MiB", "resident, with a heap limit of 384 MiB");
+            report.Add("scratch files", console.ScratchMiB, "MiB");
+        }
+
+        // A restarted container keeps its emptyDir volume. A new pod does not, so it takes as long as the first start.
+        await using var restarted = new ConsoleProcess(platform, issuer, scratch.Path);
+        await MeasureStartupAsync("restart", restarted, consumer, events.Records, report, cancellationToken);
+        report.Add("peak memory after the restart", restarted.PeakMemoryMiB, "MiB", "resident, without the views");
         // The setup takes minutes, so one run reports every view that lacks its data.
         if (timer.Problems.Count > 0)
             throw new InvalidOperationException(string.Join('\n', timer.Problems));
     }
 
     private static async Task MeasureStartupAsync(
+        string phase,
         ConsoleProcess console,
         Row consumer,
         int records,
@@ -65,25 +75,30 @@ internal sealed class ConsoleBenchmark : Benchmark
     )
     {
         await console.WaitUntilReadyAsync(cancellationToken);
-        report.Add("start until ready", console.Age.TotalSeconds, "s", "pages are served from here on");
+        report.Add($"{phase} until ready", console.Age.TotalSeconds, "s", "pages are served from here on");
         var ready = console.Age;
         await console.SignInAsync(ConsolePlatform.Administrator, cancellationToken);
-        report.Add("login and first page", (console.Age - ready).TotalMilliseconds, "ms", "while the index is loading");
+        report.Add(
+            $"login and first page after the {phase}",
+            (console.Age - ready).TotalMilliseconds,
+            "ms",
+            "while the index is loading"
+        );
 
         var slowest = await console.WaitForAsync(
             Links.Audit,
             view => TextAt(view, "index", "state") == "live",
             cancellationToken
         );
-        var loaded = report.Add("start until indexed", console.Age.TotalSeconds, "s", Usage(console));
-        report.AddRatio("indexing", loaded, consumer);
-        report.Add("slowest search while loading", slowest.TotalMilliseconds, "ms");
+        var loaded = report.Add($"{phase} until indexed", console.Age.TotalSeconds, "s", Usage(console));
+        report.AddRatio($"indexing after the {phase}", loaded, consumer);
+        report.Add($"slowest search during the {phase}", slowest.TotalMilliseconds, "ms");
         await console.WaitForAsync(
             Links.Verification,
             view => TextAt(view, "summary", "status") != "verifying",
             cancellationToken
         );
-        report.Add("start until verified", console.Age.TotalSeconds, "s", Usage(console));
+        report.Add($"{phase} until verified", console.Age.TotalSeconds, "s", Usage(console));
 
         var log = await GetJsonAsync(console, Links.Audit, cancellationToken);
         var verification = await GetJsonAsync(console, Links.Verification, cancellationToken);

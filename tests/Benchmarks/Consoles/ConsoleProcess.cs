@@ -21,12 +21,15 @@ internal sealed class ConsoleProcess : IAsyncDisposable
     private readonly Dictionary<string, HttpClient> _sessions = new(StringComparer.Ordinal);
     private readonly HttpClient _http = new();
     private readonly OidcIssuer _issuer;
+    private readonly string _scratch;
     private readonly Uri _url;
     private readonly ChildProcess _process;
     private readonly long _startedAt;
 
-    public ConsoleProcess(ConsolePlatform platform, OidcIssuer issuer)
+    /// <param name="scratch">The scratch directory, which can have the files of an earlier process.</param>
+    public ConsoleProcess(ConsolePlatform platform, OidcIssuer issuer, string scratch)
     {
+        _scratch = scratch;
         _issuer = issuer;
         File.WriteAllText(_folder.File("session-key"), RandomNumberGenerator.GetHexString(64));
         File.WriteAllText(_folder.File("client-secret"), issuer.ClientSecret);
@@ -38,7 +41,7 @@ internal sealed class ConsoleProcess : IAsyncDisposable
             $"--Console:Listen={_port.Address}",
             $"--Console:HealthPort={_healthPort.Number}",
             $"--Console:SessionKeyFile={_folder.File("session-key")}",
-            $"--Console:ScratchDirectory={_folder.CreateFolder("scratch")}",
+            $"--Console:ScratchDirectory={scratch}",
             $"--Oidc:IssuerUrl={issuer.Url}",
             $"--Oidc:ClientId={OidcIssuer.ClientId}",
             $"--Oidc:ClientSecretFile={_folder.File("client-secret")}",
@@ -66,13 +69,11 @@ internal sealed class ConsoleProcess : IAsyncDisposable
 
     public double PeakMemoryMiB => Read(process => process.PeakWorkingSet64) / BytesPerMiB;
 
-    /// <summary>The size of the scratch files. They are unlinked, so only the process's descriptors lead to them.</summary>
+    /// <summary>The size of the scratch files. Earlier releases unlink them, so only descriptors lead to them.</summary>
     public double ScratchMiB =>
         new DirectoryInfo($"/proc/{_process.Id}/fd")
             .GetFiles()
-            .Where(descriptor =>
-                descriptor.LinkTarget?.StartsWith(_folder.File("scratch"), StringComparison.Ordinal) == true
-            )
+            .Where(descriptor => descriptor.LinkTarget?.StartsWith(_scratch, StringComparison.Ordinal) == true)
             .Sum(descriptor =>
             {
                 using var file = File.OpenHandle(descriptor.FullName, share: FileShare.ReadWrite);
