@@ -16,8 +16,11 @@ internal sealed class MergingPartitionReader(
     CancellationToken cancellationToken
 )
 {
-    // The maximum number of records that are buffered per partition.
-    private const int MaxBufferedRecords = 1000;
+    // The records that are buffered per partition. Buffered records survive garbage collections, which is expensive.
+    private const int BufferedRecords = 32;
+
+    // A consumer that partitions share discards what it has fetched at each turn, so its turns are longer.
+    private const int BufferedRecordsIfShared = 1000;
 
     /// <param name="firstConsumer">The first consumer. The reader creates the others as needed.</param>
     /// <param name="endOffsets">For each partition, the offset after the last record to read.</param>
@@ -36,11 +39,17 @@ internal sealed class MergingPartitionReader(
             // Assign all consumers up front, so that they connect concurrently.
             foreach (var (consumer, partition) in consumers.Zip(partitions))
                 consumer.Assign(partition);
+            var buffered = partitions.Count > consumers.Count ? BufferedRecordsIfShared : BufferedRecords;
             foreach (
                 var record in AuditLogMerge.ByTime(
                     partitions.Select(
                         (partition, index) =>
-                            Read(consumers[index % consumers.Count], partition, endOffsets[partition.Partition.Value])
+                            Read(
+                                consumers[index % consumers.Count],
+                                partition,
+                                endOffsets[partition.Partition.Value],
+                                buffered
+                            )
                     )
                 )
             )
@@ -56,7 +65,8 @@ internal sealed class MergingPartitionReader(
     private IEnumerable<AuditLogRecord> Read(
         IConsumer<string, byte[]> consumer,
         TopicPartitionOffset start,
-        long endOffset
+        long endOffset,
+        int maxBuffered
     )
     {
         var (nextOffset, end) = (
@@ -68,7 +78,7 @@ internal sealed class MergingPartitionReader(
             if (consumer.Assignment is not [var assigned] || assigned != start.TopicPartition)
                 consumer.Assign(new TopicPartitionOffset(start.TopicPartition, nextOffset));
             var records = new List<AuditLogRecord>();
-            while (!end.IsReached && records.Count < MaxBufferedRecords)
+            while (!end.IsReached && records.Count < maxBuffered)
             {
                 cancellationToken.ThrowIfCancellationRequested();
                 if (
