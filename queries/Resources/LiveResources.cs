@@ -18,6 +18,8 @@ namespace GitOpsKafka.Queries.Resources;
 /// </summary>
 public sealed class LiveResources(WatchCaches caches)
 {
+    private static readonly TimeSpan MaxStartupWait = TimeSpan.FromSeconds(10);
+
     private readonly ConditionalWeakTable<KubeObject, ResourceEntry> _entries = [];
     private readonly ConcurrentDictionary<string, SortedSnapshot> _sorted = new(StringComparer.Ordinal);
 
@@ -89,6 +91,18 @@ public sealed class LiveResources(WatchCaches caches)
         {
             Remedy = "Install their CRDs or grant these permissions, and start the console again.",
         };
+    }
+
+    /// <summary>
+    /// Completes when the caches have synced. Background work waits for it, because it would compete with the lists
+    /// that the first page needs. The wait is limited, because a missing CRD prevents the sync.
+    /// </summary>
+    public async Task WaitForStartupAsync(CancellationToken cancellationToken)
+    {
+        var timeout = Task.Delay(MaxStartupWait, TimeProvider.System, cancellationToken);
+        await Task.WhenAny(caches.WaitForSyncAsync(cancellationToken), timeout);
+        // The caller would otherwise continue on the thread of a watch.
+        await Task.Yield();
     }
 
     /// <summary>Parses each kind when its cache has synced, so that the first request does not have to.</summary>

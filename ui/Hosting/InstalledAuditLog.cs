@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Queries.History;
+using GitOpsKafka.Queries.Resources;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Options;
 
@@ -15,7 +16,8 @@ namespace GitOpsKafka.Ui.Hosting;
 internal sealed class InstalledAuditLog(
     IConfiguration configuration,
     IOptions<ConsoleOptions> console,
-    IKubernetesApi kubernetes
+    IKubernetesApi kubernetes,
+    LiveResources resources
 )
 {
     private readonly BusOptions _bus = configuration.GetSection("Bus").Get<BusOptions>() ?? new BusOptions();
@@ -40,6 +42,7 @@ internal sealed class InstalledAuditLog(
     /// <exception cref="KubernetesApiException">The credentials cannot be read.</exception>
     private async Task<EventTopicTarget> FindTopicAsync(CancellationToken cancellationToken)
     {
+        await resources.WaitForStartupAsync(cancellationToken);
         if (!string.IsNullOrEmpty(_bus.BootstrapServers))
         {
             return new EventTopicTarget(_bus.BootstrapServers, _bus.Topic, _bus.Kafka)

@@ -18,12 +18,15 @@ internal sealed class ResourceLoops(
     LoopSupervisor supervisor
 ) : BackgroundService
 {
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        await resources.WaitForStartupAsync(stoppingToken);
+        await Task.WhenAll(
             supervisor.RunAsync("console-kafka-state", kafka.RunAsync, stoppingToken),
             supervisor.RunAsync("console-consumer-lag", groups.RunAsync, stoppingToken),
             supervisor.RunAsync("console-processes", processes.RunAsync, stoppingToken),
             histories.RunAsync(stoppingToken),
             resources.PreloadAsync(stoppingToken)
         );
+    }
 }
