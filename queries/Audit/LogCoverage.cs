@@ -19,17 +19,21 @@ internal sealed class LogCoverage
     /// <param name="envelope">Null if this release does not recognize the record.</param>
     public void Add(AuditLogRecord record, EventEnvelope? envelope)
     {
-        var time = envelope?.Time ?? record.Timestamp;
-        if (_earliest is null || time < _earliest)
-            _earliest = time;
-        var isTruncated = _partitions.Add(record.Partition) && record.Offset > 0;
-        if (isTruncated && (_latestTruncation is null || time > _latestTruncation))
-            _latestTruncation = time;
-
         var link = envelope is null
             ? EventCodec.LinkOf(record.Bytes)
             : new ChainHead(envelope.Producer, envelope.Sequence, envelope.Chain);
-        if (link is not null && link.Sequence < _firstSequences.GetValueOrDefault(link.Producer, long.MaxValue))
-            _firstSequences[link.Producer] = link.Sequence;
+        Add(record.Partition, record.Offset, envelope?.Time ?? record.Timestamp, link?.Producer, link?.Sequence ?? 0);
+    }
+
+    /// <param name="producer">Null for a record that is not an event.</param>
+    public void Add(int partition, long offset, DateTimeOffset time, string? producer, long sequence)
+    {
+        if (_earliest is null || time < _earliest)
+            _earliest = time;
+        var isTruncated = _partitions.Add(partition) && offset > 0;
+        if (isTruncated && (_latestTruncation is null || time > _latestTruncation))
+            _latestTruncation = time;
+        if (producer is not null && sequence < _firstSequences.GetValueOrDefault(producer, long.MaxValue))
+            _firstSequences[producer] = sequence;
     }
 }

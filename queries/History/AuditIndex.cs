@@ -9,7 +9,7 @@ namespace GitOpsKafka.Queries.History;
 
 /// <summary>
 /// A searchable copy of the audit log. A compact row per event stays in memory, and the events themselves are
-/// compressed in scratch files. Every query returns only what the viewer may see, and never waits for Kafka. Queries
+/// compressed in a scratch file. Every query returns only what the viewer may see, and never waits for Kafka. Queries
 /// are thread-safe, and one caller at a time may add records.
 /// </summary>
 public sealed class AuditIndex : IDisposable
@@ -22,7 +22,9 @@ public sealed class AuditIndex : IDisposable
     private readonly AuditIndexLimits _limits;
     private AuditStore _store;
     private AuditIndexStatus _status;
-    private volatile ImmutableHashSet<ReadGrant> _scopes = [];
+
+    /// <summary>The store that queries read. It is empty while the records from the cache are not confirmed.</summary>
+    private volatile AuditStore _visible;
 
     /// <param name="live">Is notified of each new event and of each change of the status.</param>
     /// <param name="options">Null selects the default limits.</param>
@@ -30,10 +32,7 @@ public sealed class AuditIndex : IDisposable
         : this(
             time,
             live,
-            new AuditIndexLimits(
-                options?.ScratchDirectory ?? Path.GetTempPath(),
-                options?.MaxEvents ?? AuditIndexOptions.DefaultMaxEvents
-            )
+            new AuditIndexLimits(options?.ScratchDirectory, options?.MaxEvents ?? AuditIndexOptions.DefaultMaxEvents)
         ) { }
 
     internal AuditIndex(TimeProvider time, LiveUpdates? live, AuditIndexLimits limits)
@@ -42,12 +41,12 @@ public sealed class AuditIndex : IDisposable
         _time = time;
         _live = live;
         _limits = limits;
-        _store = new AuditStore(limits);
+        _visible = _store = new AuditStore(limits);
         _status = new AuditIndexStatus(AuditIndexState.Loading);
     }
 
     /// <summary>The kinds and namespaces that events have referred to, including deleted namespaces.</summary>
-    public ImmutableHashSet<ReadGrant> Scopes => _scopes;
+    public ImmutableHashSet<ReadGrant> Scopes => _visible.Scopes;
 
     /// <summary>Returns the status. The text of an error can name servers, so a limited viewer does not get it.</summary>
     public AuditIndexStatus StatusFor(Viewer viewer)
@@ -56,7 +55,7 @@ public sealed class AuditIndex : IDisposable
             return _status with
             {
                 Problem = viewer.CanReadEverything ? _status.Problem : null,
-                DroppedUntil = _store.DroppedUntil,
+                DroppedUntil = _visible.DroppedUntil,
             };
     }
 
@@ -66,7 +65,7 @@ public sealed class AuditIndex : IDisposable
     /// <summary>Returns the namespaces in which the viewer may see events, sorted.</summary>
     public ImmutableArray<string> NamespacesFor(Viewer viewer) =>
         [
-            .. _scopes
+            .. Scopes
                 .Where(scope => viewer.CanRead(scope.Kind, scope.Namespace!))
                 .Select(scope => scope.Namespace!)
                 .Distinct(StringComparer.Ordinal)
@@ -91,9 +90,12 @@ public sealed class AuditIndex : IDisposable
 
     /// <summary>Adds the next record of a partition. It ignores a second copy of an event.</summary>
     /// <exception cref="IOException">The scratch file cannot be written. The record was not added.</exception>
-    public void Add(AuditLogRecord record)
+    public void Add(AuditLogRecord record) => Add(record, IndexEntry.Of(record));
+
+    /// <summary>Adds a record that the caller has already decoded.</summary>
+    internal void Add(AuditLogRecord record, IndexEntry entry)
     {
-        // Only this caller modifies the store, so it can decode and copy without blocking the queries.
+        // Only this caller modifies the store, so it can copy without blocking the queries.
         if (_store.IsFull)
         {
             var smaller = _store.CopyNewestEvents();
@@ -101,15 +103,12 @@ public sealed class AuditIndex : IDisposable
                 _store.Replace(smaller);
         }
 
-        var decoded = EventCodec.Decode(record.Bytes);
-        var facts = EventFacts.Of(record, decoded);
+        var facts = entry.Facts;
         bool isLive;
         lock (_gate)
         {
-            if (!_store.Add(record, (decoded as DecodedEvent.Known)?.Envelope, facts))
+            if (!_store.Add(entry, record.Bytes.Span))
                 return;
-            if (facts.Resource is { } key)
-                _scopes = _scopes.Add(new ReadGrant(key.Kind, key.Namespace));
             isLive = _status.State == AuditIndexState.Live;
         }
 
@@ -127,6 +126,28 @@ public sealed class AuditIndex : IDisposable
             _store.Dispose();
     }
 
+    /// <summary>
+    /// Loads the cache of an earlier process, before any record is added. Queries see nothing until
+    /// <see cref="ConfirmCache"/>, because the records may be from another topic.
+    /// </summary>
+    internal List<CachedPartition> RestoreCache()
+    {
+        var store = new AuditStore(_limits);
+        try
+        {
+            var partitions = store.Restore();
+            _store = store;
+            return partitions;
+        }
+        catch
+        {
+            store.Dispose();
+            throw;
+        }
+    }
+
+    internal void ConfirmCache() => _visible = _store;
+
     internal void ReportLoading(int percent) => Report(AuditIndexState.Loading, percent, null);
 
     internal void ReportUnavailable(string problem, DateTimeOffset? lastReadAt) =>
@@ -138,9 +159,9 @@ public sealed class AuditIndex : IDisposable
         lock (_gate)
         {
             _store.Dispose();
-            _store = new AuditStore(_limits);
-            _scopes = [];
-            _status = new AuditIndexStatus(AuditIndexState.Loading) { RestartedAt = _time.GetUtcNow() };
+            var restartedAt = _visible == _store ? _time.GetUtcNow() : (DateTimeOffset?)null;
+            _visible = _store = new AuditStore(_limits);
+            _status = new AuditIndexStatus(AuditIndexState.Loading) { RestartedAt = restartedAt };
         }
 
         _live?.PublishToAll();
@@ -150,7 +171,7 @@ public sealed class AuditIndex : IDisposable
     internal T Read<T>(Func<AuditStore, T> query)
     {
         lock (_gate)
-            return query(_store);
+            return query(_visible);
     }
 
     private void Report(AuditIndexState state, int percent, string? problem, DateTimeOffset? lastReadAt = null)

@@ -16,7 +16,7 @@ public sealed record AuditIndexOptions
     /// <summary>Reads the signed audit checkpoint; null if the topic does not belong to an installation.</summary>
     public Func<CancellationToken, Task<CheckpointEvidence>>? ReadCheckpointAsync { get; init; }
 
-    /// <summary>The directory for the compressed events. Null selects the temporary directory.</summary>
+    /// <summary>The directory for the cache that survives a restart. Null selects a temporary file.</summary>
     public string? ScratchDirectory { get; init; }
 
     /// <summary>The number of events at which the index drops the oldest quarter.</summary>

@@ -25,4 +25,7 @@ internal static partial class Log
 
     [LoggerMessage(6105, LogLevel.Warning, "Failed to verify the audit log, retrying: {Reason}")]
     public static partial void VerificationFailed(this ILogger logger, string reason);
+
+    [LoggerMessage(6106, LogLevel.Information, "Discarded the cache of the audit index: {Reason}")]
+    public static partial void AuditCacheDiscarded(this ILogger logger, string reason);
 }

@@ -31,7 +31,9 @@ internal sealed class ConsoleOptions
     /// </summary>
     public bool LocalAccessReviews { get; set; }
 
-    /// <summary>The directory for the index of the audit log. If it is not set, the temporary directory is used.</summary>
+    /// <summary>
+    /// The directory for the index of the audit log, which a restart reuses. If it is not set, a temporary file is used.
+    /// </summary>
     public string? ScratchDirectory { get; set; }
 
     /// <summary>

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Queries.History.Index;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -10,7 +11,8 @@ namespace GitOpsKafka.Queries.History.Feed;
 
 /// <summary>
 /// Reads the event topic into the index, and then follows it. After a failure, it connects again and continues where it
-/// stopped. If the topic no longer has the records that were indexed last, it starts over.
+/// stopped. If the topic no longer has the records that were indexed last, it starts over. It continues from the
+/// cache of an earlier process in the same way.
 /// </summary>
 internal sealed class AuditIndexLoop(
     AuditIndex index,
@@ -19,13 +21,18 @@ internal sealed class AuditIndexLoop(
     ILogger<AuditIndexLoop> logger
 ) : BackgroundService
 {
-    private const int RecordsPerProgressReport = 1000;
+    private const int RecordsPerBatch = 200;
+    private const int MaxPendingBatches = 4;
 
     /// <summary>The last indexed record of each partition.</summary>
     private readonly ConcurrentDictionary<int, AuditLogRecord> _lastRecords = new();
 
+    /// <summary>The first cached offset of each partition whose last cached record Kafka has not returned yet.</summary>
+    private readonly Dictionary<int, long> _unconfirmed = [];
+
     private DateTimeOffset? _lastReadAt;
     private string? _lastProblem;
+    private bool _hasReadCache;
 
     /// <summary>How often the loop checks that the topic responds, and how long it waits after a failure.</summary>
     public TimeSpan CheckInterval { get; init; } = TimeSpan.FromSeconds(5);
@@ -42,6 +49,7 @@ internal sealed class AuditIndexLoop(
             {
                 logger.EventTopicReplaced();
                 _lastRecords.Clear();
+                _unconfirmed.Clear();
                 index.Clear();
                 continue;
             }
@@ -61,10 +69,35 @@ internal sealed class AuditIndexLoop(
         }
     }
 
+    private void RestoreCache()
+    {
+        _hasReadCache = true;
+        try
+        {
+            foreach (var (firstOffset, (partition, offset, bytes)) in index.RestoreCache())
+            {
+                _lastRecords[partition] = new AuditLogRecord(partition, offset, "", bytes, default);
+                _unconfirmed[partition] = firstOffset;
+            }
+
+            if (_unconfirmed.Count == 0)
+                index.ConfirmCache();
+        }
+        catch (Exception failure)
+        {
+            logger.AuditCacheDiscarded(failure.Message);
+        }
+    }
+
     private async Task RunSessionAsync(CancellationToken cancellationToken)
     {
         using var connection = await connector.ConnectAsync(cancellationToken);
+        if (!_hasReadCache)
+            RestoreCache();
         var ranges = await CheckRangesAsync(connection, cancellationToken);
+        // The cache must not bring back records that have expired or were deleted.
+        if (_unconfirmed.Any(first => first.Value < ranges[first.Key].Start))
+            throw new TopicReplacedException();
         await Loops.RunAsync(
             cancellationToken,
             token => WatchAsync(connection, ranges.Count, token),
@@ -82,19 +115,39 @@ internal sealed class AuditIndexLoop(
         var total = Math.Max(1, ranges.Values.Sum(range => range.End - range.Start));
         var backlog = ranges.Sum(range => range.Value.End - Math.Max(range.Value.Start, NextOffset(range.Key)));
         var read = 0L;
-        await foreach (var record in connection.ReadAsync(ResumeOffsets(), backlog, cancellationToken))
+        await foreach (var batch in DecodeAsync(connection.ReadAsync(ResumeOffsets(), backlog, cancellationToken)))
         {
-            Add(record);
-            if (++read % RecordsPerProgressReport == 0)
-                index.ReportLoading((int)Math.Min(99, 100 * (total - backlog + read) / total));
+            foreach (var (record, entry) in batch)
+                Add(record, entry);
+            read += batch.Length;
+            index.ReportLoading((int)Math.Min(99, 100 * (total - backlog + read) / total));
         }
 
+        if (_unconfirmed.Count > 0)
+            throw new TopicReplacedException();
         index.ReportLive();
         _lastProblem = null;
         var elapsed = (long)time.GetElapsedTime(started).TotalMilliseconds;
         logger.AuditIndexLoaded(backlog, elapsed);
         await foreach (var record in connection.FollowAsync(ResumeOffsets(), cancellationToken))
-            Add(record);
+            Add(record, IndexEntry.Of(record));
+    }
+
+    /// <summary>Decodes several batches concurrently, and returns them in order. Decoding is most of a load.</summary>
+    private static async IAsyncEnumerable<(AuditLogRecord, IndexEntry)[]> DecodeAsync(
+        IAsyncEnumerable<AuditLogRecord> records
+    )
+    {
+        var pending = new Queue<Task<(AuditLogRecord, IndexEntry)[]>>();
+        await foreach (var batch in records.Chunk(RecordsPerBatch))
+        {
+            pending.Enqueue(Task.Run(() => Array.ConvertAll(batch, record => (record, IndexEntry.Of(record)))));
+            if (pending.Count == MaxPendingBatches)
+                yield return await pending.Dequeue();
+        }
+
+        while (pending.Count > 0)
+            yield return await pending.Dequeue();
     }
 
     /// <summary>Detects an outage and a replaced topic, because a consumer reports neither.</summary>
@@ -122,16 +175,18 @@ internal sealed class AuditIndexLoop(
         return ranges;
     }
 
-    private void Add(AuditLogRecord record)
+    private void Add(AuditLogRecord record, IndexEntry entry)
     {
         if (_lastRecords.TryGetValue(record.Partition, out var last) && record.Offset <= last.Offset)
         {
-            if (record.Offset == last.Offset && record.Bytes.Span.SequenceEqual(last.Bytes.Span))
-                return;
-            throw new TopicReplacedException();
+            if (record.Offset != last.Offset || !record.Bytes.Span.SequenceEqual(last.Bytes.Span))
+                throw new TopicReplacedException();
+            if (_unconfirmed.Remove(record.Partition) && _unconfirmed.Count == 0)
+                index.ConfirmCache();
+            return;
         }
 
-        index.Add(record);
+        index.Add(record, entry);
         _lastRecords[record.Partition] = record;
     }
 

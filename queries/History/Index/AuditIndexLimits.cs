@@ -1,7 +1,8 @@
 namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>Bounds the memory and the disk space of the audit index. Immutable.</summary>
-internal sealed record AuditIndexLimits(string ScratchDirectory, int MaxEvents)
+/// <param name="ScratchDirectory">See <see cref="AuditIndexOptions.ScratchDirectory"/>.</param>
+internal sealed record AuditIndexLimits(string? ScratchDirectory, int MaxEvents)
 {
     public const long DefaultMaxScratchBytes = 768L << 20;
 

@@ -1,14 +1,23 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Queries.History.Index;
 
+/// <summary>The records of one partition that were restored from the cache.</summary>
+internal readonly record struct CachedPartition(long FirstOffset, Payload Last);
+
 /// <summary>The rows and the payloads of one event topic. Not thread-safe.</summary>
 internal sealed class AuditStore(AuditIndexLimits limits) : IDisposable
 {
     private readonly PayloadStore _payloads = new(limits);
     private readonly Dictionary<string, SequenceGaps> _sequences = new(StringComparer.Ordinal);
+    private (HashSet<int> Partitions, DateTimeOffset? DroppedUntil) _restored = ([], null);
+    private volatile ImmutableHashSet<ReadGrant> _scopes = [];
+
+    /// <summary>See <see cref="AuditIndex.Scopes"/>. Thread-safe.</summary>
+    public ImmutableHashSet<ReadGrant> Scopes => _scopes;
 
     public AuditTable Table { get; private set; } = new();
 
@@ -19,14 +28,35 @@ internal sealed class AuditStore(AuditIndexLimits limits) : IDisposable
 
     public bool IsFull => Table.EventsByTime.Count >= limits.MaxEvents || _payloads.Bytes >= limits.MaxScratchBytes;
 
-    /// <param name="envelope">Null if this release does not recognize the record.</param>
-    /// <returns>False if the record is a copy of an earlier one.</returns>
-    public bool Add(AuditLogRecord record, EventEnvelope? envelope, EventFacts facts)
+    /// <summary>Fills the empty store with the records that an earlier process left in the scratch directory.</summary>
+    public List<CachedPartition> Restore()
     {
-        Coverage.Add(record, envelope);
-        if (MayBeCopy(envelope) && Table.Contains(facts))
+        var partitions = new Dictionary<int, (long FirstOffset, PayloadAddress Last)>();
+        DroppedUntil = _payloads.Restore(
+            (entry, address) =>
+            {
+                Track(entry);
+                AddRow(entry.Facts, address);
+                var firstOffset = partitions.TryGetValue(entry.Partition, out var known)
+                    ? known.FirstOffset
+                    : entry.Offset;
+                partitions[entry.Partition] = (firstOffset, address);
+            }
+        );
+        _restored = ([.. partitions.Keys], DroppedUntil);
+        return [.. partitions.Values.Select(each => new CachedPartition(each.FirstOffset, _payloads.Read(each.Last)))];
+    }
+
+    /// <returns>False if the record is a copy of an earlier one, or was dropped before a restart.</returns>
+    public bool Add(IndexEntry entry, ReadOnlySpan<byte> bytes)
+    {
+        var mayBeCopy = Track(entry);
+        // A partition that has only dropped records is not in the cache, so a restart reads it from its start.
+        if (entry.Facts.Time <= _restored.DroppedUntil && !_restored.Partitions.Contains(entry.Partition))
             return false;
-        Table.Add(facts, _payloads.Append(record.Partition, record.Offset, record.Bytes.Span));
+        if (mayBeCopy && Table.Contains(entry.Facts))
+            return false;
+        AddRow(entry.Facts, _payloads.Append(entry, bytes));
         return true;
     }
 
@@ -72,15 +102,24 @@ internal sealed class AuditStore(AuditIndexLimits limits) : IDisposable
 
     public void Dispose() => _payloads.Dispose();
 
-    /// <summary>Spares most events the comparison with all others that have the same time.</summary>
-    private bool MayBeCopy(EventEnvelope? envelope)
+    private void AddRow(EventFacts facts, PayloadAddress address)
     {
-        if (envelope is null)
+        Table.Add(facts, address);
+        if (facts.Resource is { } key)
+            _scopes = _scopes.Add(new ReadGrant(key.Kind, key.Namespace));
+    }
+
+    /// <summary>Records the position of an entry in the topic and in its chain.</summary>
+    /// <returns>Whether the entry may be a copy. This spares most events the comparison with others.</returns>
+    private bool Track(IndexEntry entry)
+    {
+        Coverage.Add(entry.Partition, entry.Offset, entry.Facts.Time, entry.Producer, entry.Sequence);
+        if (entry.Producer is null)
             return true;
-        if (!_sequences.TryGetValue(envelope.Producer, out var sequences))
-            _sequences[envelope.Producer] = sequences = new SequenceGaps();
-        var isKnown = sequences.Contains(envelope.Sequence);
-        sequences.Add(envelope.Sequence);
+        if (!_sequences.TryGetValue(entry.Producer, out var sequences))
+            _sequences[entry.Producer] = sequences = new SequenceGaps();
+        var isKnown = sequences.Contains(entry.Sequence);
+        sequences.Add(entry.Sequence);
         return isKnown;
     }
 }

@@ -9,8 +9,6 @@ namespace GitOpsKafka.Queries.History.Index;
 /// </summary>
 internal sealed class AuditTable
 {
-    private readonly Dictionary<(int Resource, string Id), int> _changeNumbers = [];
-    private readonly Dictionary<(int Source, string Sha), int> _commitNumbers = [];
     private readonly Dictionary<int, ImmutableArray<string>?> _creations = [];
     private readonly ChangeTracker _tracker;
 
@@ -31,6 +29,12 @@ internal sealed class AuditTable
     public ChunkedList<ChangeRow> Changes { get; } = new();
 
     public ChunkedList<CommitRow> Commits { get; } = new();
+
+    /// <summary>The id of each change, by its number.</summary>
+    public IdTable ChangeIds { get; } = new();
+
+    /// <summary>The SHA of each commit, by its number.</summary>
+    public IdTable Shas { get; } = new();
 
     public InternTable<ResourceKey> Resources { get; } = new();
 
@@ -102,7 +106,7 @@ internal sealed class AuditTable
         return new EventFacts(row.Id, row.Time, Types[row.Type]!, Resources[row.Resource])
         {
             Role = row.Role,
-            ChangeId = change.Id,
+            ChangeId = ChangeIds[row.Change],
             ClientImpact = change.ClientImpact,
             Creations = _creations.GetValueOrDefault(number),
             Origin = Origins[change.Origin],
@@ -110,7 +114,12 @@ internal sealed class AuditTable
             Commit =
                 commitNumber == 0
                     ? null
-                    : new CommitFacts(Resources[commit.Source]!, commit.Sha, Persons[commit.Author]!, commit.Subject),
+                    : new CommitFacts(
+                        Resources[commit.Source]!,
+                        Shas[commitNumber]!,
+                        Persons[commit.Author]!,
+                        commit.Subject
+                    ),
         };
     }
 
@@ -160,24 +169,23 @@ internal sealed class AuditTable
         if (commit is null)
             return 0;
         var source = Resources.Intern(commit.Source);
-        if (_commitNumbers.TryGetValue((source, commit.Sha), out var number))
+        var number = Shas.Intern(source, commit.Sha);
+        if (number < Commits.Count)
             return number;
         var row = new CommitRow
         {
-            Sha = commit.Sha,
             Subject = commit.Subject,
             Source = source,
             Author = Persons.Intern(commit.Author),
         };
-        return _commitNumbers[(source, commit.Sha)] = Commits.Add(row);
+        return Commits.Add(row);
     }
 
     private int InternChange(int resource, string? id)
     {
         if (id is null)
             return 0;
-        if (_changeNumbers.TryGetValue((resource, id), out var number))
-            return number;
-        return _changeNumbers[(resource, id)] = Changes.Add(new ChangeRow { Id = id, Resource = resource });
+        var number = ChangeIds.Intern(resource, id);
+        return number < Changes.Count ? number : Changes.Add(new ChangeRow { Resource = resource });
     }
 }

@@ -33,7 +33,7 @@ internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
         var origin = table.Origins[change.Origin];
         var commit = table.Commits[change.Commit];
         var item = new ChangeItem(
-            change.Id,
+            table.ChangeIds[number]!,
             table.Resources[change.Resource]!,
             change.State,
             table.Events[change.Beginning].Time
@@ -42,14 +42,14 @@ internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
             Operation = origin?.Operation,
             Risk = origin?.Risk ?? RiskClass.Safe,
             Cause = origin?.Cause,
-            Commit = commit.Sha,
+            Commit = table.Shas[change.Commit],
             CommitSubject = commit.Subject,
             Person = ShortText.NameOf(table.Persons[change.Person]),
             StartedAt = change.FirstStart == 0 ? null : table.Events[change.FirstStart].Time,
             EndedAt = change.Outcome == 0 ? null : table.Events[change.Outcome].Time,
         };
         var history = new ChangeHistory(
-            change.Id,
+            item.Id,
             item.Resource,
             store.ReadEvent(change.Requested),
             store.ReadEvent(change.Blocked),

@@ -45,7 +45,8 @@ internal sealed class ChangeSearch(AuditStore store, Viewer viewer)
     {
         var visible = store.VisibleResources(viewer);
         var resources = SearchMasks.Narrow(_table, visible, filter.Resource, filter.Namespace, filter.Text);
-        var commits = filter.Commit is { } sha ? SearchMasks.Commits(_table, sha) : null;
+        var commits = filter.Commit is { } sha ? SearchMasks.Prefix(_table.Shas, sha) : null;
+        var ids = filter.Id is { } prefix ? SearchMasks.Prefix(_table.ChangeIds, prefix) : null;
         var origins = (filter.Cause ?? filter.Field) is null
             ? null
             : _table.Origins.Mask(origin =>
@@ -64,9 +65,7 @@ internal sealed class ChangeSearch(AuditStore store, Viewer viewer)
                 continue;
             if (commits?[change.Commit] == false || origins?[change.Origin] == false)
                 continue;
-            if (filter.Id is { } id && !change.Id.StartsWith(id, StringComparison.OrdinalIgnoreCase))
-                continue;
-            if (Overlaps(change, filter))
+            if (ids?[number] != false && Overlaps(change, filter))
                 yield return number;
         }
     }

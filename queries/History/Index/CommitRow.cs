@@ -3,7 +3,6 @@ namespace GitOpsKafka.Queries.History.Index;
 /// <summary>One commit of one source in memory. The numbers refer to the tables of an <see cref="AuditTable"/>.</summary>
 internal struct CommitRow
 {
-    public string Sha;
     public string Subject;
     public int Source;
     public int Author;

@@ -29,8 +29,8 @@ internal sealed class CommitSearch(AuditStore store, Viewer viewer)
     {
         var resources = SearchMasks.Narrow(_table, _visible, null, filter.Namespace, null);
         var states = StatesOfChanges(resources);
-        var shas = filter.Sha is { } sha ? SearchMasks.Commits(_table, sha) : null;
-        var texts = filter.Text is null ? null : SearchMasks.Commits(_table, filter.Text, includesSubject: true);
+        var shas = filter.Sha is { } sha ? SearchMasks.Prefix(_table.Shas, sha) : null;
+        var texts = filter.Text is null ? null : SearchMasks.Commits(_table, filter.Text);
         var authors = filter.Text is null ? null : SearchMasks.Persons(_table, filter.Text);
         var sources = SearchMasks.Narrow(_table, _visible, filter.Source, null, null);
 
@@ -113,7 +113,7 @@ internal sealed class CommitSearch(AuditStore store, Viewer viewer)
     {
         ref var commit = ref _table.Commits[tally.Number];
         return new CommitItem(
-            commit.Sha,
+            _table.Shas[tally.Number]!,
             _visible[commit.Source] ? _table.Resources[commit.Source] : null,
             commit.Subject,
             ShortText.NameOf(_table.Persons[commit.Author])!,

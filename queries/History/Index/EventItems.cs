@@ -26,8 +26,8 @@ internal static class EventItems
         )
         {
             Person = ShortText.NameOf(table.Persons[table.PersonOf(row)]),
-            Commit = table.Commits[table.CommitOf(row)].Sha,
-            ChangeId = table.Changes[row.Change].First == 0 ? null : table.Changes[row.Change].Id,
+            Commit = table.Shas[table.CommitOf(row)],
+            ChangeId = table.Changes[row.Change].First == 0 ? null : table.ChangeIds[row.Change],
         };
     }
 

@@ -18,8 +18,8 @@ internal sealed class EventSearch(AuditStore store, Viewer viewer)
     {
         var resources = ResourcesOf(filter);
         var persons = filter.Person is { } person ? SearchMasks.Persons(_table, person) : null;
-        var commits = filter.Commit is { } sha ? SearchMasks.Commits(_table, sha) : null;
-        var changes = filter.Change is { } change ? SearchMasks.Changes(_table, id => id == change) : null;
+        var commits = filter.Commit is { } sha ? SearchMasks.Prefix(_table.Shas, sha) : null;
+        var changes = filter.Change is { } change ? _table.ChangeIds.Mask(id => id.SequenceEqual(change)) : null;
         var types = filter.Type is { } type ? TypesOf(type) : null;
         var text = filter.Text is null ? null : TextMasksOf(filter.Text);
         var from = filter.From?.UtcTicks ?? long.MinValue;
@@ -77,8 +77,8 @@ internal sealed class EventSearch(AuditStore store, Viewer viewer)
             _table.Resources.Mask(key => SearchMasks.Contains(key, text)),
             _table.Types.Mask(type => type.Contains(text, AnyCase)),
             SearchMasks.Persons(_table, text),
-            SearchMasks.Commits(_table, text, includesSubject: true),
-            text.Length >= MinIdLength ? SearchMasks.Changes(_table, id => id.StartsWith(text, AnyCase)) : null
+            SearchMasks.Commits(_table, text),
+            text.Length >= MinIdLength ? SearchMasks.Prefix(_table.ChangeIds, text) : null
         );
 
     private bool Matches(TextMasks text, in EventRow row) =>

@@ -50,8 +50,8 @@ internal sealed class PastStateSearch(AuditStore store)
         var logStart = store.DroppedUntil > store.Coverage.Start ? store.DroppedUntil : store.Coverage.Start;
         var hasLostEvents = store.Coverage.HasLostEvents || store.DroppedUntil is not null;
         var state = replay.Complete(new PastState(at, logStart, hasLostEvents, 0, []));
-        var firstSuccess = _table.Changes[_table.Events[selected.Find(IsSuccess)].Change];
-        return (state, start > 0 && state.ChangeId == firstSuccess.Id);
+        var firstSuccess = _table.ChangeIds[_table.Events[selected.Find(IsSuccess)].Change];
+        return (state, start > 0 && state.ChangeId == firstSuccess);
     }
 
     /// <summary>Returns the events in topic order. The first request shows whether the resource existed before it.</summary>

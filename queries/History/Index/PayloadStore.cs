@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace GitOpsKafka.Queries.History.Index;
 
@@ -14,39 +15,71 @@ internal readonly record struct PayloadAddress(int Block, int Offset);
 internal readonly record struct Payload(int Partition, long Offset, byte[] Bytes);
 
 /// <summary>
-/// Keeps records in scratch files, compressed in blocks. Only the current user can open the files, and they disappear
-/// with the process. Not thread-safe.
+/// Keeps records and their index entries in a database, compressed in blocks. The last block is only in memory, so a
+/// restart reads its records from Kafka again. Not thread-safe.
 /// </summary>
 internal sealed class PayloadStore(AuditIndexLimits limits) : IDisposable
 {
     // A page reads up to 200 blocks, so they are small.
     private const int BlockBytes = 32 * 1024;
     private const int HeaderBytes = 16;
-    private const int FilesAtLimit = 16;
 
-    private readonly List<Block> _blocks = [];
-    private readonly List<FileStream> _files = [];
+    private readonly BlockDatabase _database = new(limits);
+    private readonly Queue<int> _blockSizes = [];
     private readonly ArrayBufferWriter<byte> _openBlock = new(2 * BlockBytes);
-    private int _firstBlock;
-    private long _fileLength;
+
+    // Truncated text can end with half of a surrogate pair, which the default encoding of the writer rejects.
+    private readonly BinaryWriter _openEntries = new(new MemoryStream(), Encoding.UTF8);
+    private int _openNumber;
+    private long _newestTicks;
     private int _cachedBlock = -1;
     private byte[] _cache = [];
 
     /// <summary>The size of the compressed blocks that have not been dropped.</summary>
     public long Bytes { get; private set; }
 
-    private int OpenBlock => _firstBlock + _blocks.Count;
+    /// <summary>Passes the entries that an earlier process stored to the action, in their original order.</summary>
+    /// <returns>The time of the newest event that the earlier process dropped; null if it dropped none.</returns>
+    public DateTimeOffset? Restore(Action<IndexEntry, PayloadAddress> add)
+    {
+        DateTimeOffset? droppedUntil = null;
+        byte[] buffer = [];
+        foreach (var (number, entries, bytes) in _database.ReadAll())
+        {
+            var length = Decompress(entries, ref buffer);
+            using var reader = new BinaryReader(new MemoryStream(buffer, 0, length));
+            _newestTicks = reader.ReadInt64();
+            if (_blockSizes.Count == 0 && number > 0)
+                droppedUntil = new DateTimeOffset(_newestTicks, TimeSpan.Zero);
+            while (reader.BaseStream.Position < length)
+            {
+                var entry = IndexEntry.Read(reader);
+                _newestTicks = Math.Max(_newestTicks, entry.Facts.Time.UtcTicks);
+                add(entry, new PayloadAddress(number, reader.ReadInt32()));
+            }
+
+            CountBlock(number, bytes);
+        }
+
+        return droppedUntil;
+    }
 
     /// <exception cref="IOException">The file cannot be written. The store is unchanged.</exception>
-    public PayloadAddress Append(int partition, long offset, ReadOnlySpan<byte> bytes)
+    public PayloadAddress Append(IndexEntry entry, ReadOnlySpan<byte> bytes)
     {
         if (_openBlock.WrittenCount >= BlockBytes)
             WriteOpenBlock();
-        var address = new PayloadAddress(OpenBlock, _openBlock.WrittenCount);
+        var address = new PayloadAddress(_openNumber, _openBlock.WrittenCount);
+        // Any block can become the first one, so each starts with the newest time of all blocks before it.
+        if (address.Offset == 0)
+            _openEntries.Write(_newestTicks);
+        _newestTicks = Math.Max(_newestTicks, entry.Facts.Time.UtcTicks);
+        entry.Write(_openEntries);
+        _openEntries.Write(address.Offset);
         var header = _openBlock.GetSpan(HeaderBytes);
         BinaryPrimitives.WriteInt32LittleEndian(header, bytes.Length);
-        BinaryPrimitives.WriteInt32LittleEndian(header[4..], partition);
-        BinaryPrimitives.WriteInt64LittleEndian(header[8..], offset);
+        BinaryPrimitives.WriteInt32LittleEndian(header[4..], entry.Partition);
+        BinaryPrimitives.WriteInt64LittleEndian(header[8..], entry.Offset);
         _openBlock.Advance(HeaderBytes);
         _openBlock.Write(bytes);
         return address;
@@ -54,7 +87,7 @@ internal sealed class PayloadStore(AuditIndexLimits limits) : IDisposable
 
     public Payload Read(PayloadAddress address)
     {
-        var block = address.Block == OpenBlock ? _openBlock.WrittenSpan : ReadBlock(address.Block);
+        var block = address.Block == _openNumber ? _openBlock.WrittenSpan : ReadBlock(address.Block);
         var record = block[address.Offset..];
         return new Payload(
             BinaryPrimitives.ReadInt32LittleEndian(record[4..]),
@@ -63,84 +96,64 @@ internal sealed class PayloadStore(AuditIndexLimits limits) : IDisposable
         );
     }
 
-    /// <summary>Drops the blocks before the given one, and deletes the files that have no other block.</summary>
+    /// <summary>Drops the blocks before the given one. Later blocks reuse their space.</summary>
     public void DropBefore(int block)
     {
-        var count = block - _firstBlock;
-        Bytes -= _blocks.Take(count).Sum(dropped => (long)dropped.Length);
-        _blocks.RemoveRange(0, count);
-        _firstBlock = block;
-        while (_files.Count > 1 && (_blocks.Count == 0 || _files[0] != _blocks[0].File))
-        {
-            _files[0].Dispose();
-            _files.RemoveAt(0);
-        }
+        _database.DeleteBefore(block);
+        while (_openNumber - _blockSizes.Count < block)
+            Bytes -= _blockSizes.Dequeue();
     }
 
     public void Dispose()
     {
-        foreach (var file in _files)
-            file.Dispose();
+        _database.Dispose();
+        _openEntries.Dispose();
+    }
+
+    /// <returns>The uncompressed length, followed by the compressed bytes.</returns>
+    private static byte[] Compress(ReadOnlySpan<byte> bytes)
+    {
+        using var buffer = MemoryPool<byte>.Shared.Rent(BrotliEncoder.GetMaxCompressedLength(bytes.Length));
+        if (!BrotliEncoder.TryCompress(bytes, buffer.Memory.Span, out var length, quality: 1, window: 18))
+            throw new InvalidOperationException("a block does not fit into its maximum compressed size");
+        return [.. BitConverter.GetBytes(bytes.Length), .. buffer.Memory.Span[..length]];
+    }
+
+    /// <returns>The number of bytes in the buffer, which grows as needed.</returns>
+    private static int Decompress(byte[]? block, ref byte[] buffer)
+    {
+        if (block is not null && BitConverter.ToInt32(block) > buffer.Length)
+            buffer = new byte[Math.Max(BitConverter.ToInt32(block), 2 * BlockBytes)];
+        if (block is null || !BrotliDecoder.TryDecompress(block.AsSpan(sizeof(int)), buffer, out var length))
+            throw new IOException("the scratch file of the audit index is damaged; restart the console");
+        return length;
     }
 
     private void WriteOpenBlock()
     {
-        if (_files.Count == 0 || _fileLength >= limits.MaxScratchBytes / FilesAtLimit)
-        {
-            _files.Add(CreateFile());
-            _fileLength = 0;
-        }
-
-        var buffer = ArrayPool<byte>.Shared.Rent(BrotliEncoder.GetMaxCompressedLength(_openBlock.WrittenCount));
-        if (!BrotliEncoder.TryCompress(_openBlock.WrittenSpan, buffer, out var length, quality: 1, window: 18))
-            throw new InvalidOperationException("a block does not fit into its maximum compressed size");
-        RandomAccess.Write(_files[^1].SafeFileHandle, buffer.AsSpan(0, length), _fileLength);
-        ArrayPool<byte>.Shared.Return(buffer);
-        _blocks.Add(new Block(_files[^1], _fileLength, length, _openBlock.WrittenCount));
-        _fileLength += length;
-        Bytes += length;
+        var stream = (MemoryStream)_openEntries.BaseStream;
+        var entries = Compress(stream.GetBuffer().AsSpan(0, (int)stream.Length));
+        var payloads = Compress(_openBlock.WrittenSpan);
+        _database.Insert(_openNumber, entries, payloads);
+        CountBlock(_openNumber, entries.Length + payloads.Length);
         _openBlock.ResetWrittenCount();
+        stream.SetLength(0);
+    }
+
+    private void CountBlock(int number, int bytes)
+    {
+        _blockSizes.Enqueue(bytes);
+        Bytes += bytes;
+        _openNumber = number + 1;
     }
 
     private ReadOnlySpan<byte> ReadBlock(int number)
     {
         if (number == _cachedBlock)
             return _cache;
-        var block = _blocks[number - _firstBlock];
         _cachedBlock = -1;
-        if (_cache.Length < block.UncompressedLength)
-            _cache = new byte[Math.Max(block.UncompressedLength, 2 * BlockBytes)];
-        var buffer = ArrayPool<byte>.Shared.Rent(block.Length);
-        var length = RandomAccess.Read(block.File.SafeFileHandle, buffer.AsSpan(0, block.Length), block.Position);
-        if (!BrotliDecoder.TryDecompress(buffer.AsSpan(0, length), _cache, out _))
-            throw new IOException($"a scratch file in {limits.ScratchDirectory} is damaged; restart the console");
-        ArrayPool<byte>.Shared.Return(buffer);
+        Decompress(_database.ReadPayloads(number), ref _cache);
         _cachedBlock = number;
         return _cache;
     }
-
-    private FileStream CreateFile()
-    {
-        Directory.CreateDirectory(limits.ScratchDirectory);
-        var path = Path.Combine(limits.ScratchDirectory, $"gitopskafka-audit-{Path.GetRandomFileName()}");
-        var options = new FileStreamOptions
-        {
-            Mode = FileMode.CreateNew,
-            Access = FileAccess.ReadWrite,
-            BufferSize = 0,
-        };
-        if (OperatingSystem.IsWindows())
-        {
-            options.Options = FileOptions.DeleteOnClose;
-            return new FileStream(path, options);
-        }
-
-        // A file that is unlinked while it is open also disappears if the process is killed.
-        options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        var file = new FileStream(path, options);
-        File.Delete(path);
-        return file;
-    }
-
-    private readonly record struct Block(FileStream File, long Position, int Length, int UncompressedLength);
 }

@@ -30,26 +30,14 @@ internal static class SearchMasks
     public static bool[] Persons(AuditTable table, string text) =>
         table.Persons.Mask(person => person.Contains(text, AnyCase));
 
-    /// <param name="text">A prefix of the SHA.</param>
-    /// <param name="includesSubject">Whether the text may also be a part of the subject.</param>
-    public static bool[] Commits(AuditTable table, string text, bool includesSubject = false)
-    {
-        var mask = new bool[table.Commits.Count];
-        for (var i = 1; i < mask.Length; i++)
-        {
-            ref var commit = ref table.Commits[i];
-            mask[i] =
-                commit.Sha.StartsWith(text, AnyCase) || (includesSubject && commit.Subject.Contains(text, AnyCase));
-        }
+    public static bool[] Prefix(IdTable ids, string prefix) => ids.Mask(id => id.StartsWith(prefix, AnyCase));
 
-        return mask;
-    }
-
-    public static bool[] Changes(AuditTable table, Func<string, bool> matchesId)
+    /// <param name="text">A prefix of the SHA, or a part of the subject.</param>
+    public static bool[] Commits(AuditTable table, string text)
     {
-        var mask = new bool[table.Changes.Count];
+        var mask = Prefix(table.Shas, text);
         for (var i = 1; i < mask.Length; i++)
-            mask[i] = matchesId(table.Changes[i].Id);
+            mask[i] |= table.Commits[i].Subject.Contains(text, AnyCase);
         return mask;
     }
 }

@@ -331,7 +331,11 @@ public sealed class AuditIndexTests : IDisposable
         Assert.All(commits, commit => Assert.Equal(CommitState.Applied, commit.State));
         Assert.InRange(commits.Length, events.Length / 4, (events.Length / 4) + 1);
         if (!OperatingSystem.IsWindows())
+        {
             Assert.Empty(Directory.GetFiles(scratch));
+            var ownerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+            Assert.Equal(ownerOnly, File.GetUnixFileMode(Assert.Single(Directory.GetDirectories(scratch))));
+        }
     }
 
     [Fact]

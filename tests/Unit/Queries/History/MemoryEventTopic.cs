@@ -32,6 +32,9 @@ internal sealed class MemoryEventTopic : IEventTopicConnector, IEventTopicConnec
 
     public int FullReads { get; private set; }
 
+    /// <summary>The number of records that the last read up to the end returned.</summary>
+    public int LastReadCount { get; private set; }
+
     public IAuditLogSource Log
     {
         get
@@ -65,7 +68,12 @@ internal sealed class MemoryEventTopic : IEventTopicConnector, IEventTopicConnec
         ImmutableDictionary<int, long> offsets,
         long backlog,
         CancellationToken cancellationToken
-    ) => Records.Where(record => record.Offset >= offsets.GetValueOrDefault(record.Partition)).ToAsyncEnumerable();
+    )
+    {
+        var records = Records.FindAll(record => record.Offset >= offsets.GetValueOrDefault(record.Partition));
+        LastReadCount = records.Count;
+        return records.ToAsyncEnumerable();
+    }
 
     /// <summary>Like a consumer, it follows only the partitions that existed at the start, and reports no outage.</summary>
     public async IAsyncEnumerable<AuditLogRecord> FollowAsync(
