@@ -73,6 +73,7 @@ internal sealed record Expectation(ImmutableArray<RunOutcome> References, Immuta
 
         return differences
             .Where(difference => !TimingDifferences.Contains(difference, References[0].Snapshot, IsInterrupted))
+            .Where(difference => !TimingDifferences.RecordsDeniedDuplicate(difference, References[0].Snapshot, outcome))
             .Where(difference => !(IsInterrupted && TimingDifferences.ReportsDeletedSource(difference, outcome)))
             .Where(difference => !(IsInterrupted && TimingDifferences.IsWithdrawal(difference, outcome)))
             .Where(difference =>

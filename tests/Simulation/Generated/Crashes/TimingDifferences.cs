@@ -51,7 +51,10 @@ internal static partial class TimingDifferences
 
     /// <summary>Returns whether a difference is the result of an operation that the next commit has withdrawn.</summary>
     public static bool IsWithdrawal(SnapshotDifference difference, RunOutcome outcome) =>
-        OperationProgress().IsMatch(difference.Category)
+        (
+            OperationProgress().IsMatch(difference.Category)
+            || (difference.Right is null && OperationResult().IsMatch(difference.Category))
+        )
         && outcome.Snapshot.Get(difference.Name) is var record
         && record.Text("status", "phase") == "Withdrawn"
         && record.Text("spec", "commit")
@@ -149,6 +152,29 @@ internal static partial class TimingDifferences
     public static bool IsDuplicate(string name, PlatformSnapshot reference) =>
         reference.Get(name).Condition("Blocked").Text("reason") == "DeclaredTwice";
 
+    /// <summary>
+    /// Returns whether a difference only records that a duplicate was denied instead of created. The source then reports
+    /// it as missing, and the baseline of the server no longer counts its fields as declared.
+    /// </summary>
+    public static bool RecordsDeniedDuplicate(
+        SnapshotDifference difference,
+        PlatformSnapshot reference,
+        RunOutcome outcome
+    ) =>
+        reference
+            .Objects.Keys.Where(name => IsDuplicate(name, reference) && !outcome.Snapshot.Objects.ContainsKey(name))
+            .ToList()
+            is [var denied]
+        && difference switch
+        {
+            { Category: "ConfigMap data.status", Right: { } status } => status.Contains(
+                $"\"names\":[\"{ObjectName.Parse(denied).Name}\"]}}],\"missingCount\":1,",
+                StringComparison.Ordinal
+            ),
+            { Category: "ConfigMap data.baseline.v1", Left: not null, Right: not null } => true,
+            _ => false,
+        };
+
     [GeneratedRegex(
         @"^(topic replicas|subject versions|Schema status\.(version|id|conditions\[\]\.message)|SchemaRegistry status\.highestIds\[\]\.version)"
     )]
@@ -156,6 +182,9 @@ internal static partial class TimingDifferences
 
     [GeneratedRegex(@"^KafkaOperation status\.(phase|reason|message)$")]
     private static partial Regex OperationProgress();
+
+    [GeneratedRegex(@"^KafkaOperation status\.(details\[\]|state)$")]
+    private static partial Regex OperationResult();
 
     [GeneratedRegex(@"^status\.conditions\[(Ready|Stalled|Reconciling|RetryPending)\]")]
     private static partial Regex ProgressCondition();
