@@ -1,4 +1,4 @@
-using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -9,7 +9,7 @@ namespace GitOpsKafka.Platform.Planning;
 internal interface ILiveSummary
 {
     /// <summary>Returns the summary after one resource has changed. It must not throw for an invalid one.</summary>
-    /// <param name="before">Null if the resource is new or was unreadable.</param>
-    /// <param name="after">Null if the resource is deleted or is unreadable.</param>
-    ILiveSummary Replace(Resource? before, Resource? after);
+    /// <param name="before">Null if the resource is new.</param>
+    /// <param name="after">Null if the resource is deleted.</param>
+    ILiveSummary Replace(KubeObject? before, KubeObject? after);
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -32,22 +31,22 @@ public static class LiveIndexes
         if (previous.IsEmpty || next.IsEmpty || !Tables.TryGetValue(previous, out var tables))
             return;
         var nextTables = Tables.GetOrCreateValue(next);
-        var (before, after) = (Read(previous), Read(next));
+        var (before, after) = (previous.GetValueOrDefault(changed), next.GetValueOrDefault(changed));
         // This waits for a table that is still being built. Otherwise frequent events would discard every table.
         foreach (var (key, table) in tables)
             nextTables.TryAdd(key, new Lazy<ILiveSummary>(table.Value.Replace(before, after)));
-
-        Resource? Read(Snapshot snapshot) =>
-            snapshot.TryGetValue(changed, out var live) ? LiveRelatedResources.Read(live) : null;
     }
 
     /// <summary>Returns the resources of a snapshot that have a key in a namespace.</summary>
-    internal static ImmutableList<Resource> Find(Snapshot snapshot, ResourceIndex index, string @namespace, string key)
+    internal static IEnumerable<Resource> Find(Snapshot snapshot, ResourceIndex index, string @namespace, string key)
     {
         var table = Tables
             .GetOrCreateValue(snapshot)
             .GetOrAdd(index, static (key, source) => BuildLazily((ResourceIndex)key, source), snapshot);
-        return ((Table)table.Value).Entries.GetValueOrDefault((@namespace, key), []);
+        return ((LiveTable)table.Value)
+            .Find(@namespace, key)
+            .Select(found => LiveRelatedResources.Read(snapshot[found]))
+            .OfType<Resource>();
     }
 
     /// <summary>Returns the summary of a snapshot that has a key, and builds it if it is missing or outdated.</summary>
@@ -65,43 +64,5 @@ public static class LiveIndexes
     }
 
     private static Lazy<ILiveSummary> BuildLazily(ResourceIndex index, Snapshot snapshot) =>
-        new(() =>
-            new Table(
-                index,
-                snapshot
-                    .Values.Select(LiveRelatedResources.Read)
-                    .OfType<Resource>()
-                    .GroupBy(resource => (ResourceIndex.NamespaceOf(resource), index.KeyOf(resource)))
-                    .ToImmutableDictionary(group => group.Key, group => group.ToImmutableList())
-            )
-        );
-
-    private sealed record Table(
-        ResourceIndex Index,
-        ImmutableDictionary<(string Namespace, string Key), ImmutableList<Resource>> Entries
-    ) : ILiveSummary
-    {
-        public ILiveSummary Replace(Resource? before, Resource? after) => Without(before).With(after);
-
-        private Table With(Resource? resource)
-        {
-            if (resource is null)
-                return this;
-            var key = (ResourceIndex.NamespaceOf(resource), Index.KeyOf(resource));
-            return this with { Entries = Entries.SetItem(key, Entries.GetValueOrDefault(key, []).Add(resource)) };
-        }
-
-        private Table Without(Resource? resource)
-        {
-            if (resource is null)
-                return this;
-            var key = (ResourceIndex.NamespaceOf(resource), Index.KeyOf(resource));
-            var remaining = Entries[key]
-                .RemoveAll(other =>
-                    other.Metadata.Name == resource.Metadata.Name
-                    && other.Metadata.Namespace == resource.Metadata.Namespace
-                );
-            return this with { Entries = remaining.IsEmpty ? Entries.Remove(key) : Entries.SetItem(key, remaining) };
-        }
-    }
+        new(() => LiveTable.Of(index, snapshot.Values));
 }

@@ -22,7 +22,9 @@ public abstract class ResourceIndex
 }
 
 /// <inheritdoc/>
-/// <param name="keyOf">A pure function that does not throw for any resource, even an invalid one.</param>
+/// <param name="keyOf">
+/// A pure function of the name, the namespace and the spec. It must not throw for any resource, even an invalid one.
+/// </param>
 public sealed class ResourceIndex<T>(Func<T, string> keyOf) : ResourceIndex
     where T : Resource
 {

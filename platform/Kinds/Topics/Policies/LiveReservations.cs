@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -37,13 +38,15 @@ internal sealed class LiveReservations : ILiveSummary
         return usage;
     }
 
-    public ILiveSummary Replace(Resource? before, Resource? after)
+    public ILiveSummary Replace(KubeObject? before, KubeObject? after)
     {
         var (added, removed) = (OfCluster(after), OfCluster(before));
         return added.Length + removed.Length == 0 ? this : With(added, removed);
 
-        KafkaTopic[] OfCluster(Resource? resource) =>
-            resource is KafkaTopic topic && _budgets.IsOnCluster(topic) ? [topic] : [];
+        KafkaTopic[] OfCluster(KubeObject? live) =>
+            live is not null && LiveRelatedResources.Read(live) is KafkaTopic topic && _budgets.IsOnCluster(topic)
+                ? [topic]
+                : [];
     }
 
     private static LiveReservations Empty(StorageBudgets budgets) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -61,6 +62,41 @@ public sealed class LiveIndexesTests
         Assert.Single(LiveIndexes.Find(next, index, "streaming", "added"));
         Assert.Empty(LiveIndexes.Find(snapshot, index, "streaming", "added"));
         Assert.Equal(1, reads);
+    }
+
+    [Fact]
+    public void Table_reads_only_the_queried_namespace_and_ignores_a_new_status()
+    {
+        var read = new List<string>();
+        var index = new ResourceIndex<KafkaTopic>(topic =>
+        {
+            read.Add(topic.Metadata.Namespace);
+            return topic.TopicName;
+        });
+        var (own, other) = (Topic("streaming", "orders", "orders"), Topic("billing", "orders", "orders"));
+        var snapshot = new[] { own, other }.ToImmutableDictionary(topic => topic.Key);
+        Assert.Single(LiveIndexes.Find(snapshot, index, "streaming", "orders"));
+
+        var json = own.ToNode();
+        json["status"] = new JsonObject { ["partitions"] = 7 };
+        var next = snapshot.SetItem(own.Key, KubeObject.Of(own.Key.Type, json));
+        LiveIndexes.CarryOver(snapshot, next, own.Key);
+
+        var found = Assert.Single(LiveIndexes.Find(next, index, "streaming", "orders"));
+        Assert.Equal(7, ((KafkaTopic)found).Status?.Partitions);
+        Assert.Equal(["streaming"], read);
+    }
+
+    [Fact]
+    public void Topic_of_a_tenant_is_found_in_the_namespace_of_its_cluster()
+    {
+        var index = new ResourceIndex<KafkaTopic>(topic => topic.TopicName);
+        var json = Topic("billing", "invoices", "invoices").ToNode();
+        json["spec"]!["clusterRef"]!["namespace"] = "streaming";
+        var snapshot = new[] { KubeObject.Of(Template.Key.Type, json) }.ToImmutableDictionary(topic => topic.Key);
+
+        Assert.Single(LiveIndexes.Find(snapshot, index, "streaming", "invoices"));
+        Assert.Empty(LiveIndexes.Find(snapshot, index, "billing", "invoices"));
     }
 
     private static KubeObject Topic(string @namespace, string name, string topicName)
