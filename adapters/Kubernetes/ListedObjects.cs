@@ -17,16 +17,18 @@ internal static class ListedObjects
     /// <exception cref="FormatException">The object has no <c>metadata.name</c>.</exception>
     public static KubeObject Copy(ResourceType type, JsonElement json)
     {
-        var copy = type.Group == ResourceKinds.Group ? CopyWithoutStatusEntries(json) : json.Clone();
-        return KubeObject.Of(type, ApiVersions.WithApiVersion(copy, type));
+        var entries = Property(Property(json, "metadata"u8), "managedFields"u8);
+        if (type.Group != ResourceKinds.Group || entries.ValueKind != JsonValueKind.Array)
+            return KubeObject.Of(type, ApiVersions.WithApiVersion(json.Clone(), type));
+
+        var kept = entries.EnumerateArray().Where(entry => !OwnsOnlyStatus(entry)).ToList();
+        var shared = WatchCaches.IsWorkloadType(type) ? null : new SharedManagedFields(kept);
+        var copy = CopyWithEntries(json, entries, shared is null ? kept : []);
+        return KubeObject.Of(type, ApiVersions.WithApiVersion(copy, type), shared);
     }
 
-    private static JsonElement CopyWithoutStatusEntries(JsonElement json)
+    private static JsonElement CopyWithEntries(JsonElement json, JsonElement entries, List<JsonElement> kept)
     {
-        var entries = Property(Property(json, "metadata"u8), "managedFields"u8);
-        if (entries.ValueKind != JsonValueKind.Array || !entries.EnumerateArray().Any(OwnsOnlyStatus))
-            return json.Clone();
-
         var source = JsonMarshal.GetRawUtf8Value(json);
         var array = JsonMarshal.GetRawUtf8Value(entries);
         _ = source.Overlaps(array, out var arrayStart);
@@ -36,10 +38,8 @@ internal static class ListedObjects
             // The bytes up to the opening bracket of the array, and from its closing bracket, are copied unchanged.
             var length = Append(buffer, 0, source[..(arrayStart + 1)]);
             var separator = ""u8;
-            foreach (var entry in entries.EnumerateArray())
+            foreach (var entry in kept)
             {
-                if (OwnsOnlyStatus(entry))
-                    continue;
                 length = Append(buffer, length, separator);
                 length = Append(buffer, length, JsonMarshal.GetRawUtf8Value(entry));
                 separator = ","u8;

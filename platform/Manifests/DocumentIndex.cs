@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -70,7 +71,7 @@ internal sealed class DocumentIndex : IRelatedResources
     public ValidationResult Validate(IndexedDocument document, RuleInput input)
     {
         _read.Clear();
-        document.Result = RuleSet.Validate(input);
+        document.Result = ShareTexts(RuleSet.Validate(input));
         document.Queries = [.. _read];
         foreach (var query in _read)
             query.Readers.Add(document);
@@ -101,6 +102,12 @@ internal sealed class DocumentIndex : IRelatedResources
         }
         return Read(new RelatedQuery(kind, @namespace, key, index)).Cast<T>();
     }
+
+    /// <summary>Thousands of topics can have the same warning.</summary>
+    private static ValidationResult ShareTexts(ValidationResult result) =>
+        result.Violations.IsEmpty
+            ? result
+            : new([.. result.Violations.Select(found => found with { Detail = SharedText.Of(found.Detail) })]);
 
     private void DiscardResults(HashSet<IndexedDocument> documents, HashSet<IndexedQuery> affected)
     {

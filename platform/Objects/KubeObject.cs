@@ -9,11 +9,20 @@ namespace GitOpsKafka.Platform.Objects;
 /// </summary>
 public sealed class KubeObject
 {
-    private KubeObject(ObjectKey key, JsonElement json) => (Key, Json) = (key, json);
+    private KubeObject(ObjectKey key, JsonElement json)
+    {
+        Key = key;
+        Json = json;
+        IsTerminating = MetadataField("deletionTimestamp") is not null;
+    }
 
     public ObjectKey Key { get; }
 
+    /// <summary>The JSON, without the <see cref="SharedManagedFields"/>, which <see cref="At"/> returns.</summary>
     public JsonElement Json { get; }
+
+    /// <summary>Null unless the object is from a list or a watch, and of a kind that can have thousands of objects.</summary>
+    internal SharedManagedFields? SharedManagedFields { get; private init; }
 
     /// <summary>
     /// Caches the typed form of the object. A weak table with an entry for each topic would slow down every garbage
@@ -40,18 +49,21 @@ public sealed class KubeObject
     /// <summary>Whether the status describes the current spec.</summary>
     public bool IsStatusCurrent => ObservedGeneration == Generation;
 
-    public bool IsTerminating => MetadataField("deletionTimestamp") is not null;
+    public bool IsTerminating { get; }
 
     /// <summary>
     /// Wraps the JSON without copying it, so the JSON must not depend on a disposable document (see
     /// <see cref="JsonElement.Clone"/>).
     /// </summary>
     /// <exception cref="FormatException">The object has no <c>metadata.name</c>.</exception>
-    public static KubeObject Of(ResourceType type, JsonElement json)
+    public static KubeObject Of(ResourceType type, JsonElement json, SharedManagedFields? managedFields = null)
     {
         var metadata = json.At("metadata") ?? default;
         var name = metadata.Text("name") ?? throw new FormatException($"the {type.Kind} has no metadata.name");
-        return new KubeObject(new ObjectKey(type, metadata.Text("namespace") ?? "", name), json);
+        return new KubeObject(new ObjectKey(type, SharedText.Of(metadata.Text("namespace") ?? ""), name), json)
+        {
+            SharedManagedFields = managedFields,
+        };
     }
 
     public static KubeObject Of(ResourceType type, JsonNode json) => Of(type, JsonSerializer.SerializeToElement(json));
@@ -61,7 +73,10 @@ public sealed class KubeObject
     public string? Annotation(string name) => MetadataEntry("annotations", name);
 
     /// <summary>Returns the value at the path of property names, or null if any of the properties is missing.</summary>
-    public JsonElement? At(params ReadOnlySpan<string> path) => Json.At(path);
+    public JsonElement? At(params ReadOnlySpan<string> path) =>
+        path is ["metadata", "managedFields"] && SharedManagedFields is { } shared
+            ? shared.WithoutTimes
+            : Json.At(path);
 
     /// <summary>Returns whether the object has an owner reference with the UID.</summary>
     public bool IsOwnedBy(string uid) =>
@@ -121,8 +136,14 @@ public sealed class KubeObject
         return Of(Key.Type, json);
     }
 
-    /// <summary>Returns a mutable copy of the JSON.</summary>
-    public JsonObject ToNode() => JsonObject.Create(Json)!.DeepClone().AsObject();
+    /// <summary>Returns a mutable copy of the JSON, with its <see cref="SharedManagedFields"/>.</summary>
+    public JsonObject ToNode()
+    {
+        var json = JsonObject.Create(Json)!.DeepClone().AsObject();
+        if (SharedManagedFields is { } shared)
+            json["metadata"]!["managedFields"] = shared.ToNode();
+        return json;
+    }
 
     public override string ToString() => Key.ToString();
 

@@ -81,7 +81,7 @@ public static class UpdateConfirmation
     private static bool HasSpecSince(KubeObject source, DateTimeOffset? time) =>
         source.Generation == 1
         || ManagedFields
-            .Of(source)
+            .WithTimes(source)
             .Where(entry => entry.At("fieldsV1", "f:spec") is not null)
             .All(entry => entry.At("time")?.GetDateTimeOffset().AddSeconds(1) <= time);
 

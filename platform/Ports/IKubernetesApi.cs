@@ -12,7 +12,7 @@ public interface IKubernetesApi
     /// <summary>
     /// Lists the objects of a type in one namespace, or in all namespaces if the namespace is null. The result includes
     /// the resource version from which to start a watch. In lists and watches, a GitOpsKafka resource may lack the
-    /// <c>managedFields</c> entries of its status.
+    /// <c>managedFields</c> entries of its status, and may have <see cref="SharedManagedFields"/>.
     /// </summary>
     Task<ObjectList> ListAsync(
         ResourceType type,

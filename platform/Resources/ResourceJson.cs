@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Objects;
 
 namespace GitOpsKafka.Platform.Resources;
 
@@ -67,7 +68,7 @@ public static class ResourceJson
             PropertyNameCaseInsensitive = false,
             NumberHandling = JsonNumberHandling.Strict,
             DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-            Converters = { new JsonStringEnumConverter() },
+            Converters = { new JsonStringEnumConverter(), new SharedText.Converter() },
         };
         options.MakeReadOnly(populateMissingResolver: true);
         return options;

@@ -20,6 +20,7 @@ internal sealed class CommitOrigins
     /// <summary>The first revision without its resources. Its history shows what happened before the start.</summary>
     private Revision? _first;
     private Revision? _active;
+    private Commit? _lastRecorded;
 
     /// <summary>Records which resources a revision has changed. It does nothing if the revision is not new.</summary>
     public void Update(Revision revision, ObservedState observed)
@@ -97,8 +98,12 @@ internal sealed class CommitOrigins
         NewerThan(_first!.Commit.Sha, _active!).Any(past => past.Commit.Sha == sha)
         && !ReferencesOf(change).Any(target => _changed.GetValueOrDefault(target)?.Sha == sha);
 
-    private void Record(ResourceKey key, Commit? edit, Revision revision) =>
-        _changed[key] = (edit ?? revision.Commit) with { Sequence = revision.Commit.Sequence };
+    /// <summary>The resources of one commit share an instance, because there can be thousands of them.</summary>
+    private void Record(ResourceKey key, Commit? edit, Revision revision)
+    {
+        var commit = (edit ?? revision.Commit) with { Sequence = revision.Commit.Sequence };
+        _changed[key] = _lastRecorded = commit == _lastRecorded ? _lastRecorded : commit;
+    }
 
     /// <summary>
     /// Returns the last commit that changed a referenced resource, if generated objects or a server must follow it.

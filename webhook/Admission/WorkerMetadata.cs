@@ -197,7 +197,9 @@ internal static class WorkerMetadata
         if (request.Operation == Operation.Create || request.OldObject.At("metadata", "managedFields") is not null)
             return request.OldObject;
         var version = TextAt(request.OldObject, "metadata", "resourceVersion");
-        return request.CachedObject is { } cached && cached.ResourceVersion == version ? cached.Json : null;
+        return request.CachedObject is { } cached && cached.ResourceVersion == version
+            ? JsonSerializer.SerializeToElement(cached.ToNode())
+            : null;
     }
 
     private static string DescribeManager(string manager) =>

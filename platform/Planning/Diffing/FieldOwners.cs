@@ -28,7 +28,7 @@ public static class FieldOwners
             live,
             deltas,
             ManagedFields
-                .Of(live)
+                .WithTimes(live)
                 .Where(entry => ManagedFields.HasManager(entry, MetadataKeys.FieldManager))
                 .Select(entry => Text(entry, "time"u8))
                 .Max(StringComparer.Ordinal)
@@ -42,7 +42,7 @@ public static class FieldOwners
         return
         [
             .. ManagedFields
-                .Of(live)
+                .WithTimes(live)
                 .Where(entry =>
                     !MetadataKeys.AutomatedManagers.Any(manager => ManagedFields.HasManager(entry, manager))
                 )
@@ -61,7 +61,7 @@ public static class FieldOwners
     /// </summary>
     internal static string LastWriteTime(KubeObject live, string path) =>
         ManagedFields
-            .Of(live)
+            .WithTimes(live)
             .Where(entry => OwnedPaths.Overlap(entry, live.Key.Type, path))
             .Select(entry => Text(entry, "time"u8))
             .Max(StringComparer.Ordinal)

@@ -7,11 +7,16 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 /// <summary>Reads <c>metadata.managedFields</c>. Thread-safe.</summary>
 internal static class ManagedFields
 {
+    /// <summary>Returns the entries. Use <see cref="WithTimes"/> to read their times.</summary>
     public static JsonElement.ArrayEnumerator Of(KubeObject live) =>
-        JsonFields.Find(JsonFields.Find(live.Json, "metadata"u8), "managedFields"u8)
-            is { ValueKind: JsonValueKind.Array } entries
+        live.At("metadata", "managedFields") is { ValueKind: JsonValueKind.Array } entries
             ? entries.EnumerateArray()
             : default;
+
+    public static JsonElement.ArrayEnumerator WithTimes(KubeObject live) =>
+        live.SharedManagedFields is { } shared
+            ? JsonSerializer.SerializeToElement(shared.ToNode()).EnumerateArray()
+            : Of(live);
 
     public static JsonElement OwnedFields(JsonElement entry) => JsonFields.Find(entry, "fieldsV1"u8);
 

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
@@ -174,7 +175,7 @@ public sealed class WorkerMetadataTests
     )
     {
         var type = ResourceKinds.Get("KafkaTopic").Type;
-        var cached = KubeObject.Of(type, JsonElement.Parse(Topic(cachedVersion, "f:metadata")));
+        var cached = ListedObjects.Copy(type, JsonElement.Parse(Topic(cachedVersion, "f:metadata")));
         var reviewer = new AdmissionReviewer(
             () => NoRelatedResources.Instance,
             UpdatePreview.None,

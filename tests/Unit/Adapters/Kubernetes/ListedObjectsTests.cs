@@ -1,6 +1,10 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Unit.Adapters.Kubernetes.Json;
 
 namespace GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
@@ -21,8 +25,31 @@ public sealed class ListedObjectsTests
     [InlineData($"[ {StatusEntry} , {SpecEntry}, {StatusEntry}, {MixedEntry} ]", $"[{SpecEntry},{MixedEntry}]")]
     [InlineData($"[{MixedEntry},null]", $"[{MixedEntry},null]")]
     [InlineData("null", "null")]
-    public void Resource_loses_only_the_entries_of_its_status(string entries, string expected) =>
-        Assert.Equal(Text(expected), Copy(Topics, entries).Json.GetRawText());
+    public void Resource_loses_only_the_entries_of_its_status(string entries, string expected)
+    {
+        Assert.Equal(Text(expected), Copy(ResourceKinds.Clusters, entries).Json.GetRawText());
+        Assert.Equal(JsonNode.Parse(Text(expected)), Copy(Topics, entries).ToNode(), JsonNode.DeepEquals);
+    }
+
+    [Fact]
+    public void Topics_share_their_owners_and_keep_their_own_times()
+    {
+        var first = Copy(Topics, $"[{Entry("gitopskafka", "10:00")},{Entry("kubectl", "10:01")}]");
+        var second = Copy(Topics, $"[{Entry("gitopskafka", "10:03")},{Entry("kubectl", "10:02")}]");
+        var third = Copy(Topics, $"[{Entry("gitopskafka", "10:03")},{Entry("helm", "10:02")}]");
+
+        Assert.Equal(first.At("metadata", "managedFields"), second.At("metadata", "managedFields"));
+        Assert.Equal(["gitopskafka", "helm"], ManagedFields.Of(third).Select(entry => entry.Text("manager")));
+        Assert.Equal("2027-01-05T10:01:00Z", FieldOwners.LastWriteTime(first, "spec.partitions"));
+        Assert.Equal("2027-01-05T10:03:00Z", FieldOwners.LastWriteTime(second, "spec.partitions"));
+
+        static string Entry(string manager, string time) =>
+            SpecEntry.Replace(
+                "\"kubectl\"",
+                $"\"{manager}\",\"time\":\"2027-01-05T{time}:00Z\"",
+                StringComparison.Ordinal
+            );
+    }
 
     [Fact]
     public void Generated_object_keeps_all_entries() =>
