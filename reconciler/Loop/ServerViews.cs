@@ -13,8 +13,14 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// Queries the servers through the observers of all kinds, and caches their views. <see cref="ViewCache"/> defines how
 /// long a view is valid. Thread-safe, except that only one refresh may run at a time.
 /// </summary>
-internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<ServerViews> logger)
+internal sealed class ServerViews(IEnumerable<KindObserver> observers, TimeProvider time, ILogger<ServerViews> logger)
 {
+    /// <summary>The responses of all servers together can be larger than the desired state.</summary>
+    private const int ServersPerWave = 4;
+
+    /// <summary>The longest time for which slow servers delay the next wave.</summary>
+    private static readonly TimeSpan MaxWaveDelay = TimeSpan.FromMilliseconds(100);
+
     private readonly Lock _gate = new();
     private readonly ImmutableArray<ViewCache> _caches = [.. observers.Select(observer => new ViewCache(observer))];
     private readonly HashSet<ResourceKey> _unreachable = [];
@@ -171,18 +177,24 @@ internal sealed class ServerViews(IEnumerable<KindObserver> observers, ILogger<S
     }
 
     /// <summary>
-    /// Queries the servers concurrently, so that an unavailable server does not delay the others. It logs once when a
-    /// server stops responding and once when it recovers.
+    /// Queries the servers in overlapping waves, so that an unavailable server hardly delays the others. It logs once
+    /// when a server stops responding and once when it recovers.
     /// </summary>
     private async Task RunAsync(List<Query> queries, CancellationToken cancellationToken)
     {
-        var results = await Task.WhenAll(
-            queries
-                .GroupBy(query => query.Refresh.Server)
-                .OrderBy(group => group.Key)
-                .Select(async group => (Server: group.Key, Failure: await TryRunAsync([.. group], cancellationToken)))
-        );
-        foreach (var (server, failure) in results)
+        var waves = new List<Task<(ResourceKey Server, string? Failure)[]>>();
+        foreach (
+            var wave in queries.GroupBy(query => query.Refresh.Server).OrderBy(group => group.Key).Chunk(ServersPerWave)
+        )
+        {
+            if (waves is [.., var previous])
+                await Task.WhenAny(previous, Task.Delay(MaxWaveDelay, time, cancellationToken));
+            waves.Add(
+                Task.WhenAll(wave.Select(async group => (group.Key, await TryRunAsync([.. group], cancellationToken))))
+            );
+        }
+
+        foreach (var (server, failure) in (await Task.WhenAll(waves)).SelectMany(results => results))
         {
             if (failure is not null && _unreachable.Add(server))
                 logger.DependencyUnreachable(server, failure);

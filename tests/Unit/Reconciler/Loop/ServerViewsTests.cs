@@ -1,13 +1,18 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Reconciler.Loop;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Cli;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 
@@ -156,6 +161,29 @@ public sealed class ServerViewsTests
         Assert.Equal([OtherCluster], _cache.Topics(newest).Keys);
     }
 
+    [Fact]
+    public async Task Four_servers_are_queried_at_a_time_unless_they_are_slow()
+    {
+        var (time, kafka) = (new FakeTimeProvider(), new HangingKafka());
+        var clusters = Enumerable
+            .Range(0, 6)
+            .Select(number =>
+            {
+                var json = World.Cluster().Manifest.ToNode();
+                json["metadata"]!["name"] = $"cluster-{number}";
+                return KubeObject.Of(ResourceKinds.Clusters, json);
+            });
+
+        var refresh = new ViewsFixture(kafka, _log, time).RefreshAsync(Snapshot([.. clusters]), Snapshot(), NoUsers);
+        Assert.Equal(4, kafka.Queried.Count);
+
+        time.Advance(TimeSpan.FromMilliseconds(100));
+        await Eventually.TrueAsync(() => Task.FromResult(kafka.Queried.Count == 6), "the second wave");
+        kafka.Outage.SetException(new ServerApiException(isRejection: false, "no broker responded"));
+        await refresh;
+        Assert.Equal(6, _log.Lines.Count);
+    }
+
     private static ImmutableDictionary<ObjectKey, KubeObject> NoUsers =>
         ImmutableDictionary<ObjectKey, KubeObject>.Empty;
 
@@ -202,4 +230,29 @@ public sealed class ServerViewsTests
 
     private static ImmutableDictionary<ObjectKey, KubeObject> Snapshot(params KubeObject[] objects) =>
         objects.ToImmutableDictionary(resource => resource.Key);
+
+    private sealed class HangingKafka : KafkaAdminStub, IKafkaAdminProvider
+    {
+        public ConcurrentQueue<ResourceKey> Queried { get; } = [];
+
+        public TaskCompletionSource Outage { get; } = new();
+
+        public IKafkaAdmin For(ResourceKey cluster)
+        {
+            Queried.Enqueue(cluster);
+            return this;
+        }
+
+        public ISchemaRegistry ForRegistry(ResourceKey registry) => throw Unexpected.Call(nameof(ForRegistry));
+
+        protected override async Task<T> CallAsync<T>(
+            KafkaCall call,
+            Func<IKafkaAdmin, Task<T>> invoke,
+            CancellationToken cancellationToken
+        )
+        {
+            await Outage.Task.WaitAsync(cancellationToken);
+            throw Unexpected.Call(call.ToString());
+        }
+    }
 }

@@ -25,11 +25,12 @@ namespace GitOpsKafka.Tests.Unit.Reconciler.Loop;
 /// Drives <see cref="ServerViews"/> with the built-in observers. Each method first replaces the live resources that it
 /// is given.
 /// </summary>
-internal sealed class ViewsFixture(IKafkaAdminProvider kafka, ILogger<ServerViews> logger)
+internal sealed class ViewsFixture(IKafkaAdminProvider kafka, ILogger<ServerViews> logger, TimeProvider? time = null)
 {
     private ObservedState _live = new(new World().Observed.Objects);
 
-    public ServerViews Views { get; } = new(ObserverServices.CreateObservers(kafka, new NoConnects()), logger);
+    public ServerViews Views { get; } =
+        new(ObserverServices.CreateObservers(kafka, new NoConnects()), time ?? TimeProvider.System, logger);
 
     public Task RefreshAsync(Snapshot clusters, Snapshot topics, Snapshot users)
     {
