@@ -115,10 +115,11 @@ internal sealed class Reflector(
         var changed = cache.Replace(scope.Namespace, list.Items);
         _cachedVersion = list.ResourceVersion;
         _isSynced = true;
-        if (changed.Length > 0 || isFirst)
-            cache.Changes.Raise();
+        // A loop that starts after the first list reads all objects, so it must not also receive each as a change.
         foreach (var key in changed)
             cache.OnObjectChanged?.Invoke(key);
+        if (changed.Length > 0 || isFirst)
+            cache.Changes.Raise();
     }
 
     /// <param name="silence">Ends the watch, unless an event has arrived before.</param>

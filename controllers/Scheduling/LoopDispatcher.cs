@@ -89,11 +89,15 @@ internal sealed class LoopDispatcher(
     }
 
     private IEnumerable<ObjectKey> ChangedKeys(LoopInbox.Batch batch, ObservedState observed) =>
-        batch.Objects.Union(
-            batch.HasNewAssignment
-                ? settings.Types.SelectMany(type => observed.OfType(type).Keys)
-                : batch.Parents.SelectMany(dependents.Of).Where(key => settings.Types.Contains(key.Type))
-        );
+        batch.HasNewAssignment
+            ? settings
+                .Types.SelectMany(type => observed.OfType(type).Values)
+                .Where(live => loop.IsSelected(live, observed))
+                .Select(live => live.Key)
+                .Union(_entries.Keys)
+            : batch.Objects.Union(
+                batch.Parents.SelectMany(dependents.Of).Where(key => settings.Types.Contains(key.Type))
+            );
 
     /// <param name="live">Null if the object is no longer selected.</param>
     private void Update(ObjectKey key, KubeObject? live, ConcurrentTasks runs)

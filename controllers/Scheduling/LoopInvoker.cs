@@ -26,9 +26,10 @@ internal sealed class LoopInvoker(
 
     /// <summary>Returns the cached object if this worker must reconcile it, and otherwise null.</summary>
     public KubeObject? FindSelected(ObjectKey key, ObservedState observed) =>
-        observed.Find(key) is { } live && TryEvaluate(key, () => loop.Selects(live, observed) && IsAssigned(live))
-            ? live
-            : null;
+        observed.Find(key) is { } live && IsSelected(live, observed) ? live : null;
+
+    public bool IsSelected(KubeObject live, ObservedState observed) =>
+        TryEvaluate(live.Key, () => loop.Selects(live, observed) && IsAssigned(live));
 
     public bool IsTriggeredBy(KubeObject? previous, KubeObject live) =>
         TryEvaluate(live.Key, () => loop.IsTriggeredBy(previous, live));
