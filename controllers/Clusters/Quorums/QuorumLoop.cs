@@ -1,3 +1,4 @@
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Upgrades;
 using GitOpsKafka.Controllers.Scheduling;
@@ -33,7 +34,11 @@ internal sealed class QuorumLoop(
         {
             RunsOnEveryWorker = true,
             Interval = TimeSpan.FromSeconds(2),
+            Watches = WatchCaches.IsWorkloadType,
+            Debounce = TimeSpan.FromSeconds(2),
         };
+
+    public override bool IsTriggeredBy(KubeObject? previous, KubeObject live) => previous is not null;
 
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
@@ -42,13 +47,17 @@ internal sealed class QuorumLoop(
         var isRefresh = lastRefresh.At is not { } at || time.GetElapsedTime(at) >= RefreshInterval;
         if (isRefresh)
             await diskLosses.CheckAsync(cluster, observed, quorum: null, cancellationToken);
-        if ((isRefresh || IsIncomplete(cluster, observed)) && CanQueryQuorum(cluster, observed))
+        var isIncomplete = IsIncomplete(cluster, observed);
+        var isQueried = (isRefresh || isIncomplete) && CanQueryQuorum(cluster, observed);
+        if (isQueried)
             await QueryAsync(cluster, observed, cancellationToken);
         else if (isRefresh && IsQuorumBehindZooKeeperBrokers(cluster, observed))
             await RestoreMigratingVotersAsync(cluster, observed, cancellationToken);
         if (isRefresh)
             lastRefresh.At = time.GetTimestamp();
-        return LoopResult.Done;
+        return isIncomplete && isQueried
+            ? LoopResult.Done
+            : LoopResult.After(RefreshInterval - time.GetElapsedTime(lastRefresh.At!.Value));
     }
 
     public override Task ReleaseAsync(WorkItem item)
