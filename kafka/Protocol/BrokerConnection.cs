@@ -116,7 +116,10 @@ internal sealed class BrokerConnection : IDisposable
 
     private async Task<NetworkStream> ConnectSocketAsync(string host, int port, CancellationToken cancellationToken)
     {
-        await _socket.ConnectAsync(await ResolveHostAsync(host, cancellationToken), port, cancellationToken);
+        var addresses = IPAddress.TryParse(host, out var address)
+            ? [address]
+            : await ResolveHostAsync(host, cancellationToken);
+        await _socket.ConnectAsync(addresses, port, cancellationToken);
         return _socket.GetStream();
     }
 
