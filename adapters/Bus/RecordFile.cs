@@ -1,6 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using System.Numerics;
+using GitOpsKafka.Kafka.Records;
 using Microsoft.Win32.SafeHandles;
 
 namespace GitOpsKafka.Adapters.Bus;
@@ -93,7 +93,7 @@ internal sealed class RecordFile : IDisposable
     {
         var header = output.GetSpan(HeaderBytes);
         BinaryPrimitives.WriteInt32LittleEndian(header, payload.Length);
-        BinaryPrimitives.WriteUInt32LittleEndian(header[4..], Checksum(payload));
+        BinaryPrimitives.WriteUInt32LittleEndian(header[4..], RecordBatchHeader.Crc32C(payload));
         output.Advance(HeaderBytes);
         output.Write(payload);
     }
@@ -111,16 +111,8 @@ internal sealed class RecordFile : IDisposable
             return null;
         var payload = new byte[length];
         stream.ReadExactly(payload);
-        return Checksum(payload) == BinaryPrimitives.ReadUInt32LittleEndian(header[4..]) ? payload : null;
-    }
-
-    private static uint Checksum(ReadOnlySpan<byte> bytes)
-    {
-        var crc = uint.MaxValue;
-        for (; bytes.Length >= sizeof(ulong); bytes = bytes[sizeof(ulong)..])
-            crc = BitOperations.Crc32C(crc, BinaryPrimitives.ReadUInt64LittleEndian(bytes));
-        foreach (var value in bytes)
-            crc = BitOperations.Crc32C(crc, value);
-        return ~crc;
+        return RecordBatchHeader.Crc32C(payload) == BinaryPrimitives.ReadUInt32LittleEndian(header[4..])
+            ? payload
+            : null;
     }
 }
