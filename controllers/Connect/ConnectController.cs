@@ -41,7 +41,7 @@ internal sealed class ConnectController(
         if (
             change is { Blocked: not null, Operation: ChangeOperation.Update }
             && run.Request.Operation == ChangeOperation.Create
-            && ResourceApplier.MustApply(run)
+            && observed.Find(run.Desired.Manifest.Key)?.Annotation(MetadataKeys.DesiredHash) != run.Desired.Hash
         )
             return new StepResult.Done(new Outcome.Superseded(0));
         if (change?.Blocked is { } blocked)

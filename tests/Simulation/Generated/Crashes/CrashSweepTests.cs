@@ -52,6 +52,18 @@ public sealed class CrashSweepTests(ITestOutputHelper output)
         );
     }
 
+    [Fact]
+    public void Outdated_creation_of_a_blocked_Connect_cluster_does_not_stall_it()
+    {
+        const string Name = "KafkaConnect/connect-secured/userRef,userRef.name@0";
+        var histories = FieldHistories.Of(["KafkaConnect"]);
+        var sweep = new WorkloadSweep(Assert.Single(WorkloadSelection.From(histories, name => name == Name)));
+
+        var fault = sweep.PlanFaults().OfType<Fault.CachesGoBack>().First();
+
+        Assert.Empty(Run(sweep, fault));
+    }
+
     private static CampaignCase CaseOf(WorkloadSweep sweep, Fault fault, int index) =>
         new($"{sweep.Name} {fault}", () => Run(sweep, fault)) { IsSample = index % SampleStride == 0 };
 
