@@ -54,7 +54,10 @@
     - 'kubernetes/Pod/\S+ metadata\.annotations\.seccomp\.security\.alpha\.kubernetes\.io/pod: absent → runtime/default'
     - 'kubernetes/KafkaCluster/\S+ metadata\.annotations\.gitopskafka\.io/removals-due: true → absent'
 
-# The remaining entries are not inherent. They are parts of Kubernetes that are not simulated.
+# The remaining entries are not inherent. They are parts of Kubernetes and Kafka that are not simulated.
+
+- reason: Kafka creates this topic when the test commits the offsets of a group, and the simulator stores them elsewhere.
+  patterns: ['kubernetes/KafkaCluster/\S+ status\.internalTopics\[__consumer_offsets\]\.(name|replicationFactor): absent → ']
 
 - reason: Admission plugins and controllers add these fields, and the product reads none of them.
   patterns:
