@@ -18,7 +18,7 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 dotnet=${DOTNET:-dotnet}
 helm=${HELM:-helm}
 syft=${SYFT:-syft}
-# Both LibGit2Sharp and librdkafka have native libraries for these platforms.
+# LibGit2Sharp, librdkafka and SQLite have native libraries for these platforms.
 supported_runtimes=(linux-x64 linux-arm64 osx-x64 osx-arm64 win-x64)
 version=$(sed -n 's|.*<Version>\(.*\)</Version>.*|\1|p' "$root/Directory.Build.props")
 

@@ -179,7 +179,7 @@ jobs:
           if-no-files-found: error
           retention-days: 7
 
-  # The demo loads both native libraries, LibGit2Sharp and librdkafka.
+  # The demo loads the native libraries of LibGit2Sharp and librdkafka.
   archive-test:
     needs: package
     runs-on: ${{ matrix.runner }}

@@ -118,7 +118,11 @@ public sealed class AuditIndex : IDisposable
     }
 
     /// <summary>Reports that the index has reached the end of the topic.</summary>
-    public void ReportLive() => Report(AuditIndexState.Live, 100, null);
+    public void ReportLive()
+    {
+        _store.EndRestore();
+        Report(AuditIndexState.Live, 100, null);
+    }
 
     public void Dispose()
     {

@@ -32,7 +32,8 @@ internal sealed class ConsoleOptions
     public bool LocalAccessReviews { get; set; }
 
     /// <summary>
-    /// The directory for the index of the audit log, which a restart reuses. If it is not set, a temporary file is used.
+    /// The directory for the index of the audit log, which a restart reuses. Other users must not be able to write to
+    /// it. If it is not set, a temporary file is used.
     /// </summary>
     public string? ScratchDirectory { get; set; }
 

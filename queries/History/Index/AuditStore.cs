@@ -47,6 +47,9 @@ internal sealed class AuditStore(AuditIndexLimits limits) : IDisposable
         return [.. partitions.Values.Select(each => new CachedPartition(each.FirstOffset, _payloads.Read(each.Last)))];
     }
 
+    /// <summary>Ends the search for records that were dropped before the restart, because all later ones are new.</summary>
+    public void EndRestore() => _restored = ([], null);
+
     /// <returns>False if the record is a copy of an earlier one, or was dropped before a restart.</returns>
     public bool Add(IndexEntry entry, ReadOnlySpan<byte> bytes)
     {

@@ -7,7 +7,8 @@ namespace GitOpsKafka.Queries.History.Index;
 
 /// <summary>
 /// The SQLite database with the compressed blocks of a <see cref="PayloadStore"/>. It opens on first use. Without a
-/// scratch directory, or if another process uses the file, the database is temporary. Not thread-safe.
+/// scratch directory, or if the file belongs to another process or user, the database is temporary. Without the SQLite
+/// library, the blocks stay in memory. Not thread-safe.
 /// </summary>
 /// <remarks>A method that cannot use the file throws an <see cref="IOException"/>.</remarks>
 internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
@@ -28,6 +29,7 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
         $"{typeof(IndexEntry).Module.ModuleVersionId} {typeof(EventCodec).Module.ModuleVersionId} {limits}"
     );
 
+    private readonly SortedList<int, byte[]>? _inMemory = limits.HasSqlite ? null : [];
     private FileStream? _lock;
     private SqliteConnection? _connection;
 
@@ -36,6 +38,8 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
     /// <exception cref="SqliteException">The file is damaged.</exception>
     public IEnumerable<(int Number, byte[] Entries, int Bytes)> ReadAll()
     {
+        if (_inMemory is not null)
+            yield break;
         _connection = Open(keepsFile: true);
         if (Execute("PRAGMA quick_check(1)") is not "ok")
             throw new InvalidDataException("the database is damaged");
@@ -57,19 +61,32 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
         }
     }
 
-    public void Insert(int number, byte[] entries, byte[] payloads) =>
-        Execute(
-            "INSERT INTO blocks VALUES ($0, $1, $2, $3)",
-            number,
-            ChecksumOf(number, entries, payloads),
-            entries,
-            payloads
-        );
+    public void Insert(int number, byte[] entries, byte[] payloads)
+    {
+        if (_inMemory is null)
+            Execute(
+                "INSERT INTO blocks VALUES ($0, $1, $2, $3)",
+                number,
+                ChecksumOf(number, entries, payloads),
+                entries,
+                payloads
+            );
+        else
+            _inMemory.Add(number, payloads);
+    }
 
     public byte[]? ReadPayloads(int number) =>
-        Execute("SELECT payloads FROM blocks WHERE number = $0", number) as byte[];
+        _inMemory is null
+            ? Execute("SELECT payloads FROM blocks WHERE number = $0", number) as byte[]
+            : _inMemory.GetValueOrDefault(number);
 
-    public void DeleteBefore(int number) => Execute("DELETE FROM blocks WHERE number < $0", number);
+    public void DeleteBefore(int number)
+    {
+        if (_inMemory is null)
+            Execute("DELETE FROM blocks WHERE number < $0", number);
+        while (_inMemory is { Count: > 0 } && _inMemory.Keys[0] < number)
+            _inMemory.RemoveAt(0);
+    }
 
     public void Dispose()
     {
@@ -125,12 +142,14 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
     {
         if (limits.ScratchDirectory is null)
             return null;
-        // The events are not redacted, so only the current user may read them.
-        var directory = Directory.CreateDirectory(Path.Combine(limits.ScratchDirectory, "gitopskafka-audit")).FullName;
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(directory, OwnerOnly);
+        var directory = Path.Combine(limits.ScratchDirectory, "gitopskafka-audit");
+        if (Directory.CreateDirectory(directory).LinkTarget is not null)
+            return null;
         try
         {
+            // The events are not redacted, so only the current user may read them.
+            if (!OperatingSystem.IsWindows())
+                File.SetUnixFileMode(directory, OwnerOnly);
             // SQLite's own lock would not cover the deletion of the file.
             _lock ??= File.Open(
                 Path.Combine(directory, "lock"),
@@ -140,7 +159,7 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
             );
             return Path.Combine(directory, "index.db");
         }
-        catch (IOException)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             return null;
         }

@@ -50,6 +50,27 @@ public sealed class AuditCacheTests : IDisposable
         Assert.InRange(_topic.LastReadCount, 1, MaxRecordsOfRestart);
     }
 
+    [Fact]
+    public async Task Index_works_without_the_native_library()
+    {
+        _limits = _limits with { HasSqlite = false };
+
+        Assert.Equal(ResultsWithoutCache(), await LoadAsync());
+
+        Assert.False(File.Exists(DatabasePath));
+    }
+
+    [Fact]
+    public async Task Events_are_not_written_through_a_link()
+    {
+        var target = _folder.CreateFolder("elsewhere");
+        Directory.CreateSymbolicLink(Path.GetDirectoryName(DatabasePath)!, target);
+
+        Assert.Equal(ResultsWithoutCache(), await LoadAsync());
+
+        Assert.Empty(Directory.GetFiles(target));
+    }
+
     [Theory]
     [InlineData("another topic")]
     [InlineData("one partition was rewritten")]
