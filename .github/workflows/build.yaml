@@ -229,7 +229,7 @@ jobs:
           subject-path: "*"
       - name: Sign the files
         run: |
-          for file in checksums.txt *.tar.gz *.zip *.tgz *.nupkg; do
+          for file in *; do
             cosign sign-blob --yes --bundle "$file.sigstore.json" "$file"
           done
       - name: Push and sign the multi-architecture image
