@@ -45,5 +45,5 @@ jobs:
       pages: write
       id-token: write # Proves to GitHub Pages which branch is deployed.
     steps:
-      - uses: actions/deploy-pages@d6db90164ac5ed86f2b6aed7e0febac5b3c0c03e # v4.0.5
+      - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
         id: deploy
