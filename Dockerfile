@@ -36,7 +36,7 @@ COPY . .
 # ReadyToRun compilation lets a new pod start faster and use less CPU during startup.
 RUN if [ -n "$TARGETARCH" ]; then set -- --arch "$TARGETARCH"; else set -- --use-current-runtime; fi \
     && dotnet publish cli --configuration Release --output /app "$@" --no-self-contained -p:PublishReadyToRun=true \
-    && chmod -R a+rX /app && mkdir -p /usr/share/zoneinfo
+    && cp LICENSE /app && chmod -R a+rX /app && mkdir -p /usr/share/zoneinfo
 
 FROM ${RUNTIME}
 COPY --from=kustomize /app/kustomize /usr/local/bin/kustomize
