@@ -74,11 +74,7 @@ internal sealed class ConsoleProcess : IAsyncDisposable
         new DirectoryInfo($"/proc/{_process.Id}/fd")
             .GetFiles()
             .Where(descriptor => descriptor.LinkTarget?.StartsWith(_scratch, StringComparison.Ordinal) == true)
-            .Sum(descriptor =>
-            {
-                using var file = File.OpenHandle(descriptor.FullName, share: FileShare.ReadWrite);
-                return RandomAccess.GetLength(file);
-            }) / BytesPerMiB;
+            .Sum(SizeOf) / BytesPerMiB;
 
     public Task WaitUntilReadyAsync(CancellationToken cancellationToken) =>
         _process.WaitUntilAsync(IsReadyAsync, Deadline, cancellationToken);
@@ -156,6 +152,15 @@ internal sealed class ConsoleProcess : IAsyncDisposable
         _port.Dispose();
         _healthPort.Dispose();
         _folder.Dispose();
+    }
+
+    /// <summary>Opens only an unlinked file, because the console locks the files that others could open.</summary>
+    private static long SizeOf(FileInfo descriptor)
+    {
+        if (new FileInfo(descriptor.LinkTarget!) is { Exists: true } linked)
+            return linked.Length;
+        using var file = File.OpenHandle(descriptor.FullName, share: FileShare.ReadWrite);
+        return RandomAccess.GetLength(file);
     }
 
     private T Read<T>(Func<Process, T> figure)
