@@ -390,7 +390,11 @@ public sealed class StatusCommandTests : IDisposable
     public void Same_reason_has_a_remedy_for_each_section()
     {
         Assert.Equal("Rename the GitSource.", Remedies.Find("NameTaken", Remedies.Sources));
-        Assert.StartsWith("Delete the object", Remedies.Find("NameTaken", Remedies.Failures), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Rename the resource",
+            Remedies.Find("NameTaken", Remedies.Failures),
+            StringComparison.Ordinal
+        );
         Assert.Null(Remedies.Find("NameTaken", Remedies.Blocks));
     }
 

@@ -190,8 +190,8 @@ internal static class ReasonsPage
         [
             "NameTaken",
             "An object that GitOpsKafka must create already exists and does not belong to this resource.",
-            "Delete the object that the message names, or rename the resource. For a KafkaUser, set "
-                + "`spec.secret.name` to another name.",
+            "Rename the resource, or [resolve the conflict](../troubleshooting.md#a-resource-reports-nametaken). For a "
+                + "KafkaUser, set `spec.secret.name` to another name.",
         ],
         [
             "FieldNotSupported",
