@@ -60,7 +60,10 @@ internal sealed class ConfigurationKeys
             if (similar is not null)
                 yield return new(key, $"this program has no such key; did you mean {similar} ({VariableOf(similar)})?");
             else if (isOurs)
-                yield return new(key, "this program has no such key; see docs/reference/configuration.md");
+                yield return new(
+                    key,
+                    "this program has no such key; see 'gitopskafka docs reference/configuration.md'"
+                );
         }
     }
 

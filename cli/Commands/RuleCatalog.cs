@@ -11,8 +11,8 @@ namespace GitOpsKafka.Cli.Commands;
 /// </summary>
 internal static class RuleCatalog
 {
-    private const string SeeRepositoryLimits = "See docs/limits.md#repository.";
-    private const string SeeManifestLimits = "See docs/limits.md#manifests.";
+    private const string SeeRepositoryLimits = "See 'gitopskafka docs limits.md#repository'.";
+    private const string SeeManifestLimits = "See 'gitopskafka docs limits.md#manifests'.";
 
     public static ImmutableArray<RuleInfo> All { get; } =
     [.. RuleSet.All, .. Yaml(), .. Schema(), .. Git(), .. Certificates(), Scale(), WorkerMetadata()];
@@ -204,7 +204,11 @@ internal static class RuleCatalog
                 "A tracked tag or a new default branch moves forward",
                 "An older commit can delete topics and records. To roll back on purpose, set the commit or the branch."
             ),
-            Error("GIT-20", "Kustomizations and charts render", "The message has the cause. See docs/repositories.md."),
+            Error(
+                "GIT-20",
+                "Kustomizations and charts render",
+                "The message has the cause. See 'gitopskafka docs repositories.md'."
+            ),
             Error("GIT-21", "Kustomize and Helm are installed", "Rendering needs kustomize or helm on PATH."),
             Error(
                 "GIT-22",
@@ -214,7 +218,8 @@ internal static class RuleCatalog
             Error(
                 "GIT-23",
                 "A render stays within its limits",
-                "Time, memory, input and output are limited. See docs/limits.md#rendering-and-other-files."
+                "Time, memory, input and output are limited. "
+                    + "See 'gitopskafka docs limits.md#rendering-and-other-files'."
             ),
             Warning(
                 "GIT-24",

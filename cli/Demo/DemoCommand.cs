@@ -17,7 +17,7 @@ internal static class DemoCommand
           gitopskafka demo --serve --repository .   # simulate your own repository
           gitopskafka validate manifests/samples    # validate the sample manifests in a clone of GitOpsKafka
           gitopskafka --help                        # list all commands
-        To run Kafka on your own cluster, follow docs/quick-start.md.
+        To run Kafka on your own cluster, follow 'gitopskafka docs quick-start.md'.
         """;
 
     private static readonly HelpSections Help = new(

@@ -16,7 +16,7 @@ internal static class DocsCommand
         gitopskafka docs troubleshooting
 
         # Print the section that a message refers to
-        gitopskafka docs docs/guides/node-maintenance.md#controller-recovery
+        gitopskafka docs guides/node-maintenance.md#controller-recovery
         """,
         """
         0  Success

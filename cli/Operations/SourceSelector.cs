@@ -13,7 +13,7 @@ internal sealed class SourceSelector(CliConsole console, IKubernetesApi api)
 {
     private const string OwnRepositoryHint =
         $"a repository in the reconciler's configuration needs the ConfigMap {RepositoryConfigMap.Name} "
-        + "(docs/guides/git-sources.md#the-reconcilers-own-repository)";
+        + "(see 'gitopskafka docs guides/git-sources.md#the-reconcilers-own-repository')";
 
     private readonly ResourceLocator _locator = new(api);
 

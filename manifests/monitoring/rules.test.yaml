@@ -184,7 +184,7 @@ tests:
           - exp_labels: {severity: critical, namespace: gitopskafka, source: platform, resource_namespace: streaming, kind: KafkaTopic}
             exp_annotations:
               summary: 12 resources of kind KafkaTopic in namespace streaming were deleted outside Git
-              description: Git still declares these resources, and they could not be recreated. Run "gitopskafka status -A". If their namespace was deleted, follow docs/guides/restore.md#disaster-recovery before you create it again.
+              description: Git still declares these resources, and they could not be recreated. Run "gitopskafka status -A". If their namespace was deleted, follow "gitopskafka docs guides/restore.md#disaster-recovery" before you create it again.
       - {eval_time: 22m, alertname: GitOpsKafkaResourcesNotCreated, exp_alerts: []}
       - {eval_time: 25m, alertname: GitOpsKafkaResourcesDeleted, exp_alerts: []}
 

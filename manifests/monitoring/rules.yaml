@@ -286,7 +286,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $value }} resources of kind {{ $labels.kind }} in namespace {{ $labels.resource_namespace }} were deleted outside Git'
-          description: Git still declares these resources, and they could not be recreated. Run "gitopskafka status -A". If their namespace was deleted, follow docs/guides/restore.md#disaster-recovery before you create it again.
+          description: Git still declares these resources, and they could not be recreated. Run "gitopskafka status -A". If their namespace was deleted, follow "gitopskafka docs guides/restore.md#disaster-recovery" before you create it again.
       # A suspended source creates nothing on purpose.
       - alert: GitOpsKafkaResourcesNotCreated
         expr: sum by (namespace, source, resource_namespace, kind) (max by (namespace, source, resource_namespace, kind, reason) (gitopskafka_source_missing_resources{reason!~"ResourceDeleted|Paused"})) > 0

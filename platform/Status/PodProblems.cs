@@ -20,7 +20,7 @@ public static partial class PodProblems
     private const string PodUnschedulable = nameof(PodUnschedulable);
 
     private const string RepairMachine =
-        "restore the machine or, if it is lost, follow docs/guides/node-maintenance.md#a-machine-is-lost";
+        "restore the machine or, if it is lost, follow 'gitopskafka docs guides/node-maintenance.md#a-machine-is-lost'";
 
     /// <summary>The scheduler lists a reason for each group of machines, and a runtime can quote a command.</summary>
     private const int MaxMessageLength = 400;
@@ -201,7 +201,7 @@ public static partial class PodProblems
             return new PodProblem(
                 PodFailing,
                 $"pod {name} keeps failing, and its volume {full.Groups["volume"].Value} is full",
-                "commit a larger size for the volume (docs/guides/storage.md#expand-volumes)"
+                "commit a larger size for the volume (see 'gitopskafka docs guides/storage.md#expand-volumes')"
             );
         return new PodProblem(
             PodFailing,

@@ -49,7 +49,7 @@ public sealed class NamespaceCheck(IKubernetesApi api)
                 {
                     Message = $"{finding.Message}; {problem}",
                     Remedy =
-                        "If the namespace held data, follow docs/guides/restore.md#disaster-recovery "
+                        "If the namespace held data, follow 'gitopskafka docs guides/restore.md#disaster-recovery' "
                         + "before you create it. "
                         + "Otherwise create it, and run 'gitopskafka reconcile'.",
                 }

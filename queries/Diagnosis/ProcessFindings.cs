@@ -88,7 +88,7 @@ public static class ProcessFindings
             Remedy =
                 $"Run 'gitopskafka check -n {sign.Namespace}', or start 'gitopskafka run' again. "
                 + $"If you have uninstalled it, run 'kubectl -n {sign.Namespace} delete lease {sign.Process}' "
-                + "(docs/troubleshooting.md#the-reconciler-or-the-worker-is-not-running).",
+                + "(see 'gitopskafka docs troubleshooting.md#the-reconciler-or-the-worker-is-not-running').",
         };
     }
 

@@ -58,7 +58,7 @@ internal static partial class Remedies
     {
         var target = link.Groups["target"].Value;
         var page = target.StartsWith("../", StringComparison.Ordinal) ? target[3..] : $"reference/{target}";
-        return $"{link.Groups["text"].Value} (docs/{page})";
+        return $"{link.Groups["text"].Value} (see 'gitopskafka docs {page}')";
     }
 
     [GeneratedRegex(@"^\| `(?<reason>\w+)` \|.+ \| (?<remedy>[^|]+) \|$", RegexOptions.ExplicitCapture)]

@@ -17,7 +17,7 @@ public static class ResourceFindings
 
     private const string CheckProcesses =
         "If this persists, check that the reconciler and the worker are running "
-        + "(docs/troubleshooting.md#the-reconciler-or-the-worker-is-not-running).";
+        + "(see 'gitopskafka docs troubleshooting.md#the-reconciler-or-the-worker-is-not-running').";
 
     /// <returns>Empty if the resource is ready and healthy, and is neither blocked nor suspended.</returns>
     public static List<StatusFinding> Of(KubeObject live)

@@ -64,7 +64,7 @@ internal sealed class ClusterConverter(Conversion conversion, StrimziResource ka
         kafka.Spec["entityOperator"].Drop("the worker manages topics and users, so no other operator is needed");
         conversion.Note(
             "New clusters keep the defaults of GitOpsKafka for the shutdown time, the probes, the rebalance throttle "
-                + "and the lifetime of CAs; see docs/guides/migration.md#defaults."
+                + "and the lifetime of CAs; see 'gitopskafka docs guides/migration.md#defaults'."
         );
         conversion.Add(KafkaCluster.KindName, kafka.Namespace, conversion.NameOf(kafka.Name), spec, kafka);
     }
@@ -170,7 +170,8 @@ internal sealed class ClusterConverter(Conversion conversion, StrimziResource ka
         if (!exporter.Exists)
             return null;
         conversion.Note(
-            "The worker exports consumer lag under its own metric names; see docs/guides/monitoring.md#consumer-lag."
+            "The worker exports consumer lag under its own metric names; "
+                + "see 'gitopskafka docs guides/monitoring.md#consumer-lag'."
         );
         exporter.Drop("the worker polls the consumer groups, so no exporter runs");
         return exporter.CarryTo(

@@ -49,8 +49,8 @@ internal sealed class ExternalClusterConverter(Conversion conversion, StrimziRes
         conversion.Add(ExternalKafkaCluster.KindName, kafka.Namespace, kafka.Name, spec, kafka);
         conversion.Note(
             "The clusters are in Observe mode. Before you set Manage, or delete a KafkaTopic, KafkaUser or "
-                + "KafkaConnector of Strimzi, stop Strimzi from managing them as "
-                + "docs/guides/migration.md#keep-strimzis-brokers describes."
+                + "KafkaConnector of Strimzi, stop Strimzi from managing them; see "
+                + "'gitopskafka docs guides/migration.md#keep-strimzis-brokers'."
         );
     }
 

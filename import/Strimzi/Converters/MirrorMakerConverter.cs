@@ -43,7 +43,7 @@ internal sealed class MirrorMakerConverter(Conversion conversion, StrimziResourc
         conversion.Note(
             "A KafkaMirror does not take over the progress of Strimzi's MirrorMaker, so it copies from the start. It "
                 + "does not synchronize ACLs, and only the portable topic settings. Check its ACLs against "
-                + "docs/guides/mirroring.md#topic-configuration-and-acls."
+                + "'gitopskafka docs guides/mirroring.md#topic-configuration-and-acls'."
         );
     }
 

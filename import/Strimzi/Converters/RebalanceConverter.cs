@@ -10,7 +10,8 @@ namespace GitOpsKafka.Import.Strimzi.Converters;
 internal static class RebalanceConverter
 {
     private const string GoalsReason =
-        "GitOpsKafka has fixed goals, and no Cruise Control; see docs/guides/scaling.md#rebalance-partitions";
+        "GitOpsKafka has fixed goals, and no Cruise Control; "
+        + "see 'gitopskafka docs guides/scaling.md#rebalance-partitions'";
 
     /// <summary>The goals of Cruise Control that every plan pursues. See decision 0010.</summary>
     private static readonly string[] BuiltInGoals =
@@ -75,7 +76,7 @@ internal static class RebalanceConverter
         {
             rebalance.Skip(
                 "to empty a volume, remove it from spec.*.storage.volumes; "
-                    + "see docs/guides/storage.md#replace-add-or-remove-a-volume"
+                    + "see 'gitopskafka docs guides/storage.md#replace-add-or-remove-a-volume'"
             );
             return;
         }

@@ -75,7 +75,7 @@ internal static class StrimziLibraries
             .Add(Json.Object(("name", name), ("image", image), ("path", path)));
         conversion.Note(
             $"The image {image} must have the JAR files of {name} in {path}; "
-                + "see docs/guides/migration.md#keep-strimzis-libraries."
+                + "see 'gitopskafka docs guides/migration.md#keep-strimzis-libraries'."
         );
     }
 

@@ -3,7 +3,7 @@
 {{- $oidc := $console.oidc }}
 {{- range $name, $value := dict "url" $console.url "oidc.issuerUrl" $oidc.issuerUrl "oidc.clientId" $oidc.clientId }}
 {{- if not $value }}
-{{- fail (printf "console.%s is required, because the console needs an OIDC login; see docs/guides/console.md#run-the-console-in-the-cluster" $name) }}
+{{- fail (printf "console.%s is required, because the console needs an OIDC login; see 'gitopskafka docs guides/console.md#run-the-console-in-the-cluster'" $name) }}
 {{- end }}
 {{- end }}
 {{- $self := dict "root" $ "component" "console" }}

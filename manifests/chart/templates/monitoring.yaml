@@ -69,7 +69,7 @@ spec:
 {{- if $rules }}{{ $groups = append $groups (set $group "rules" $rules) }}{{ end }}
 {{- end }}
 {{- with $unknown }}
-{{- fail (printf "monitoring.alerts.disabled lists unknown alerts: %s; see docs/guides/monitoring.md#alerts" (join ", " .)) }}
+{{- fail (printf "monitoring.alerts.disabled lists unknown alerts: %s; see 'gitopskafka docs guides/monitoring.md#alerts'" (join ", " .)) }}
 {{- end }}
 ---
 apiVersion: monitoring.coreos.com/v1

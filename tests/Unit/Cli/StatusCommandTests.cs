@@ -139,7 +139,7 @@ public sealed class StatusCommandTests : IDisposable
             DiskNearlyFull in KafkaCluster/streaming/main
               message: 91% used
               since:   2026-03-01 12:00:00Z (3h ago)
-              remedy:  Expand the volumes (docs/guides/storage.md#expand-volumes).
+              remedy:  Expand the volumes (see 'gitopskafka docs guides/storage.md#expand-volumes').
 
             RepositoryEmpty in GitSource/gitopskafka/platform
               message: no commits

@@ -72,10 +72,11 @@ public sealed partial class ReadmeTests
     public void Missing_pages_and_anchors_are_found_and_other_sites_are_ignored()
     {
         var broken = BrokenReferences(
-            "See docs/gone.md, (docs/limits.md#gone), https://example.com/docs/other.md and docs/limits.md#console."
+            "See docs/gone.md, (docs/limits.md#gone), https://example.com/docs/other.md and docs/limits.md#console. "
+                + "Run 'gitopskafka docs guides/gone.md' or 'gitopskafka docs guides/storage.md#expand-volumes'."
         );
 
-        Assert.Equal(["docs/gone.md", "docs/limits.md#gone"], broken);
+        Assert.Equal(["docs/gone.md", "docs/limits.md#gone", "gitopskafka docs guides/gone.md"], broken);
     }
 
     /// <summary>Skips the tests, whose recordings name the pages of earlier releases, and build output.</summary>
@@ -90,7 +91,7 @@ public sealed partial class ReadmeTests
     {
         foreach (Match reference in PageReferences().Matches(text))
         {
-            var page = Path.Combine(Checkout.Root, reference.Groups["path"].Value);
+            var page = Path.Combine(Checkout.Root, "docs", reference.Groups["path"].Value);
             var anchor = reference.Groups["anchor"];
             if (!File.Exists(page) || (anchor.Success && !HasAnchor(page, anchor.Value)))
                 yield return reference.Value;
@@ -113,7 +114,10 @@ public sealed partial class ReadmeTests
     [GeneratedRegex(@"\]\((?<path>[A-Za-z0-9/._-]*)#(?<anchor>[^)]+)\)", RegexOptions.ExplicitCapture)]
     private static partial Regex SectionLinks();
 
-    [GeneratedRegex(@"(?<![\w/])(?<path>docs/[\w/-]+\.md)(#(?<anchor>[\w-]+))?", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(
+        @"((?<![\w/])docs/|gitopskafka docs (docs/)?)(?<path>[\w/-]+\.md)(#(?<anchor>[\w-]+))?",
+        RegexOptions.ExplicitCapture
+    )]
     private static partial Regex PageReferences();
 
     [GeneratedRegex(@"(\.(cs|razor|js|json|ya?ml|tpl|txt|env|sh|md)|Kustomization)$", RegexOptions.ExplicitCapture)]

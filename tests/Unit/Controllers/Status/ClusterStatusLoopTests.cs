@@ -207,7 +207,7 @@ public sealed class ClusterStatusLoopTests
                 await platform.WaitAsync(20);
                 Assert.EndsWith(
                     "; cause: machine node-1 of pod orders-brokers-1 is not ready; next step: restore the machine or, "
-                        + "if it is lost, follow docs/guides/node-maintenance.md#a-machine-is-lost",
+                        + "if it is lost, follow 'gitopskafka docs guides/node-maintenance.md#a-machine-is-lost'",
                     (await GetReadyAsync(platform, cluster.Manifest.Key)).GetProperty("message").ToString(),
                     StringComparison.Ordinal
                 );

@@ -47,7 +47,8 @@ internal static class QuorumCheck
                     Type,
                     "QuorumSilent",
                     $"{unknown.Reason}; if this persists and most controllers have lost their volumes, "
-                        + "recover the quorum manually (docs/guides/node-maintenance.md#controller-recovery)"
+                        + "recover the quorum manually "
+                        + "(see 'gitopskafka docs guides/node-maintenance.md#controller-recovery')"
                 )
             : null;
     }

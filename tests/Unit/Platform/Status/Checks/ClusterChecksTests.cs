@@ -99,7 +99,7 @@ public sealed class ClusterChecksTests
         Assert.Equal(
             "QuorumHealthy Unknown QuorumSilent: broker 1 did not answer; "
                 + "if this persists and most controllers have lost their volumes, recover the quorum manually "
-                + "(docs/guides/node-maintenance.md#controller-recovery)",
+                + "(see 'gitopskafka docs guides/node-maintenance.md#controller-recovery')",
             Check(HealthyView with { Quorum = new Observed<QuorumView>.Unknown("broker 1 did not answer") })[1]
         );
 
