@@ -16,6 +16,8 @@ internal sealed class PlainUploader(SeaweedServer server) : IDisposable
         {
             ServiceURL = server.Endpoint,
             ForcePathStyle = true,
+            // With the default of 8 KiB, the system calls would make this floor slower than a backup.
+            BufferSize = 256 * 1024,
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
         }
     );
