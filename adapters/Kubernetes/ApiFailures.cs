@@ -28,6 +28,10 @@ internal static class ApiFailures
                 "NoCredentials",
                 $"cannot load credentials: {FirstLine(error.Message)}"
             ),
+            HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => (
+                "Unreachable",
+                $"the TLS handshake failed: {error.GetBaseException().Message}"
+            ),
             _ => ("Unreachable", $"no response: {error.Message}"),
         };
         return new KubernetesApiException(default, reason, $"{request.Verb} {request.Type}: {message}", error);

@@ -15,6 +15,7 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
 
     private readonly Lock _gate = new();
     private string? _certificatePem;
+    private string? _previousCertificatePem;
     private k8s.Kubernetes? _client;
     private k8s.Kubernetes? _previousClient;
 
@@ -80,10 +81,13 @@ internal sealed class KubernetesConnection(ApiServerTarget target) : IDisposable
         {
             if (_client is not null && _certificatePem == credential.CertificatePem)
                 return _client;
+            // A request that has waited for its turn can still have the previous certificate.
+            if (_previousClient is not null && _previousCertificatePem == credential.CertificatePem)
+                return _previousClient;
             var client = new k8s.Kubernetes(Configure(credential));
             // The previous pool is kept until the next rotation, because a request may be about to use it.
             _previousClient?.Dispose();
-            _previousClient = _client;
+            (_previousClient, _previousCertificatePem) = (_client, _certificatePem);
             _certificatePem = credential.CertificatePem;
             return _client = client;
         }

@@ -109,7 +109,8 @@ internal sealed class KubeconfigFixture : IAsyncDisposable
         var received = new ReceivedRequest(
             context.Request.Path,
             headers,
-            context.Connection.ClientCertificate?.Subject
+            context.Connection.ClientCertificate?.Subject,
+            context.Connection.Id
         );
         Requests.Enqueue(received);
         if (Revoked is not null && received.Authorization == Revoked)
@@ -119,7 +120,12 @@ internal sealed class KubeconfigFixture : IAsyncDisposable
         );
     }
 
-    public sealed record ReceivedRequest(string Path, Dictionary<string, string> Headers, string? Subject)
+    public sealed record ReceivedRequest(
+        string Path,
+        Dictionary<string, string> Headers,
+        string? Subject,
+        string ConnectionId
+    )
     {
         public string? Authorization => Headers.GetValueOrDefault("Authorization");
     }

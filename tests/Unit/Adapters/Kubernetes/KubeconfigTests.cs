@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
@@ -187,6 +188,31 @@ public sealed class KubeconfigTests : IAsyncLifetime
         Assert.Equal("CN=second", (await _fixture.RequestAsync(api)).Subject);
     }
 
+    [Fact]
+    public async Task Waiting_requests_with_the_previous_certificate_close_no_connection()
+    {
+        static ClientCredential Issue(string name)
+        {
+            using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+            using var certificate = Request($"CN={name}", key).CreateSelfSigned(DateTimeOffset.UnixEpoch, FarFuture);
+            return new ClientCredential(null, certificate.ExportCertificatePem(), key.ExportECPrivateKeyPem());
+        }
+
+        var (previous, renewed) = (Issue("previous"), Issue("renewed"));
+        _fixture.Configure("token: unused");
+        using var connection = new KubernetesConnection(_fixture.Load());
+
+        foreach (var credential in new[] { previous, renewed, previous, renewed })
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Get, "version");
+            using var response = await connection.SendAsync(request, credential, CancellationToken.None);
+            await response.Content.LoadIntoBufferAsync();
+        }
+
+        var connections = _fixture.Requests.DistinctBy(request => request.ConnectionId);
+        Assert.Equal(["CN=previous", "CN=renewed"], connections.Select(request => request.Subject));
+    }
+
     [Theory]
     [InlineData($"certificate-authority: ca.crt, tls-server-name: {KubeconfigFixture.PrivateName}", true)]
     [InlineData("certificate-authority: ca.crt, tls-server-name: other.invalid", false)]
@@ -201,6 +227,8 @@ public sealed class KubeconfigTests : IAsyncLifetime
         var failure = await Record.ExceptionAsync(() => _fixture.RequestAsync());
 
         Assert.Equal((isTrusted, isTrusted), (failure is null, !_fixture.Requests.IsEmpty));
+        if (failure is not null)
+            Assert.Contains("the TLS handshake failed: The remote certificate", failure.Message);
     }
 
     [Theory]
