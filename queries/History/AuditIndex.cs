@@ -48,6 +48,9 @@ public sealed class AuditIndex : IDisposable
     /// <summary>The kinds and namespaces that events have referred to, including deleted namespaces.</summary>
     public ImmutableHashSet<ReadGrant> Scopes => _visible.Scopes;
 
+    /// <summary>Why a query could not read the scratch file; null if none failed since the index was cleared.</summary>
+    internal string? Damage { get; private set; }
+
     /// <summary>Returns the status. The text of an error can name servers, so a limited viewer does not get it.</summary>
     public AuditIndexStatus StatusFor(Viewer viewer)
     {
@@ -157,13 +160,14 @@ public sealed class AuditIndex : IDisposable
     internal void ReportUnavailable(string problem, DateTimeOffset? lastReadAt) =>
         Report(AuditIndexState.Unavailable, _status.Percent, problem, lastReadAt);
 
-    /// <summary>Drops all events, because the topic no longer contains them.</summary>
-    internal void Clear()
+    /// <summary>Drops all events, because the topic no longer contains them or the scratch file is damaged.</summary>
+    internal void Clear(bool wasTopicReplaced)
     {
         lock (_gate)
         {
             _store.Dispose();
-            var restartedAt = _visible == _store ? _time.GetUtcNow() : (DateTimeOffset?)null;
+            Damage = null;
+            var restartedAt = wasTopicReplaced && _visible == _store ? _time.GetUtcNow() : _status.RestartedAt;
             _visible = _store = new AuditStore(_limits);
             _status = new AuditIndexStatus(AuditIndexState.Loading) { RestartedAt = restartedAt };
         }
@@ -175,7 +179,17 @@ public sealed class AuditIndex : IDisposable
     internal T Read<T>(Func<AuditStore, T> query)
     {
         lock (_gate)
-            return query(_visible);
+        {
+            try
+            {
+                return query(_visible);
+            }
+            catch (IOException failure)
+            {
+                Damage = failure.Message;
+                throw;
+            }
+        }
     }
 
     private void Report(AuditIndexState state, int percent, string? problem, DateTimeOffset? lastReadAt = null)

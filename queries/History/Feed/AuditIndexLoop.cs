@@ -48,9 +48,13 @@ internal sealed class AuditIndexLoop(
             catch (TopicReplacedException)
             {
                 logger.EventTopicReplaced();
-                _lastRecords.Clear();
-                _unconfirmed.Clear();
-                index.Clear();
+                StartOver(wasTopicReplaced: true);
+                continue;
+            }
+            catch (CacheDamagedException damage)
+            {
+                logger.AuditCacheDiscarded(damage.Message);
+                StartOver(wasTopicReplaced: false);
                 continue;
             }
             catch (PartitionsAddedException)
@@ -67,6 +71,13 @@ internal sealed class AuditIndexLoop(
 
             await Task.Delay(CheckInterval, time, stoppingToken);
         }
+    }
+
+    private void StartOver(bool wasTopicReplaced)
+    {
+        _lastRecords.Clear();
+        _unconfirmed.Clear();
+        index.Clear(wasTopicReplaced);
     }
 
     private void RestoreCache()
@@ -166,6 +177,8 @@ internal sealed class AuditIndexLoop(
         CancellationToken cancellationToken
     )
     {
+        if (index.Damage is { } damage)
+            throw new CacheDamagedException(damage);
         // The index can advance during the query, so take its position first.
         var indexed = ResumeOffsets();
         var ranges = await connection.GetRangesAsync(cancellationToken);
@@ -200,6 +213,8 @@ internal sealed class AuditIndexLoop(
     private long NextOffset(int partition) => _lastRecords.TryGetValue(partition, out var last) ? last.Offset + 1 : 0;
 
     private sealed class TopicReplacedException : Exception;
+
+    private sealed class CacheDamagedException(string message) : Exception(message);
 
     private sealed class PartitionsAddedException : Exception;
 }

@@ -75,10 +75,21 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
             _inMemory.Add(number, payloads);
     }
 
-    public byte[]? ReadPayloads(int number) =>
-        _inMemory is null
-            ? Execute("SELECT payloads FROM blocks WHERE number = $0", number) as byte[]
-            : _inMemory.GetValueOrDefault(number);
+    /// <returns>Null if the block is missing or damaged.</returns>
+    public byte[]? ReadPayloads(int number)
+    {
+        if (_inMemory is not null)
+            return _inMemory.GetValueOrDefault(number);
+        return
+            Read("checksum") is { } checksum
+            && Read("entries") is { } entries
+            && Read("payloads") is { } payloads
+            && checksum.SequenceEqual(ChecksumOf(number, entries, payloads))
+            ? payloads
+            : null;
+
+        byte[]? Read(string column) => Execute($"SELECT {column} FROM blocks WHERE number = $0", number) as byte[];
+    }
 
     public void DeleteBefore(int number)
     {
@@ -143,10 +154,10 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
         if (limits.ScratchDirectory is null)
             return null;
         var directory = Path.Combine(limits.ScratchDirectory, "gitopskafka-audit");
-        if (Directory.CreateDirectory(directory).LinkTarget is not null)
-            return null;
         try
         {
+            if (Directory.CreateDirectory(directory).LinkTarget is not null)
+                return null;
             // The events are not redacted, so only the current user may read them.
             if (!OperatingSystem.IsWindows())
                 File.SetUnixFileMode(directory, OwnerOnly);

@@ -125,7 +125,7 @@ internal sealed class PayloadStore(AuditIndexLimits limits) : IDisposable
         if (block is not null && BitConverter.ToInt32(block) > buffer.Length)
             buffer = new byte[Math.Max(BitConverter.ToInt32(block), 2 * BlockBytes)];
         if (block is null || !BrotliDecoder.TryDecompress(block.AsSpan(sizeof(int)), buffer, out var length))
-            throw new IOException("the scratch file of the audit index is damaged; restart the console");
+            throw new IOException("the scratch file of the audit index is damaged");
         return length;
     }
 

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Planning;
@@ -7,6 +8,7 @@ using GitOpsKafka.Queries.History.Feed;
 using GitOpsKafka.Queries.History.Index;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Events;
 using GitOpsKafka.Tests.Unit.Platform.Events;
 using Microsoft.Data.Sqlite;
@@ -137,6 +139,32 @@ public sealed class AuditCacheTests : IDisposable
 
         Assert.Equal(expected, await LoadAsync());
         Assert.InRange(_topic.LastReadCount, 1, MaxRecordsOfRestart);
+    }
+
+    [Fact]
+    public async Task Index_works_if_its_directory_cannot_be_created()
+    {
+        File.WriteAllText(Path.GetDirectoryName(DatabasePath)!, "a file in the way");
+
+        Assert.Equal(ResultsWithoutCache(), await LoadAsync());
+    }
+
+    [Fact]
+    public async Task File_that_is_damaged_while_the_console_runs_is_rebuilt()
+    {
+        // The records must exceed the page cache of SQLite, which would hide the damage.
+        for (var i = 0; i < 400; i++)
+            _log.Append(0, "", RandomNumberGenerator.GetBytes(16 * 1024));
+        _topic.Records = _log.Records;
+        await using var console = new IndexProcess(_limits, _topic);
+        await console.WaitForAsync(AuditIndexState.Live);
+
+        File.WriteAllBytes(DatabasePath, new byte[new FileInfo(DatabasePath).Length]);
+
+        Assert.Throws<IOException>(() => ResultsOf(console.Index));
+        await Eventually.TrueAsync(() => Task.FromResult(console.Index.Damage is null), "the index to start over");
+        await console.WaitForAsync(AuditIndexState.Live);
+        Assert.Equal(ResultsWithoutCache(), ResultsOf(console.Index));
     }
 
     [Fact]

@@ -339,17 +339,17 @@ public sealed class AuditIndexTests : IDisposable
     }
 
     [Fact]
-    public void Record_that_cannot_be_stored_is_added_once_the_directory_is_usable()
+    public void Record_that_cannot_be_stored_is_added_once_the_file_is_usable()
     {
         using var folder = new TempFolder("audit-index");
         var scratch = folder.File("scratch");
-        File.WriteAllText(scratch, "a file is in the way");
+        var obstacle = Directory.CreateDirectory(Path.Combine(scratch, "gitopskafka-audit", "index.db"));
         using var index = new AuditIndex(TimeProvider.System, null, new AuditIndexLimits(scratch, 1000));
         var log = new HistoryLog(index);
         log.Observe(new string('x', 40_000));
 
         Assert.Throws<IOException>(() => log.Observe("Grow orders"));
-        File.Delete(scratch);
+        obstacle.Delete();
         index.Add(log.Records[^1]);
 
         Assert.Equal(2, index.Events(All, new EventFilter(), 0, 10).Items.Length);
