@@ -6,6 +6,7 @@ using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Generated.Kafka;
@@ -24,6 +25,9 @@ internal sealed class RealPlatform : IGeneratedPlatform, IAsyncDisposable
 {
     /// <summary>Covers one resync of the reconciler, one scan and one health check.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(2.5);
+
+    /// <summary>Covers one check of the internal topics.</summary>
+    private static readonly TimeSpan InternalTopicDelay = TimeSpan.FromSeconds(40);
 
     private readonly LoopbackAddresses _addresses = new();
     private readonly Dictionary<ResourceKey, string> _clusters = [];
@@ -196,7 +200,15 @@ internal sealed class RealPlatform : IGeneratedPlatform, IAsyncDisposable
 
     public Task WaitAsync(TimeSpan duration) => Task.Delay(duration < MaxWait ? duration : MaxWait);
 
-    public Task UseTopicsAsync() => Task.WhenAll(Kafkas.Select(kafka => kafka.UseTopicsAsync()));
+    public async Task UseTopicsAsync()
+    {
+        await Task.WhenAll(Kafkas.Select(kafka => kafka.UseTopicsAsync()));
+        foreach (var (cluster, kafka) in _clusters.Keys.Zip(_managed))
+        {
+            if (kafka.IsRunning && await RealKafka.RetryAsync(kafka.ListGroupsAsync) is [_, ..])
+                await WaitForOffsetsTopicAsync(cluster);
+        }
+    }
 
     public async Task<PlatformSnapshot> SnapshotAsync()
     {
@@ -261,6 +273,23 @@ internal sealed class RealPlatform : IGeneratedPlatform, IAsyncDisposable
         _servers[kafka] = 0;
         _clusters[key] = brokers.BootstrapServers;
         _pods.Add(new PodBrokers(_kubernetes, key, brokers));
+    }
+
+    /// <summary>
+    /// The test's first group makes Kafka create this topic. The worker reports it at its next check, which must not
+    /// count as a write at rest. A cluster that the worker cannot reach never reports it.
+    /// </summary>
+    private async Task WaitForOffsetsTopicAsync(ResourceKey cluster)
+    {
+        using var access = ConnectCli();
+        var key = new ObjectKey(ResourceKinds.Clusters, cluster.Namespace, cluster.Name);
+        var deadline = Elapsed + InternalTopicDelay;
+        while (
+            Elapsed < deadline
+            && await access.Api.GetAsync(key, default) is { } live
+            && !live.Json.GetRawText().Contains("\"__consumer_offsets\"", StringComparison.Ordinal)
+        )
+            await Task.Delay(TimeSpan.FromMilliseconds(250));
     }
 
     private KubernetesAccess ConnectCli() =>
