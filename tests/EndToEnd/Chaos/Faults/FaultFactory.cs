@@ -39,7 +39,7 @@ internal sealed class FaultFactory(
             FaultKind.ApiServerOutage => new ApiServerCrash(cluster),
             FaultKind.EtcdRestore => new EtcdRestore(cluster, bumpsRevision: variant % 2 == 0),
             FaultKind.FullBrokerDisk => new FullDisk(cluster, broker, pushHarmlessCommit),
-            FaultKind.FullSpool => new FullDisk(cluster, await SelectProcessAsync(variant), pushHarmlessCommit),
+            FaultKind.FullSpool => new FullDisk(cluster, await SelectWriterAsync(variant), pushHarmlessCommit),
             FaultKind.LostVolume => (variant % 3) switch
             {
                 0 => new LostVolume(cluster, broker),
@@ -75,6 +75,14 @@ internal sealed class FaultFactory(
             .Items.OrderBy(recorded => recorded.CreationTimestamp())
             .Select(recorded => PodName.OfProduct(recorded.ReportingInstance ?? ""))
             .Last(pod => pod.Name.StartsWith("gitopskafka-worker-", StringComparison.Ordinal));
+    }
+
+    /// <summary>An earlier fault may have moved the cluster to another worker, which only a new change reveals.</summary>
+    private async Task<PodName> SelectWriterAsync(int variant)
+    {
+        await pushHarmlessCommit();
+        await Task.Delay(TimeSpan.FromSeconds(5));
+        return await SelectProcessAsync(variant);
     }
 
     /// <summary>With dedicated controllers, the third broker is in a pool.</summary>
