@@ -391,7 +391,7 @@ public sealed class StatusCommandTests : IDisposable
     {
         Assert.Equal("Rename the GitSource.", Remedies.Find("NameTaken", Remedies.Sources));
         Assert.StartsWith(
-            "Rename the resource",
+            "Find out who owns the object",
             Remedies.Find("NameTaken", Remedies.Failures),
             StringComparison.Ordinal
         );

@@ -190,8 +190,8 @@ internal static class ReasonsPage
         [
             "NameTaken",
             "An object that GitOpsKafka must create already exists and does not belong to this resource.",
-            "Rename the resource, or [resolve the conflict](../troubleshooting.md#a-resource-reports-nametaken). For a "
-                + "KafkaUser, set `spec.secret.name` to another name.",
+            "Find out who owns the object, and [resolve the conflict](../troubleshooting.md#a-resource-reports-nametaken). "
+                + "For a KafkaUser, set `spec.secret.name` to another name.",
         ],
         [
             "FieldNotSupported",
