@@ -269,8 +269,8 @@ internal sealed class ConnectHttpApi(HttpClient http, Uri address, string connec
         new(
             isRejection: true,
             $"the workers of {connect} reject URLs for a connector whose name contains /, % or \\, so it cannot be "
-                + "changed or deleted through the REST API; remove it from the config topic, and use another name "
-                + "(see 'gitopskafka docs guides/kafka-connect.md#rename-or-delete-a-connector')"
+                + "changed or deleted through the REST API; remove the connector from the config topic, and use "
+                + "another name (see 'gitopskafka docs guides/kafka-connect.md#rename-or-delete-a-connector')"
         );
 
     /// <summary>Returns the configuration that the error of a request can quote, or null if it is unknown.</summary>
