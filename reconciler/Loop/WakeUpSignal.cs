@@ -22,9 +22,11 @@ public sealed class WakeUpSignal(TimeProvider time)
     {
         // All waits share one task until a signal arrives. Otherwise, each poll without a signal would leak a task.
         _pendingWait ??= WaitForSignalAsync();
+        // Timers drop fractions of a millisecond, so a caller that waits until a deadline would spin just before it.
+        var roundedUp = TimeSpan.FromMilliseconds(Math.Ceiling(timeout.TotalMilliseconds));
         try
         {
-            await _pendingWait.WaitAsync(timeout, time, cancellationToken);
+            await _pendingWait.WaitAsync(roundedUp, time, cancellationToken);
         }
         catch (TimeoutException)
         {

@@ -45,6 +45,18 @@ public sealed class WakeUpSignalTests
         Assert.False(await second);
     }
 
+    /// <summary>A caller that waits until a deadline would otherwise spin during the last millisecond.</summary>
+    [Fact]
+    public async Task Timeout_below_a_millisecond_still_waits()
+    {
+        var wait = _signal.WaitAsync(TimeSpan.FromMilliseconds(0.4), CancellationToken.None);
+        Assert.False(wait.IsCompleted);
+
+        _time.Advance(TimeSpan.FromMilliseconds(1));
+
+        Assert.False(await wait);
+    }
+
     [Fact]
     public async Task Wait_completes_at_the_timeout_and_not_earlier()
     {
