@@ -14,7 +14,7 @@ namespace GitOpsKafka.Adapters.Bus;
 internal sealed class BusCredentials(BusOptions options, ILogger logger)
 {
     /// <summary>The TLS properties of librdkafka that a resolved connection has no equivalent for.</summary>
-    private static readonly string[] TlsTuning =
+    public static readonly string[] TlsTuning =
     [
         "ssl.cipher.suites",
         "ssl.crl.location",

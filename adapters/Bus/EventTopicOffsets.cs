@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using Confluent.Kafka;
+using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;
 
@@ -9,16 +10,18 @@ namespace GitOpsKafka.Adapters.Bus;
 [StructLayout(LayoutKind.Auto)]
 public readonly record struct PartitionRange(long Start, long End);
 
-/// <summary>Queries the offsets of the event topic through one long-lived client. Not thread-safe.</summary>
+/// <summary>Queries the offsets and the id of the event topic through long-lived clients. Not thread-safe.</summary>
 public sealed class EventTopicOffsets : IDisposable
 {
     private readonly BusOptions _options;
     private readonly IConsumer<string, byte[]> _consumer;
+    private readonly TopicIdReader _topicId;
 
-    internal EventTopicOffsets(BusClientFactory clients)
+    internal EventTopicOffsets(BusClientFactory clients, ILogger logger)
     {
         _options = clients.Options;
         _consumer = AuditLogReadThread.CreateConsumer(clients);
+        _topicId = new TopicIdReader(clients, logger);
     }
 
     /// <summary>Returns the range of each partition; empty if the topic does not exist.</summary>
@@ -26,7 +29,15 @@ public sealed class EventTopicOffsets : IDisposable
     public Task<ImmutableDictionary<int, PartitionRange>> QueryAsync(CancellationToken cancellationToken) =>
         Task.Run(() => TransientErrors.Retry(Query, _options.RequestTimeout, cancellationToken), cancellationToken);
 
-    public void Dispose() => _consumer.Dispose();
+    /// <summary>Returns the id that Kafka generated when it created the topic.</summary>
+    /// <returns>Null if the id cannot be read, or if Kafka is older than 2.8.</returns>
+    public Task<string?> ReadTopicIdAsync(CancellationToken cancellationToken) => _topicId.ReadAsync(cancellationToken);
+
+    public void Dispose()
+    {
+        _consumer.Dispose();
+        _topicId.Dispose();
+    }
 
     private ImmutableDictionary<int, PartitionRange> Query()
     {

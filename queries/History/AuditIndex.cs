@@ -41,7 +41,7 @@ public sealed class AuditIndex : IDisposable
         _time = time;
         _live = live;
         _limits = limits;
-        _visible = _store = new AuditStore(limits);
+        _visible = _store = new AuditStore(limits, topicId: null);
         _status = new AuditIndexStatus(AuditIndexState.Loading);
     }
 
@@ -135,11 +135,11 @@ public sealed class AuditIndex : IDisposable
 
     /// <summary>
     /// Loads the cache of an earlier process, before any record is added. Queries see nothing until
-    /// <see cref="ConfirmCache"/>, because the records may be from another topic.
+    /// <see cref="ConfirmCache"/>, because Kafka may have lost the records.
     /// </summary>
-    internal List<CachedPartition> RestoreCache()
+    internal List<CachedPartition> RestoreCache(string? topicId)
     {
-        var store = new AuditStore(_limits);
+        var store = new AuditStore(_limits, topicId);
         try
         {
             var partitions = store.Restore();
@@ -161,14 +161,14 @@ public sealed class AuditIndex : IDisposable
         Report(AuditIndexState.Unavailable, _status.Percent, problem, lastReadAt);
 
     /// <summary>Drops all events, because the topic no longer contains them or the scratch file is damaged.</summary>
-    internal void Clear(bool wasTopicReplaced)
+    internal void Clear(string? topicId, bool wasTopicReplaced)
     {
         lock (_gate)
         {
             _store.Dispose();
             Damage = null;
             var restartedAt = wasTopicReplaced && _visible == _store ? _time.GetUtcNow() : _status.RestartedAt;
-            _visible = _store = new AuditStore(_limits);
+            _visible = _store = new AuditStore(_limits, topicId);
             _status = new AuditIndexStatus(AuditIndexState.Loading) { RestartedAt = restartedAt };
         }
 

@@ -11,8 +11,8 @@ namespace GitOpsKafka.Queries.History.Feed;
 
 /// <summary>
 /// Reads the event topic into the index, and then follows it. After a failure, it connects again and continues where it
-/// stopped. If the topic no longer has the records that were indexed last, it starts over. It continues from the
-/// cache of an earlier process in the same way.
+/// stopped. If the topic has a new id or no longer has the records that were indexed last, it starts over. It continues
+/// from the cache of an earlier process in the same way.
 /// </summary>
 internal sealed class AuditIndexLoop(
     AuditIndex index,
@@ -33,6 +33,9 @@ internal sealed class AuditIndexLoop(
     private DateTimeOffset? _lastReadAt;
     private string? _lastProblem;
     private bool _hasReadCache;
+
+    /// <summary>The last known id of the topic.</summary>
+    private string? _topicId;
 
     /// <summary>How often the loop checks that the topic responds, and how long it waits after a failure.</summary>
     public TimeSpan CheckInterval { get; init; } = TimeSpan.FromSeconds(5);
@@ -77,15 +80,16 @@ internal sealed class AuditIndexLoop(
     {
         _lastRecords.Clear();
         _unconfirmed.Clear();
-        index.Clear(wasTopicReplaced);
+        index.Clear(_topicId, wasTopicReplaced);
     }
 
-    private void RestoreCache()
+    private void RestoreCache(string? topicId)
     {
         _hasReadCache = true;
+        _topicId = topicId;
         try
         {
-            foreach (var (firstOffset, (partition, offset, bytes)) in index.RestoreCache())
+            foreach (var (firstOffset, (partition, offset, bytes)) in index.RestoreCache(topicId))
             {
                 _lastRecords[partition] = new AuditLogRecord(partition, offset, "", bytes, default);
                 _unconfirmed[partition] = firstOffset;
@@ -97,6 +101,7 @@ internal sealed class AuditIndexLoop(
         catch (Exception failure)
         {
             logger.AuditCacheDiscarded(failure.Message);
+            StartOver(wasTopicReplaced: false);
         }
     }
 
@@ -104,7 +109,7 @@ internal sealed class AuditIndexLoop(
     {
         using var connection = await connector.ConnectAsync(cancellationToken);
         if (!_hasReadCache)
-            RestoreCache();
+            RestoreCache((await connection.DescribeAsync(cancellationToken)).Id);
         var ranges = await CheckRangesAsync(connection, cancellationToken);
         // The cache must not bring back records that have expired or were deleted.
         if (_unconfirmed.Any(first => first.Value < ranges[first.Key].Start))
@@ -181,8 +186,10 @@ internal sealed class AuditIndexLoop(
             throw new CacheDamagedException(damage);
         // The index can advance during the query, so take its position first.
         var indexed = ResumeOffsets();
-        var ranges = await connection.GetRangesAsync(cancellationToken);
-        if (indexed.Any(last => last.Value >= ranges.GetValueOrDefault(last.Key).End))
+        var (topicId, ranges) = await connection.DescribeAsync(cancellationToken);
+        var isRecreated = topicId is not null && _topicId is not null && topicId != _topicId;
+        _topicId = topicId ?? _topicId;
+        if (isRecreated || indexed.Any(last => last.Value >= ranges.GetValueOrDefault(last.Key).End))
             throw new TopicReplacedException();
         _lastReadAt = time.GetUtcNow();
         return ranges;

@@ -5,6 +5,9 @@ using GitOpsKafka.Queries.Audit;
 
 namespace GitOpsKafka.Queries.History.Feed;
 
+/// <param name="Id">Changes when the topic is recreated, even if it gets the same offsets. Null if it is unknown.</param>
+internal sealed record EventTopicDescription(string? Id, ImmutableDictionary<int, PartitionRange> Ranges);
+
 /// <summary>Finds the event topic and its current credentials.</summary>
 internal interface IEventTopicConnector
 {
@@ -18,7 +21,7 @@ internal interface IEventTopicConnection : IDisposable
     IAuditLogSource Log { get; }
 
     /// <exception cref="AuditLogException">The topic does not exist or cannot be read.</exception>
-    Task<ImmutableDictionary<int, PartitionRange>> GetRangesAsync(CancellationToken cancellationToken);
+    Task<EventTopicDescription> DescribeAsync(CancellationToken cancellationToken);
 
     /// <summary>Reads from the offsets to the current end. A partition that is not listed is read completely.</summary>
     /// <param name="backlog">The expected number of records.</param>

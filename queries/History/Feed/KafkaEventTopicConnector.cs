@@ -42,13 +42,13 @@ internal sealed class KafkaEventTopicConnector(AuditIndexOptions options, ILogge
 
         public IAuditLogSource Log { get; } = new KafkaAuditLogSource(reader, target);
 
-        public async Task<ImmutableDictionary<int, PartitionRange>> GetRangesAsync(CancellationToken cancellationToken)
+        public async Task<EventTopicDescription> DescribeAsync(CancellationToken cancellationToken)
         {
             try
             {
                 var ranges = await _offsets.QueryAsync(cancellationToken);
                 if (!ranges.IsEmpty)
-                    return ranges;
+                    return new EventTopicDescription(await _offsets.ReadTopicIdAsync(cancellationToken), ranges);
             }
             catch (KafkaException failure)
             {

@@ -9,9 +9,9 @@ namespace GitOpsKafka.Queries.History.Index;
 internal readonly record struct CachedPartition(long FirstOffset, Payload Last);
 
 /// <summary>The rows and the payloads of one event topic. Not thread-safe.</summary>
-internal sealed class AuditStore(AuditIndexLimits limits) : IDisposable
+internal sealed class AuditStore(AuditIndexLimits limits, string? topicId) : IDisposable
 {
-    private readonly PayloadStore _payloads = new(limits);
+    private readonly PayloadStore _payloads = new(limits, topicId);
     private readonly Dictionary<string, SequenceGaps> _sequences = new(StringComparer.Ordinal);
     private (HashSet<int> Partitions, DateTimeOffset? DroppedUntil) _restored = ([], null);
     private volatile ImmutableHashSet<ReadGrant> _scopes = [];

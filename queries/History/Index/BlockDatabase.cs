@@ -11,7 +11,7 @@ namespace GitOpsKafka.Queries.History.Index;
 /// library, the blocks stay in memory. Not thread-safe.
 /// </summary>
 /// <remarks>A method that cannot use the file throws an <see cref="IOException"/>.</remarks>
-internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
+internal sealed class BlockDatabase(AuditIndexLimits limits, string? topicId) : IDisposable
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
@@ -24,9 +24,9 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
         CREATE TABLE IF NOT EXISTS blocks (number INTEGER PRIMARY KEY, checksum BLOB, entries BLOB, payloads BLOB);
         """;
 
-    /// <summary>Makes the checksums fail for another build, which may derive other entries, and for other limits.</summary>
+    /// <summary>Makes the checksums fail for another topic, other limits or a build that may derive other entries.</summary>
     private readonly byte[] _seed = Encoding.UTF8.GetBytes(
-        $"{typeof(IndexEntry).Module.ModuleVersionId} {typeof(EventCodec).Module.ModuleVersionId} {limits}"
+        $"{typeof(IndexEntry).Module.ModuleVersionId} {typeof(EventCodec).Module.ModuleVersionId} {limits} {topicId}"
     );
 
     private readonly SortedList<int, byte[]>? _inMemory = limits.HasSqlite ? null : [];
@@ -56,7 +56,9 @@ internal sealed class BlockDatabase(AuditIndexLimits limits) : IDisposable
                 || row[3] is not byte[] payloads
                 || !checksum.SequenceEqual(ChecksumOf(number, entries, payloads))
             )
-                throw new InvalidDataException($"block {number} is damaged, or is from another build or configuration");
+                throw new InvalidDataException(
+                    $"block {number} is damaged, or is from another topic, build or configuration"
+                );
             yield return (number, entries, entries.Length + payloads.Length);
         }
     }

@@ -18,13 +18,13 @@ internal readonly record struct Payload(int Partition, long Offset, byte[] Bytes
 /// Keeps records and their index entries in a database, compressed in blocks. The last block is only in memory, so a
 /// restart reads its records from Kafka again. Not thread-safe.
 /// </summary>
-internal sealed class PayloadStore(AuditIndexLimits limits) : IDisposable
+internal sealed class PayloadStore(AuditIndexLimits limits, string? topicId) : IDisposable
 {
     // A page reads up to 200 blocks, so they are small.
     private const int BlockBytes = 32 * 1024;
     private const int HeaderBytes = 16;
 
-    private readonly BlockDatabase _database = new(limits);
+    private readonly BlockDatabase _database = new(limits, topicId);
     private readonly Queue<int> _blockSizes = [];
     private readonly ArrayBufferWriter<byte> _openBlock = new(2 * BlockBytes);
 

@@ -29,6 +29,7 @@ internal sealed class BackgroundVerifier(
     private const int PausePerFullRead = 9;
 
     private VerifiedTail? _tail;
+    private string? _topicId;
     private DateTimeOffset _nextFullRead;
 
     /// <summary>Verifies what is new, and reports the result or the failure to the monitor.</summary>
@@ -52,10 +53,14 @@ internal sealed class BackgroundVerifier(
         var now = time.GetUtcNow();
         // A checkpoint that is read after the offsets could have events beyond them.
         var evidence = options.ReadCheckpointAsync is { } read ? await read(cancellationToken) : null;
-        var ranges = await connection.GetRangesAsync(cancellationToken);
+        var (topicId, ranges) = await connection.DescribeAsync(cancellationToken);
         if (_tail is not null && now - monitor.State.Result!.FullyReadAt < FullReadInterval)
         {
-            if (await _tail.AdvanceAsync(connection, ranges, evidence, now, cancellationToken) is { } result)
+            var isSameTopic = (topicId ?? _topicId) == _topicId;
+            if (
+                isSameTopic
+                && await _tail.AdvanceAsync(connection, ranges, evidence, now, cancellationToken) is { } result
+            )
             {
                 monitor.State = new VerificationState { Result = result };
                 return;
@@ -65,8 +70,10 @@ internal sealed class BackgroundVerifier(
             monitor.State = monitor.State with { IsInDoubt = true, Problem = null };
         }
 
-        if (now >= _nextFullRead)
-            await VerifyFullyAsync(connection, ranges, evidence, now, cancellationToken);
+        if (now < _nextFullRead)
+            return;
+        await VerifyFullyAsync(connection, ranges, evidence, now, cancellationToken);
+        _topicId = topicId;
     }
 
     private async Task VerifyFullyAsync(

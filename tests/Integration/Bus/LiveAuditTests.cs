@@ -1,7 +1,9 @@
 using Confluent.Kafka;
+using Confluent.Kafka.Admin;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Tests.Support;
 using Microsoft.Extensions.Logging.Abstractions;
 using Xunit.Abstractions;
 
@@ -55,6 +57,29 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
         await publisher.PublishAsync("orders");
 
         Assert.Equal("KafkaTopic/streaming/orders", (await first).Key);
+    }
+
+    [SkippableFact]
+    public async Task Topic_id_changes_only_when_the_topic_is_recreated()
+    {
+        var options = CreateOptions("recreated");
+        var config = new AdminClientConfig { BootstrapServers = options.BootstrapServers };
+        using var admin = new AdminClientBuilder(config).Build();
+        using var offsets = new AuditLogReader(options, NullLogger<AuditLogReader>.Instance).OpenOffsets();
+        Task<string?> ReadIdAsync() => offsets.ReadTopicIdAsync(CancellationToken.None);
+        async Task<string> CreateAsync()
+        {
+            await admin.CreateTopicsAsync([new TopicSpecification { Name = options.Topic, NumPartitions = 1 }]);
+            return await Eventually.GetAsync(ReadIdAsync, "the id of the topic");
+        }
+
+        var first = await CreateAsync();
+        Assert.Equal(first, await ReadIdAsync());
+
+        await admin.DeleteTopicsAsync([options.Topic]);
+        await Eventually.TrueAsync(async () => await ReadIdAsync() is null, "the topic to disappear");
+
+        Assert.NotEqual(first, await CreateAsync());
     }
 
     private async Task VerifyWhileWritingAsync(string topic, int runs)

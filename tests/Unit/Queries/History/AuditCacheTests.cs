@@ -104,6 +104,39 @@ public sealed class AuditCacheTests : IDisposable
     }
 
     [Fact]
+    public async Task Cache_of_a_recreated_topic_with_the_same_last_records_is_discarded()
+    {
+        await LoadAsync();
+        RecreateTopicWithoutOneRecord();
+
+        Assert.Equal(ResultsWithoutCache(), await LoadAsync());
+
+        Assert.Equal(ResultsWithoutCache(), await LoadAsync());
+        Assert.InRange(_topic.LastReadCount, 1, MaxRecordsOfRestart);
+    }
+
+    [Fact]
+    public async Task Running_console_notices_a_recreated_topic_with_the_same_last_records()
+    {
+        await using (var console = new IndexProcess(_limits, _topic))
+        {
+            await console.WaitForAsync(AuditIndexState.Live);
+
+            RecreateTopicWithoutOneRecord();
+
+            await Eventually.TrueAsync(
+                () => Task.FromResult(console.Index.StatusFor(All).RestartedAt is not null),
+                "the index to start over"
+            );
+            await console.WaitForAsync(AuditIndexState.Live);
+            Assert.Equal(ResultsWithoutCache(), ResultsOf(console.Index));
+        }
+
+        Assert.Equal(ResultsWithoutCache(), await LoadAsync());
+        Assert.InRange(_topic.LastReadCount, 1, MaxRecordsOfRestart);
+    }
+
+    [Fact]
     public async Task Cache_is_hidden_until_Kafka_has_confirmed_it()
     {
         var expected = await LoadAsync();
@@ -265,7 +298,10 @@ public sealed class AuditCacheTests : IDisposable
                 index.Changes(viewer, new ChangeFilter(), 0, int.MaxValue),
                 index.Commits(viewer, new CommitFilter(), 0, int.MaxValue),
                 index.NamespacesFor(viewer),
-                index.StatusFor(viewer),
+                index.StatusFor(viewer) with
+                {
+                    RestartedAt = null,
+                },
                 index.Read(store => new { store.Coverage.Start, store.Coverage.HasLostEvents }),
             ];
             text.AppendLine(JsonSerializer.Serialize(results));
@@ -287,6 +323,12 @@ public sealed class AuditCacheTests : IDisposable
         await using var console = new IndexProcess(_limits, _topic);
         await console.WaitForAsync(AuditIndexState.Live);
         return ResultsOf(console.Index);
+    }
+
+    private void RecreateTopicWithoutOneRecord()
+    {
+        _topic.Records = _log.Records.RemoveAt(100);
+        _topic.Id = "second";
     }
 
     private void Damage(string damage)

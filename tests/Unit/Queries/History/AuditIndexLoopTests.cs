@@ -91,6 +91,24 @@ public sealed class AuditIndexLoopTests : IAsyncLifetime, IDisposable
         Assert.Equal(("Second, First", null), (Subjects, Status.RestartedAt));
     }
 
+    [Fact]
+    public async Task Unknown_topic_id_does_not_count_as_a_new_topic()
+    {
+        _topic.Id = null;
+        await LoadAsync("First");
+
+        foreach (var id in new[] { "first", null, "first" })
+        {
+            _topic.Id = id;
+            _topic.Outage = "no broker responds";
+            await WaitUntilAsync(() => Status.State == AuditIndexState.Unavailable);
+            _topic.Outage = null;
+            await WaitUntilAsync(() => Status.State == AuditIndexState.Live);
+        }
+
+        Assert.Equal(("First", null), (Subjects, Status.RestartedAt));
+    }
+
     [Theory]
     [InlineData(1, "New 0")]
     [InlineData(3, "New 2, New 1, New 0")]

@@ -85,6 +85,18 @@ public sealed class BackgroundVerifierTests : IDisposable
     }
 
     [Fact]
+    public async Task Recreated_topic_with_the_same_offsets_is_verified_again()
+    {
+        await VerifyAsync();
+        _topic.Records = _topic.Records.SetItem(1, _topic.Records[1] with { Bytes = "not JSON"u8.ToArray() });
+        _topic.Id = "second";
+
+        await VerifyAsync();
+
+        Assert.Equal(VerificationStatus.NotIntact, Status);
+    }
+
+    [Fact]
     public async Task Findings_stay_while_new_records_are_verified()
     {
         Tamper("garbage");

@@ -25,6 +25,8 @@ internal sealed class MemoryEventTopic : IEventTopicConnector, IEventTopicConnec
         }
     }
 
+    public string? Id { get; set; } = "first";
+
     public int Partitions { get; set; } = 3;
 
     /// <summary>The message with which every request fails; null if the topic is available.</summary>
@@ -47,7 +49,7 @@ internal sealed class MemoryEventTopic : IEventTopicConnector, IEventTopicConnec
     public Task<IEventTopicConnection> ConnectAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IEventTopicConnection>(this);
 
-    public Task<ImmutableDictionary<int, PartitionRange>> GetRangesAsync(CancellationToken cancellationToken)
+    public Task<EventTopicDescription> DescribeAsync(CancellationToken cancellationToken)
     {
         if (Outage is { } outage)
             throw new AuditLogException(AuditLogFailure.TopicUnreadable, outage);
@@ -61,7 +63,7 @@ internal sealed class MemoryEventTopic : IEventTopicConnector, IEventTopicConnec
                     offsets[partition].LastOrDefault(-1) + 1
                 )
             );
-        return Task.FromResult(ranges);
+        return Task.FromResult(new EventTopicDescription(Id, ranges));
     }
 
     public IAsyncEnumerable<AuditLogRecord> ReadAsync(

@@ -1,0 +1,52 @@
+using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.Kafka.Connections;
+using Microsoft.Extensions.Logging;
+
+namespace GitOpsKafka.Adapters.Bus;
+
+/// <summary>
+/// Reads the id of an event topic on any service. It does not use Confluent's client, whose call never completes on
+/// Azure Event Hubs (confluent-kafka-dotnet issue 2471). Not thread-safe.
+/// </summary>
+internal sealed class TopicIdReader(BusClientFactory clients, ILogger logger) : IDisposable
+{
+    private KafkaAdmin? _admin;
+    private string? _lastProblem;
+
+    /// <returns>Null if the id is unknown, which must not stop a caller that can read the records.</returns>
+    public async Task<string?> ReadAsync(CancellationToken cancellationToken)
+    {
+        var topic = clients.Options.Topic;
+        try
+        {
+            _admin ??= Connect();
+            return (await _admin.DescribeTopicIdsAsync([topic], cancellationToken)).GetValueOrDefault(topic);
+        }
+        catch (Exception failure) when (failure is ConnectionException or ServerApiException)
+        {
+            if (failure.Message != _lastProblem)
+                logger.TopicIdUnreadable(topic, failure.Message);
+            _lastProblem = failure.Message;
+            // The next attempt reads the credentials again.
+            Dispose();
+            return null;
+        }
+    }
+
+    public void Dispose()
+    {
+        _admin?.Dispose();
+        _admin = null;
+    }
+
+    private KafkaAdmin Connect()
+    {
+        var (options, properties) = (clients.Options, clients.Credentials.ReadProperties());
+        // The credentials must not go to a server that the user's TLS settings would reject.
+        if (BusCredentials.TlsTuning.FirstOrDefault(properties.ContainsKey) is { } tuning)
+            throw PropertyValues.Invalid($"only librdkafka supports {tuning}");
+        var connection = ClientPropertiesResolver.Resolve(properties, options.BootstrapServers);
+        return new KafkaAdmin(connection, options.RequestTimeout, options.Forwarder);
+    }
+}
