@@ -51,9 +51,12 @@ public sealed class BakeryCluster(RealPlatform platform) : IAsyncLifetime
         await platform.PushAsync(ManifestFile, BakeryManifests.Cluster);
         using var stop = new CancellationTokenSource();
         var assigningAddresses = RunLoadBalancerAsync(stop.Token);
-        await platform.WaitForConditionAsync($"kafkacluster/{Name}", "True", TimeSpan.FromMinutes(4), Namespace);
+        var ready = platform.WaitForConditionAsync($"kafkacluster/{Name}", "True", TimeSpan.FromMinutes(4), Namespace);
+        // The load balancer ends first only if it fails, and the cluster then never becomes ready.
+        await Task.WhenAny(ready, assigningAddresses);
         await stop.CancelAsync();
         await assigningAddresses;
+        await ready;
         using var admin = await CreateAdminClientAsync();
         await admin.AlterUserScramCredentialsAsync([
             new UserScramCredentialUpsertion

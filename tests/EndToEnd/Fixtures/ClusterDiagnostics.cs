@@ -17,6 +17,9 @@ internal sealed class ClusterDiagnostics(IKubernetes kubernetes, Kubectl kubectl
 
     private const string StatusTemplate = """{range .items[*]}{.kind}/{.metadata.name}: {.status}{"\n"}{end}""";
 
+    private const string ConditionTemplate =
+        """{range .status.conditions[*]}{.type}={.status} {.reason}: {.message}{"\n"}{end}""";
+
     /// <summary>Lines with these texts show whether a node knows the voters and the active controller.</summary>
     private static readonly string[] QuorumLogTexts =
     [
@@ -61,6 +64,23 @@ internal sealed class ClusterDiagnostics(IKubernetes kubernetes, Kubectl kubectl
                 await AppendQuorumLinesAsync(text, pod);
         }
 
+        return text.ToString();
+    }
+
+    /// <summary>Returns why a resource is not ready, in few enough lines for the summary of a test run.</summary>
+    public async Task<string> SummarizeAsync(string resource, string @namespace)
+    {
+        var text = new StringBuilder();
+        string[] get = ["get", $"--namespace={@namespace}", "--no-headers"];
+        await AppendAsync(text, [.. get, "events", "--field-selector=type=Warning", "--sort-by=.lastTimestamp"]);
+        foreach (var pod in (await kubernetes.CoreV1.ListNamespacedPodAsync(@namespace)).Items)
+        {
+            if (GetContainers(pod).Any(container => !container.Ready))
+                await AppendAsync(text, "logs", pod.Name(), $"--namespace={@namespace}", "--tail=2");
+        }
+
+        await AppendAsync(text, [.. get, "pods"]);
+        await AppendAsync(text, [.. get, resource, $"--output=jsonpath={ConditionTemplate}"]);
         return text.ToString();
     }
 

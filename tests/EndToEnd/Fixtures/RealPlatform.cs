@@ -211,29 +211,29 @@ public class RealPlatform : IAsyncLifetime
 
     /// <summary>Waits until a condition of a resource has the given status for the current generation.</summary>
     /// <param name="resource">The kind and name, such as <c>kafkatopic/orders.v1</c>.</param>
-    public Task WaitForConditionAsync(
+    public async Task WaitForConditionAsync(
         string resource,
         string status,
         TimeSpan? timeout = null,
         string @namespace = "streaming",
         string type = "Ready"
-    ) =>
-        Eventually.TrueAsync(
-            async () =>
-                await FindAsync(resource, @namespace) is { } live
-                && live.TryGetProperty("status", out var liveStatus)
-                && liveStatus.TryGetProperty("conditions", out var conditions)
-                && liveStatus.GetProperty("observedGeneration").GetInt64()
-                    == live.GetProperty("metadata").GetProperty("generation").GetInt64()
-                && conditions
-                    .EnumerateArray()
-                    .Any(condition =>
-                        condition.GetProperty("type").ValueEquals(type)
-                        && condition.GetProperty("status").ValueEquals(status)
-                    ),
-            $"{resource} to be {type}={status}",
-            timeout ?? TimeSpan.FromMinutes(4)
-        );
+    )
+    {
+        try
+        {
+            await Eventually.TrueAsync(
+                async () => await FindAsync(resource, @namespace) is { } live && HasCondition(live, type, status),
+                $"{resource} to be {type}={status}",
+                timeout ?? TimeSpan.FromMinutes(4)
+            );
+        }
+        catch (Xunit.Sdk.TrueException timedOut)
+        {
+            // A class fixture has no test output, so the message must contain the cause.
+            var diagnostics = new ClusterDiagnostics(Kubernetes, Cluster.Kubectl);
+            Assert.Fail($"{timedOut.Message}\n{await diagnostics.SummarizeAsync(resource, @namespace)}");
+        }
+    }
 
     /// <summary>
     /// Returns a live GitOpsKafka resource, or null if it does not exist. It does not use kubectl, because starting
@@ -295,6 +295,17 @@ public class RealPlatform : IAsyncLifetime
     /// need the cluster report it.
     /// </summary>
     protected virtual Task PushFirstManifestsAsync() => Task.WhenAny(EnsureOrdersClusterAsync());
+
+    private static bool HasCondition(JsonElement live, string type, string status) =>
+        live.TryGetProperty("status", out var liveStatus)
+        && liveStatus.TryGetProperty("conditions", out var conditions)
+        && liveStatus.GetProperty("observedGeneration").GetInt64()
+            == live.GetProperty("metadata").GetProperty("generation").GetInt64()
+        && conditions
+            .EnumerateArray()
+            .Any(condition =>
+                condition.GetProperty("type").ValueEquals(type) && condition.GetProperty("status").ValueEquals(status)
+            );
 
     /// <summary>
     /// Removes what the tests created from a user-provided cluster, except the CRDs and the roles. It stops the
