@@ -6,7 +6,8 @@ namespace GitOpsKafka.Tests.Integration.Packaging;
 /// <summary>Tests the .NET tool. It is packed from the existing build output, so nothing is compiled.</summary>
 public sealed class ToolPackageTests
 {
-    private const int MaxPackageBytes = 64 << 20;
+    /// <summary>Native libraries take most of the package. Those of SQLite alone take 6.5 MiB.</summary>
+    private const int MaxPackageBytes = 70 << 20;
 
     private static readonly string[] Runtimes = ["linux-x64", "linux-arm64", "osx-x64", "osx-arm64", "win-x64"];
 
