@@ -56,6 +56,7 @@ public sealed class ReleaseBuildTests(ITestOutputHelper output)
         var demo = await ToolRun.RunAsync(kubectl, ["gitopskafka", "demo"], default, environment, folder.Path);
 
         Assert.True(File.Exists(Path.Combine(program, "libcoreclr.so")), "The archive must contain the .NET runtime.");
+        Assert.Single(Directory.GetDirectories(Path.Combine(program, "licenses"), "microsoft.netcore.app.runtime.*"));
         Assert.Contains("\n  gitopskafka COMMAND", help.EnsureSuccess().Output, StringComparison.Ordinal);
         Assert.Contains("\n  kubectl gitopskafka COMMAND", pluginHelp.EnsureSuccess().Output, StringComparison.Ordinal);
         Assert.Contains("All steps succeeded", demo.EnsureSuccess().Output, StringComparison.Ordinal);

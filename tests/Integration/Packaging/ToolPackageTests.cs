@@ -45,6 +45,8 @@ public sealed class ToolPackageTests
             Assert.Contains(libraries, file => file.Contains("librdkafka", StringComparison.Ordinal));
         }
 
+        foreach (var license in new[] { "libgit2.license.txt", "kubernetesclient.txt" })
+            Assert.Contains(files, file => file.EndsWith($"/{license}", StringComparison.Ordinal));
         Assert.DoesNotContain(files, file => file.Contains("/linux-s390x/", StringComparison.Ordinal));
         Assert.DoesNotContain(files, file => file.EndsWith("/GitOpsKafka.Worker", StringComparison.Ordinal));
         Assert.InRange(new FileInfo(package).Length, 1, MaxPackageBytes);
