@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Controllers.Undeclared;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
@@ -171,9 +172,30 @@ internal static partial class TimingDifferences
                 $"\"names\":[\"{ObjectName.Parse(denied).Name}\"]}}],\"missingCount\":1,",
                 StringComparison.Ordinal
             ),
-            { Category: "ConfigMap data.baseline.v1", Left: not null, Right: not null } => true,
+            { Category: "ConfigMap data.baseline.v1", Left: { } left, Right: { } right } => UnmasksOneObject(
+                left,
+                right
+            ),
             _ => false,
         };
+
+    /// <summary>Returns whether two baselines differ only in the fields of one object that the first has masked.</summary>
+    private static bool UnmasksOneObject(string reference, string actual)
+    {
+        var (left, right) = (FieldsOf(reference), FieldsOf(actual));
+        var (removed, added) = (left.Except(right).ToList(), right.Except(left));
+        return removed.Count > 0
+            && removed.TrueForAll(field => field.Value is null)
+            && removed.Concat(added).DistinctBy(field => field.Object).Count() == 1;
+
+        static List<(string Object, string Name, string? Value)> FieldsOf(string text) =>
+            [
+                .. from part in BaselineConfigMap.ReadBaseline(text)!.Parts
+                from recorded in part.Value.Objects
+                from field in recorded.Value
+                select ($"{part.Key}/{recorded.Key}", field.Key, field.Value),
+            ];
+    }
 
     [GeneratedRegex(
         @"^(topic replicas|subject versions|Schema status\.(version|id|conditions\[\]\.message)|SchemaRegistry status\.highestIds\[\]\.version)"
