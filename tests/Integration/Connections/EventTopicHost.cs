@@ -77,6 +77,9 @@ internal sealed class EventTopicHost : IAsyncDisposable
         var records = await reader.ReadAsync(new AuditLogStart.Beginning(), follow: false, default).ToListAsync();
         Assert.Empty(AuditLogVerifier.Verify(records, [Publisher.Head]).Findings);
         Assert.Equal(_published, records.Count);
+        // Another client reads the id, and must understand the same properties.
+        using var offsets = reader.OpenOffsets();
+        Assert.NotNull(await offsets.ReadTopicIdAsync(default));
     }
 
     public async ValueTask DisposeAsync()
