@@ -53,8 +53,8 @@ internal sealed class HookReceiverFixture : IDisposable
     /// <summary>Returns whether a reconciliation was triggered since the previous call.</summary>
     public async Task<bool> WasTriggeredAsync()
     {
-        var wait = WakeUp.WaitAsync(TimeSpan.FromTicks(1), CancellationToken.None);
-        Time.Advance(TimeSpan.FromTicks(1));
+        var wait = WakeUp.WaitAsync(TimeSpan.FromMilliseconds(1), CancellationToken.None);
+        Time.Advance(TimeSpan.FromMilliseconds(1));
         return await wait;
     }
 
