@@ -26,7 +26,7 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
     }
 
     /// <summary>Opens a client for a caller that queries the offsets repeatedly.</summary>
-    public EventTopicOffsets OpenOffsets() => new(_clients, logger);
+    public EventTopicOffsets OpenOffsets() => new(_clients);
 
     /// <summary>
     /// Returns the records, in offset order within each partition, up to the end offsets at the start of the call. With

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using Confluent.Kafka;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;
 
@@ -17,11 +16,11 @@ public sealed class EventTopicOffsets : IDisposable
     private readonly IConsumer<string, byte[]> _consumer;
     private readonly TopicIdReader _topicId;
 
-    internal EventTopicOffsets(BusClientFactory clients, ILogger logger)
+    internal EventTopicOffsets(BusClientFactory clients)
     {
         _options = clients.Options;
         _consumer = AuditLogReadThread.CreateConsumer(clients);
-        _topicId = new TopicIdReader(clients, logger);
+        _topicId = new TopicIdReader(clients);
     }
 
     /// <summary>Returns the range of each partition; empty if the topic does not exist.</summary>
@@ -30,8 +29,9 @@ public sealed class EventTopicOffsets : IDisposable
         Task.Run(() => TransientErrors.Retry(Query, _options.RequestTimeout, cancellationToken), cancellationToken);
 
     /// <summary>Returns the id that Kafka generated when it created the topic.</summary>
-    /// <returns>Null if the id cannot be read, or if Kafka is older than 2.8.</returns>
-    public Task<string?> ReadTopicIdAsync(CancellationToken cancellationToken) => _topicId.ReadAsync(cancellationToken);
+    /// <returns>Either the id or the reason why it is unknown, which must not stop a caller that can read records.</returns>
+    public Task<(string? Id, string? Problem)> ReadTopicIdAsync(CancellationToken cancellationToken) =>
+        _topicId.ReadAsync(cancellationToken);
 
     public void Dispose()
     {

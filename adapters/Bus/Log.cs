@@ -128,13 +128,6 @@ internal static partial class Log
     )]
     public static partial void TopicRecreated(this ILogger logger, string topic, string previousId, string topicId);
 
-    [LoggerMessage(
-        4026,
-        LogLevel.Warning,
-        "Failed to read the id of topic {Topic}, so only its records can show that it was recreated: {Reason}"
-    )]
-    public static partial void TopicIdUnreadable(this ILogger logger, string topic, string reason);
-
     [LoggerMessage(4030, LogLevel.Information, "Acquired partitions {Partitions}")]
     public static partial void PartitionsAssigned(this ILogger logger, string partitions);
 

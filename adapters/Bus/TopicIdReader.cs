@@ -1,7 +1,6 @@
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;
 
@@ -9,28 +8,24 @@ namespace GitOpsKafka.Adapters.Bus;
 /// Reads the id of an event topic on any service. It does not use Confluent's client, whose call never completes on
 /// Azure Event Hubs (confluent-kafka-dotnet issue 2471). Not thread-safe.
 /// </summary>
-internal sealed class TopicIdReader(BusClientFactory clients, ILogger logger) : IDisposable
+internal sealed class TopicIdReader(BusClientFactory clients) : IDisposable
 {
     private KafkaAdmin? _admin;
-    private string? _lastProblem;
 
-    /// <returns>Null if the id is unknown, which must not stop a caller that can read the records.</returns>
-    public async Task<string?> ReadAsync(CancellationToken cancellationToken)
+    public async Task<(string? Id, string? Problem)> ReadAsync(CancellationToken cancellationToken)
     {
         var topic = clients.Options.Topic;
         try
         {
             _admin ??= Connect();
-            return (await _admin.DescribeTopicIdsAsync([topic], cancellationToken)).GetValueOrDefault(topic);
+            var ids = await _admin.DescribeTopicIdsAsync([topic], cancellationToken);
+            return ids.TryGetValue(topic, out var id) ? (id, null) : (null, "the brokers do not report it");
         }
         catch (Exception failure) when (failure is ConnectionException or ServerApiException)
         {
-            if (failure.Message != _lastProblem)
-                logger.TopicIdUnreadable(topic, failure.Message);
-            _lastProblem = failure.Message;
             // The next attempt reads the credentials again.
             Dispose();
-            return null;
+            return (null, failure.Message);
         }
     }
 

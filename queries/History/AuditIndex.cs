@@ -48,8 +48,11 @@ public sealed class AuditIndex : IDisposable
     /// <summary>The kinds and namespaces that events have referred to, including deleted namespaces.</summary>
     public ImmutableHashSet<ReadGrant> Scopes => _visible.Scopes;
 
-    /// <summary>Why a query could not read the scratch file; null if none failed since the index was cleared.</summary>
-    internal string? Damage { get; private set; }
+    /// <summary>Why the index must be rebuilt; null if no query or verification has found a reason.</summary>
+    internal string? Damage { get; set; }
+
+    /// <summary>Grows whenever the topic is unavailable or is found to have been replaced.</summary>
+    internal int Interruptions { get; private set; }
 
     /// <summary>Returns the status. The text of an error can name servers, so a limited viewer does not get it.</summary>
     public AuditIndexStatus StatusFor(Viewer viewer)
@@ -110,7 +113,9 @@ public sealed class AuditIndex : IDisposable
         bool isLive;
         lock (_gate)
         {
-            if (!_store.Add(entry, record.Bytes.Span))
+            var isNew = _store.Add(entry, record.Bytes.Span);
+            _store.Hashes?.Add(record);
+            if (!isNew)
                 return;
             isLive = _status.State == AuditIndexState.Live;
         }
@@ -137,7 +142,7 @@ public sealed class AuditIndex : IDisposable
     /// Loads the cache of an earlier process, before any record is added. Queries see nothing until
     /// <see cref="ConfirmCache"/>, because Kafka may have lost the records.
     /// </summary>
-    internal List<CachedPartition> RestoreCache(string? topicId)
+    internal List<CachedPartition> RestoreCache(string topicId)
     {
         var store = new AuditStore(_limits, topicId);
         try
@@ -153,20 +158,27 @@ public sealed class AuditIndex : IDisposable
         }
     }
 
+    /// <summary>Returns the hashes of the indexed records; null if the index relies on the id of the topic.</summary>
+    internal RecordHashes? CopyHashes() => Read(store => store.Hashes?.Copy());
+
     internal void ConfirmCache() => _visible = _store;
 
     internal void ReportLoading(int percent) => Report(AuditIndexState.Loading, percent, null);
 
-    internal void ReportUnavailable(string problem, DateTimeOffset? lastReadAt) =>
+    internal void ReportUnavailable(string problem, DateTimeOffset? lastReadAt)
+    {
+        Interruptions++;
         Report(AuditIndexState.Unavailable, _status.Percent, problem, lastReadAt);
+    }
 
-    /// <summary>Drops all events, because the topic no longer contains them or the scratch file is damaged.</summary>
+    /// <summary>Drops all events, because the topic may no longer contain them or the scratch file is damaged.</summary>
     internal void Clear(string? topicId, bool wasTopicReplaced)
     {
         lock (_gate)
         {
             _store.Dispose();
             Damage = null;
+            Interruptions += wasTopicReplaced ? 1 : 0;
             var restartedAt = wasTopicReplaced && _visible == _store ? _time.GetUtcNow() : _status.RestartedAt;
             _visible = _store = new AuditStore(_limits, topicId);
             _status = new AuditIndexStatus(AuditIndexState.Loading) { RestartedAt = restartedAt };

@@ -28,4 +28,11 @@ internal static partial class Log
 
     [LoggerMessage(6106, LogLevel.Information, "Discarded the cache of the audit index: {Reason}")]
     public static partial void AuditCacheDiscarded(this ILogger logger, string reason);
+
+    [LoggerMessage(
+        6107,
+        LogLevel.Warning,
+        "The id of the event topic is unknown, so the console reads the whole topic every 10 minutes: {Reason}"
+    )]
+    public static partial void TopicIdUnknown(this ILogger logger, string reason);
 }

@@ -12,7 +12,7 @@ namespace GitOpsKafka.Queries.History.Feed;
 /// <summary>
 /// Reads the event topic into the index, and then follows it. After a failure, it connects again and continues where it
 /// stopped. If the topic has a new id or no longer has the records that were indexed last, it starts over. It continues
-/// from the cache of an earlier process in the same way.
+/// from the cache of an earlier process in the same way, but only if the id of the topic is known.
 /// </summary>
 internal sealed class AuditIndexLoop(
     AuditIndex index,
@@ -32,6 +32,7 @@ internal sealed class AuditIndexLoop(
 
     private DateTimeOffset? _lastReadAt;
     private string? _lastProblem;
+    private string? _lastIdProblem;
     private bool _hasReadCache;
 
     /// <summary>The last known id of the topic.</summary>
@@ -54,9 +55,9 @@ internal sealed class AuditIndexLoop(
                 StartOver(wasTopicReplaced: true);
                 continue;
             }
-            catch (CacheDamagedException damage)
+            catch (IndexUnusableException reason)
             {
-                logger.AuditCacheDiscarded(damage.Message);
+                logger.AuditCacheDiscarded(reason.Message);
                 StartOver(wasTopicReplaced: false);
                 continue;
             }
@@ -87,6 +88,8 @@ internal sealed class AuditIndexLoop(
     {
         _hasReadCache = true;
         _topicId = topicId;
+        if (topicId is null)
+            return;
         try
         {
             foreach (var (firstOffset, (partition, offset, bytes)) in index.RestoreCache(topicId))
@@ -182,12 +185,19 @@ internal sealed class AuditIndexLoop(
         CancellationToken cancellationToken
     )
     {
-        if (index.Damage is { } damage)
-            throw new CacheDamagedException(damage);
         // The index can advance during the query, so take its position first.
         var indexed = ResumeOffsets();
-        var (topicId, ranges) = await connection.DescribeAsync(cancellationToken);
-        var isRecreated = topicId is not null && _topicId is not null && topicId != _topicId;
+        var (topicId, ranges, idProblem) = await connection.DescribeAsync(cancellationToken);
+        if (idProblem is not null && idProblem != _lastIdProblem)
+            logger.TopicIdUnknown(idProblem);
+        _lastIdProblem = idProblem;
+        if (index.Damage is not null || (topicId is not null && _topicId is null))
+        {
+            _topicId = topicId;
+            throw new IndexUnusableException(index.Damage ?? "it was built while the id of the topic was unknown");
+        }
+
+        var isRecreated = topicId is not null && topicId != _topicId;
         _topicId = topicId ?? _topicId;
         if (isRecreated || indexed.Any(last => last.Value >= ranges.GetValueOrDefault(last.Key).End))
             throw new TopicReplacedException();
@@ -221,7 +231,7 @@ internal sealed class AuditIndexLoop(
 
     private sealed class TopicReplacedException : Exception;
 
-    private sealed class CacheDamagedException(string message) : Exception(message);
+    private sealed class IndexUnusableException(string message) : Exception(message);
 
     private sealed class PartitionsAddedException : Exception;
 }

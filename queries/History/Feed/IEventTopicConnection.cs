@@ -6,7 +6,12 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Queries.History.Feed;
 
 /// <param name="Id">Changes when the topic is recreated, even if it gets the same offsets. Null if it is unknown.</param>
-internal sealed record EventTopicDescription(string? Id, ImmutableDictionary<int, PartitionRange> Ranges);
+/// <param name="IdProblem">Why the id is unknown.</param>
+internal sealed record EventTopicDescription(
+    string? Id,
+    ImmutableDictionary<int, PartitionRange> Ranges,
+    string? IdProblem = null
+);
 
 /// <summary>Finds the event topic and its current credentials.</summary>
 internal interface IEventTopicConnector

@@ -48,7 +48,10 @@ internal sealed class KafkaEventTopicConnector(AuditIndexOptions options, ILogge
             {
                 var ranges = await _offsets.QueryAsync(cancellationToken);
                 if (!ranges.IsEmpty)
-                    return new EventTopicDescription(await _offsets.ReadTopicIdAsync(cancellationToken), ranges);
+                {
+                    var (id, idProblem) = await _offsets.ReadTopicIdAsync(cancellationToken);
+                    return new EventTopicDescription(id, ranges, idProblem);
+                }
             }
             catch (KafkaException failure)
             {

@@ -23,6 +23,9 @@ internal sealed class AuditStore(AuditIndexLimits limits, string? topicId) : IDi
 
     public LogCoverage Coverage { get; } = new();
 
+    /// <summary>Identifies the records of a topic whose id is unknown; null if the store has an id.</summary>
+    public RecordHashes? Hashes { get; } = topicId is null ? new() : null;
+
     /// <summary>The time of the newest event that was dropped; null if none was.</summary>
     public DateTimeOffset? DroppedUntil { get; private set; }
 

@@ -10,10 +10,11 @@ namespace GitOpsKafka.Queries.History.Verification;
 /// <summary>
 /// Keeps the verification of the audit log current. It verifies the whole log as <c>audit verify</c> does, and after
 /// that only the new records. Anything irregular makes it verify the whole log again, so its findings are always those
-/// of the command. Not thread-safe.
+/// of the command. If the id of the topic is unknown, it also compares the index with the whole log. Not thread-safe.
 /// </summary>
 internal sealed class BackgroundVerifier(
     IEventTopicConnector connector,
+    AuditIndex index,
     AuditIndexOptions options,
     VerificationMonitor monitor,
     TimeProvider time,
@@ -23,6 +24,9 @@ internal sealed class BackgroundVerifier(
     /// <summary>Only a read of the whole log finds a record that was modified on the brokers' disks.</summary>
     public static readonly TimeSpan FullReadInterval = TimeSpan.FromHours(24);
 
+    /// <summary>Without the id of the topic, only a read of the whole log shows that the topic was recreated.</summary>
+    private static readonly TimeSpan FullReadIntervalWithoutId = TimeSpan.FromMinutes(10);
+
     private const int MaxFindings = 1000;
 
     /// <summary>A stream of irregular records must not keep the console busy for more than a tenth of the time.</summary>
@@ -30,6 +34,7 @@ internal sealed class BackgroundVerifier(
 
     private VerifiedTail? _tail;
     private string? _topicId;
+    private int _interruptions;
     private DateTimeOffset _nextFullRead;
 
     /// <summary>Verifies what is new, and reports the result or the failure to the monitor.</summary>
@@ -53,8 +58,9 @@ internal sealed class BackgroundVerifier(
         var now = time.GetUtcNow();
         // A checkpoint that is read after the offsets could have events beyond them.
         var evidence = options.ReadCheckpointAsync is { } read ? await read(cancellationToken) : null;
-        var (topicId, ranges) = await connection.DescribeAsync(cancellationToken);
-        if (_tail is not null && now - monitor.State.Result!.FullyReadAt < FullReadInterval)
+        var interruptions = index.Interruptions;
+        var (topicId, ranges, _) = await connection.DescribeAsync(cancellationToken);
+        if (_tail is not null && monitor.State.Result is { } last && !IsFullReadDue(last, topicId, interruptions, now))
         {
             var isSameTopic = (topicId ?? _topicId) == _topicId;
             if (
@@ -62,7 +68,10 @@ internal sealed class BackgroundVerifier(
                 && await _tail.AdvanceAsync(connection, ranges, evidence, now, cancellationToken) is { } result
             )
             {
-                monitor.State = new VerificationState { Result = result };
+                // Without the id, the new records do not prove that the earlier ones are still the same.
+                var verifiedAt = topicId is null ? last.VerifiedAt : now;
+                monitor.State = new VerificationState { Result = result with { VerifiedAt = verifiedAt } };
+                _interruptions = interruptions;
                 return;
             }
 
@@ -72,21 +81,33 @@ internal sealed class BackgroundVerifier(
 
         if (now < _nextFullRead)
             return;
-        await VerifyFullyAsync(connection, ranges, evidence, now, cancellationToken);
-        _topicId = topicId;
+        var indexed = topicId is null ? index.CopyHashes() : null;
+        var log = new TrackedAuditLog(connection.Log, ranges, indexed, percent =>
+            monitor.State = monitor.State with { Percent = percent, Problem = null }
+        );
+        await VerifyFullyAsync(log, ranges, evidence, now, cancellationToken);
+        (_topicId, _interruptions) = (topicId, interruptions);
+        if (topicId is null && !log.MatchesIndex)
+            index.Damage = "the topic has no known id, and its records did not confirm the index";
+    }
+
+    private bool IsFullReadDue(VerificationResult last, string? topicId, int interruptions, DateTimeOffset now)
+    {
+        if (now - last.FullyReadAt >= FullReadInterval)
+            return true;
+        if (topicId is not null)
+            return _topicId is null;
+        return interruptions != _interruptions || now - last.VerifiedAt >= FullReadIntervalWithoutId;
     }
 
     private async Task VerifyFullyAsync(
-        IEventTopicConnection connection,
+        TrackedAuditLog log,
         ImmutableDictionary<int, PartitionRange> ranges,
         CheckpointEvidence? evidence,
         DateTimeOffset now,
         CancellationToken cancellationToken
     )
     {
-        var log = new TrackedAuditLog(connection.Log, ranges, percent =>
-            monitor.State = monitor.State with { Percent = percent, Problem = null }
-        );
         AuditLogReport report;
         CheckpointResult? checkpoint = null;
         if (evidence is null)

@@ -66,7 +66,7 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
         var config = new AdminClientConfig { BootstrapServers = options.BootstrapServers };
         using var admin = new AdminClientBuilder(config).Build();
         using var offsets = new AuditLogReader(options, NullLogger<AuditLogReader>.Instance).OpenOffsets();
-        Task<string?> ReadIdAsync() => offsets.ReadTopicIdAsync(CancellationToken.None);
+        async Task<string?> ReadIdAsync() => (await offsets.ReadTopicIdAsync(CancellationToken.None)).Id;
         async Task<string> CreateAsync()
         {
             await admin.CreateTopicsAsync([new TopicSpecification { Name = options.Topic, NumPartitions = 1 }]);

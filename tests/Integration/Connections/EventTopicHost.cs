@@ -79,7 +79,7 @@ internal sealed class EventTopicHost : IAsyncDisposable
         Assert.Equal(_published, records.Count);
         // Another client reads the id, and must understand the same properties.
         using var offsets = reader.OpenOffsets();
-        Assert.NotNull(await offsets.ReadTopicIdAsync(default));
+        Assert.NotNull((await offsets.ReadTopicIdAsync(default)).Id);
     }
 
     public async ValueTask DisposeAsync()

@@ -6,6 +6,7 @@ using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.History.Feed;
 using GitOpsKafka.Queries.History.Index;
+using GitOpsKafka.Queries.History.Verification;
 using GitOpsKafka.Queries.Live;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support;
@@ -113,6 +114,53 @@ public sealed class AuditCacheTests : IDisposable
 
         Assert.Equal(ResultsWithoutCache(), await LoadAsync());
         Assert.InRange(_topic.LastReadCount, 1, MaxRecordsOfRestart);
+    }
+
+    [Fact]
+    public async Task Cache_is_not_used_without_a_topic_id()
+    {
+        _topic.Id = null;
+        await LoadAsync();
+        _topic.Records = _log.Records.RemoveAt(100);
+
+        Assert.Equal(ResultsWithoutCache(), await LoadAsync());
+    }
+
+    [Fact]
+    public async Task Index_starts_over_when_the_topic_id_becomes_known()
+    {
+        _topic.Id = null;
+        await using (var console = new IndexProcess(_limits, _topic))
+        {
+            await console.WaitForAsync(AuditIndexState.Live);
+
+            RecreateTopicWithoutOneRecord();
+
+            await console.WaitForResultsAsync(ResultsWithoutCache());
+        }
+
+        Assert.Equal(ResultsWithoutCache(), await LoadAsync());
+        Assert.InRange(_topic.LastReadCount, 1, MaxRecordsOfRestart);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("first")]
+    public async Task Verification_corrects_the_index_of_a_recreated_topic_without_an_id(string? earlierId)
+    {
+        _topic.Id = earlierId;
+        await LoadAsync();
+        await using var console = new IndexProcess(_limits, _topic);
+        await console.WaitForAsync(AuditIndexState.Live);
+        _topic.Id = null;
+
+        foreach (var removed in new[] { 100, 50 })
+        {
+            _topic.Records = _topic.Records.RemoveAt(removed);
+            await console.VerifyAsync();
+
+            await console.WaitForResultsAsync(ResultsWithoutCache());
+        }
     }
 
     [Fact]
@@ -365,9 +413,11 @@ public sealed class AuditCacheTests : IDisposable
         private readonly LiveUpdates _live = new();
         private readonly AuditIndexLoop _loop;
         private readonly Task _started;
+        private readonly MemoryEventTopic _topic;
 
         public IndexProcess(AuditIndexLimits limits, MemoryEventTopic topic)
         {
+            _topic = topic;
             Index = new AuditIndex(TimeProvider.System, _live, limits);
             _loop = new AuditIndexLoop(Index, topic, TimeProvider.System, NullLogger<AuditIndexLoop>.Instance)
             {
@@ -385,6 +435,19 @@ public sealed class AuditCacheTests : IDisposable
             for (var version = _live.Version; Index.StatusFor(All).State != state; version = _live.Version)
                 await _live.WaitAsync(All, version, deadline.Token);
         }
+
+        public Task WaitForResultsAsync(string expected) =>
+            Eventually.TrueAsync(() => Task.FromResult(ResultsOf(Index) == expected), "the index to match the topic");
+
+        public Task VerifyAsync() =>
+            new BackgroundVerifier(
+                _topic,
+                Index,
+                new AuditIndexOptions { FindTopicAsync = _ => throw new NotSupportedException() },
+                new VerificationMonitor(),
+                TimeProvider.System,
+                NullLogger<BackgroundVerifier>.Instance
+            ).RunOnceAsync(CancellationToken.None);
 
         public async ValueTask DisposeAsync()
         {

@@ -19,6 +19,7 @@ public sealed class BackgroundVerifierTests : IDisposable
     private readonly MemoryEventTopic _topic = new();
     private readonly HistoryLog _log = new();
     private readonly VerificationMonitor _monitor = new();
+    private readonly AuditIndex _index = new(TimeProvider.System);
     private readonly BackgroundVerifier _verifier;
     private SignedCheckpoint? _checkpoint;
 
@@ -30,7 +31,14 @@ public sealed class BackgroundVerifierTests : IDisposable
             ReadCheckpointAsync = _ =>
                 Task.FromResult(new CheckpointEvidence(_checkpoint, _checkpoint is null ? "it does not exist" : null)),
         };
-        _verifier = new BackgroundVerifier(_topic, options, _monitor, _time, NullLogger<BackgroundVerifier>.Instance);
+        _verifier = new BackgroundVerifier(
+            _topic,
+            _index,
+            options,
+            _monitor,
+            _time,
+            NullLogger<BackgroundVerifier>.Instance
+        );
         Publish("First");
         Sign(_log.Head);
     }
@@ -44,6 +52,7 @@ public sealed class BackgroundVerifierTests : IDisposable
     {
         _topic.Dispose();
         _key.Dispose();
+        _index.Dispose();
     }
 
     [Fact]
@@ -88,12 +97,73 @@ public sealed class BackgroundVerifierTests : IDisposable
     public async Task Recreated_topic_with_the_same_offsets_is_verified_again()
     {
         await VerifyAsync();
-        _topic.Records = _topic.Records.SetItem(1, _topic.Records[1] with { Bytes = "not JSON"u8.ToArray() });
+        Tamper("replaced");
         _topic.Id = "second";
 
         await VerifyAsync();
 
         Assert.Equal(VerificationStatus.NotIntact, Status);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("first")]
+    public async Task Without_a_topic_id_only_a_read_of_the_whole_log_renews_the_result(string? earlierId)
+    {
+        _topic.Id = earlierId;
+        await VerifyAsync();
+        var verifiedAt = Result.VerifiedAt;
+        _topic.Id = null;
+        Tamper("replaced");
+
+        await VerifyAsync();
+        Assert.Equal((verifiedAt, 1), (Result.VerifiedAt, _topic.FullReads));
+        _time.Advance(TimeSpan.FromMinutes(9));
+        await VerifyAsync();
+
+        Assert.Equal(VerificationStatus.NotIntact, Status);
+    }
+
+    [Theory]
+    [InlineData(null, 2)]
+    [InlineData("first", 1)]
+    public async Task Outage_causes_a_read_of_the_whole_log_only_without_a_topic_id(string? id, int fullReads)
+    {
+        _topic.Id = id;
+        await VerifyAsync();
+
+        _index.ReportUnavailable("the topic does not exist", null);
+        await VerifyAsync();
+        await VerifyAsync();
+
+        Assert.Equal((VerificationStatus.Intact, fullReads), (Status, _topic.FullReads));
+    }
+
+    [Fact]
+    public async Task Topic_id_that_is_briefly_unreadable_causes_no_read_of_the_whole_log()
+    {
+        foreach (var id in new[] { "first", null, "first" })
+        {
+            _topic.Id = id;
+            await VerifyAsync();
+        }
+
+        Assert.Equal((_time.GetUtcNow(), 1), (Result.VerifiedAt, _topic.FullReads));
+    }
+
+    [Theory]
+    [InlineData("replaced", true)]
+    [InlineData("garbage", false)]
+    [InlineData("expired", false)]
+    public async Task Without_a_topic_id_the_index_is_rejected_only_if_its_records_differ(string change, bool differs)
+    {
+        _topic.Id = null;
+        _topic.Records.ForEach(_index.Add);
+        Tamper(change);
+
+        await VerifyAsync();
+
+        Assert.Equal(differs, _index.Damage is not null);
     }
 
     [Fact]
@@ -199,6 +269,9 @@ public sealed class BackgroundVerifierTests : IDisposable
                 break;
             case "garbage":
                 _topic.Records = _topic.Records.Add(_log.Append(0, "", "not JSON"u8.ToArray()));
+                break;
+            case "replaced":
+                _topic.Records = _topic.Records.SetItem(1, _topic.Records[1] with { Bytes = "not JSON"u8.ToArray() });
                 break;
             case "truncated":
                 _topic.Records = _topic.Records.RemoveAt(3);
