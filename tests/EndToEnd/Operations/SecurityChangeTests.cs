@@ -50,6 +50,8 @@ public sealed class SecurityChangeTests(RealPlatform platform, ITestOutputHelper
                 "probe"
             );
 
+            // Other tests have used the namespace before.
+            var earlierStops = await ListStopsAsync();
             await PushAsync(express, "3.9.2", isCombined: false, isSecured: true);
             foreach (var phase in Phases)
             {
@@ -70,8 +72,7 @@ public sealed class SecurityChangeTests(RealPlatform platform, ITestOutputHelper
             Assert.DoesNotContain("User:*", acls);
             Assert.Equal(ErrorCode.TopicAuthorizationFailed, await ProduceAsync(stranger));
             Assert.Equal([1000, 1001, 1002], (await express.GetVotersAsync()).Keys);
-            var events = await platform.Kubernetes.CoreV1.ListNamespacedEventAsync(ExpressCluster.Namespace);
-            output.WriteLine($"{events.Items.Count(found => found.Reason == "Killing")} pods were stopped");
+            output.WriteLine($"{(await ListStopsAsync()).Except(earlierStops).Count()} pods were stopped");
 
             await PushAsync(express, "4.3.1", isCombined: false, isSecured: true);
             await express.WaitForMetadataVersionAsync("4.3-IV0");
@@ -141,6 +142,13 @@ public sealed class SecurityChangeTests(RealPlatform platform, ITestOutputHelper
         {
             return failure.Error.Code;
         }
+    }
+
+    /// <summary>Returns the uids of the pods whose containers a kubelet has stopped.</summary>
+    private async Task<List<string>> ListStopsAsync()
+    {
+        var events = await platform.Kubernetes.CoreV1.ListNamespacedEventAsync(ExpressCluster.Namespace);
+        return [.. events.Items.Where(found => found.Reason == "Killing").Select(found => found.InvolvedObject.Uid)];
     }
 
     /// <summary>The status names the leader, whichever port the controllers use.</summary>
