@@ -48,8 +48,10 @@ public sealed class AuditIndex : IDisposable
     /// <summary>The kinds and namespaces that events have referred to, including deleted namespaces.</summary>
     public ImmutableHashSet<ReadGrant> Scopes => _visible.Scopes;
 
-    /// <summary>Why the index must be rebuilt; null if no query or verification has found a reason.</summary>
-    internal string? Damage { get; set; }
+    /// <summary>Why a query could not read the scratch file; null if none failed since the index was cleared.</summary>
+    internal string? Damage { get; private set; }
+
+    internal IndexDoubt Doubt { get; set; }
 
     /// <summary>Grows whenever the topic is unavailable or is found to have been replaced.</summary>
     internal int Interruptions { get; private set; }
@@ -177,7 +179,7 @@ public sealed class AuditIndex : IDisposable
         lock (_gate)
         {
             _store.Dispose();
-            Damage = null;
+            (Damage, Doubt) = (null, IndexDoubt.None);
             Interruptions += wasTopicReplaced ? 1 : 0;
             var restartedAt = wasTopicReplaced && _visible == _store ? _time.GetUtcNow() : _status.RestartedAt;
             _visible = _store = new AuditStore(_limits, topicId);

@@ -11,6 +11,16 @@ public enum AuditIndexState
     Unavailable,
 }
 
+/// <summary>Why the verification has not confirmed the records of the index.</summary>
+internal enum IndexDoubt
+{
+    None,
+
+    /// <summary>The index has no hashes because it relies on the id of the topic, which the verifier could not read.</summary>
+    NotCompared,
+    RecordsDiffer,
+}
+
 /// <summary>The state of the audit index. It has no counts, which would reveal other namespaces. Immutable.</summary>
 public sealed record AuditIndexStatus(AuditIndexState State)
 {

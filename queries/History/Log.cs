@@ -32,7 +32,8 @@ internal static partial class Log
     [LoggerMessage(
         6107,
         LogLevel.Warning,
-        "The id of the event topic is unknown, so the console reads the whole topic every 10 minutes: {Reason}"
+        "The id of the event topic is unknown, so the console reads the whole topic more often. The client for the id "
+            + "reported: {Reason}"
     )]
     public static partial void TopicIdUnknown(this ILogger logger, string reason);
 }

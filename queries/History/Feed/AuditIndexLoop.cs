@@ -32,10 +32,11 @@ internal sealed class AuditIndexLoop(
 
     private DateTimeOffset? _lastReadAt;
     private string? _lastProblem;
+    private string? _lastId;
     private string? _lastIdProblem;
     private bool _hasReadCache;
 
-    /// <summary>The last known id of the topic.</summary>
+    /// <summary>The id of the topic when the index started; null if it was unknown.</summary>
     private string? _topicId;
 
     /// <summary>How often the loop checks that the topic responds, and how long it waits after a failure.</summary>
@@ -81,13 +82,13 @@ internal sealed class AuditIndexLoop(
     {
         _lastRecords.Clear();
         _unconfirmed.Clear();
-        index.Clear(_topicId, wasTopicReplaced);
+        index.Clear(_topicId = _lastId, wasTopicReplaced);
     }
 
     private void RestoreCache(string? topicId)
     {
         _hasReadCache = true;
-        _topicId = topicId;
+        _topicId = _lastId = topicId;
         if (topicId is null)
             return;
         try
@@ -186,21 +187,21 @@ internal sealed class AuditIndexLoop(
     )
     {
         // The index can advance during the query, so take its position first.
-        var indexed = ResumeOffsets();
+        var (indexed, doubt) = (ResumeOffsets(), index.Doubt);
         var (topicId, ranges, idProblem) = await connection.DescribeAsync(cancellationToken);
         if (idProblem is not null && idProblem != _lastIdProblem)
             logger.TopicIdUnknown(idProblem);
-        _lastIdProblem = idProblem;
-        if (index.Damage is not null || (topicId is not null && _topicId is null))
-        {
-            _topicId = topicId;
-            throw new IndexUnusableException(index.Damage ?? "it was built while the id of the topic was unknown");
-        }
-
-        var isRecreated = topicId is not null && topicId != _topicId;
-        _topicId = topicId ?? _topicId;
-        if (isRecreated || indexed.Any(last => last.Value >= ranges.GetValueOrDefault(last.Key).End))
+        (_lastId, _lastIdProblem) = (topicId, idProblem);
+        var isRecreated = topicId is not null && _topicId is not null && topicId != _topicId;
+        var isTruncated = indexed.Any(last => last.Value >= ranges.GetValueOrDefault(last.Key).End);
+        if (isRecreated || isTruncated || doubt == IndexDoubt.RecordsDiffer)
             throw new TopicReplacedException();
+        if (index.Damage is { } damage)
+            throw new IndexUnusableException(damage);
+        if (topicId != _topicId && (topicId is not null || doubt == IndexDoubt.NotCompared))
+            throw new IndexUnusableException("the id of the topic became known or unknown");
+        if (doubt == IndexDoubt.NotCompared)
+            index.Doubt = IndexDoubt.None;
         _lastReadAt = time.GetUtcNow();
         return ranges;
     }

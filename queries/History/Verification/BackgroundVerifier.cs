@@ -60,44 +60,40 @@ internal sealed class BackgroundVerifier(
         var evidence = options.ReadCheckpointAsync is { } read ? await read(cancellationToken) : null;
         var interruptions = index.Interruptions;
         var (topicId, ranges, _) = await connection.DescribeAsync(cancellationToken);
-        if (_tail is not null && monitor.State.Result is { } last && !IsFullReadDue(last, topicId, interruptions, now))
+        if (_tail is not null && monitor.State.Result is { } last)
         {
-            var isSameTopic = (topicId ?? _topicId) == _topicId;
-            if (
-                isSameTopic
-                && await _tail.AdvanceAsync(connection, ranges, evidence, now, cancellationToken) is { } result
-            )
+            var mayBeSameTopic = topicId is null ? interruptions == _interruptions : topicId == _topicId;
+            var result = mayBeSameTopic
+                ? await _tail.AdvanceAsync(connection, ranges, evidence, now, cancellationToken)
+                : null;
+            if (result is null)
+            {
+                _tail = null;
+                monitor.State = monitor.State with { IsInDoubt = true, Problem = null };
+            }
+            else
             {
                 // Without the id, the new records do not prove that the earlier ones are still the same.
                 var verifiedAt = topicId is null ? last.VerifiedAt : now;
                 monitor.State = new VerificationState { Result = result with { VerifiedAt = verifiedAt } };
                 _interruptions = interruptions;
-                return;
+                if (now - last.FullyReadAt < FullReadInterval && now - verifiedAt < FullReadIntervalWithoutId)
+                    return;
             }
-
-            _tail = null;
-            monitor.State = monitor.State with { IsInDoubt = true, Problem = null };
         }
 
         if (now < _nextFullRead)
             return;
-        var indexed = topicId is null ? index.CopyHashes() : null;
+        var indexed = index.CopyHashes();
         var log = new TrackedAuditLog(connection.Log, ranges, indexed, percent =>
             monitor.State = monitor.State with { Percent = percent, Problem = null }
         );
         await VerifyFullyAsync(log, ranges, evidence, now, cancellationToken);
         (_topicId, _interruptions) = (topicId, interruptions);
-        if (topicId is null && !log.MatchesIndex)
-            index.Damage = "the topic has no known id, and its records did not confirm the index";
-    }
-
-    private bool IsFullReadDue(VerificationResult last, string? topicId, int interruptions, DateTimeOffset now)
-    {
-        if (now - last.FullyReadAt >= FullReadInterval)
-            return true;
-        if (topicId is not null)
-            return _topicId is null;
-        return interruptions != _interruptions || now - last.VerifiedAt >= FullReadIntervalWithoutId;
+        if (indexed is not null && !log.MatchesIndex)
+            index.Doubt = IndexDoubt.RecordsDiffer;
+        else if (indexed is null && topicId is null)
+            index.Doubt = IndexDoubt.NotCompared;
     }
 
     private async Task VerifyFullyAsync(

@@ -46,6 +46,7 @@ public sealed record VerificationSummary(
             { Result: null } => VerificationStatus.Verifying,
             { Result.Report.IsIntact: false } => VerificationStatus.NotIntact,
             { IsInDoubt: true } => VerificationStatus.Rechecking,
+            _ when index.RestartedAt > state.Result.VerifiedAt => VerificationStatus.Rechecking,
             _ when !isCurrent => VerificationStatus.Unknown,
             _ => VerificationStatus.Intact,
         };

@@ -85,8 +85,8 @@ internal static class HistoryText
             VerificationStatus.NotIntact => "The log differs from what GitOpsKafka published. Export it with "
                 + "'gitopskafka audit export' to preserve the evidence, and check who can write to the event topic.",
             VerificationStatus.Rechecking =>
-                "The log was intact, but records have since disappeared or do not continue "
-                    + "it. Expiry and harmless duplicates can cause this. The console verifies the whole log again.",
+                "The log was intact, but the console cannot confirm that the current records continue it. Expiry, "
+                    + "outages and harmless duplicates can cause this. The console verifies the whole log again.",
             VerificationStatus.Unknown => "The log was intact, but the console has been unable to verify it since. It "
                 + "may have been changed or deleted.",
             _ => "The console verifies the whole log after it has loaded it.",

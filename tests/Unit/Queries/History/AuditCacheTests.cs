@@ -157,10 +157,26 @@ public sealed class AuditCacheTests : IDisposable
         foreach (var removed in new[] { 100, 50 })
         {
             _topic.Records = _topic.Records.RemoveAt(removed);
-            await console.VerifyAsync();
+            await console.VerifyAsync(_topic);
 
             await console.WaitForResultsAsync(ResultsWithoutCache());
         }
+
+        Assert.NotNull(console.Index.StatusFor(All).RestartedAt);
+    }
+
+    [Fact]
+    public async Task Index_is_kept_if_only_the_verifier_cannot_read_the_topic_id()
+    {
+        await LoadAsync();
+        await using var console = new IndexProcess(_limits, _topic);
+        await console.WaitForAsync(AuditIndexState.Live);
+
+        await console.VerifyAsync(new MemoryEventTopic { Id = null, Records = _topic.Records });
+
+        await Eventually.TrueAsync(() => Task.FromResult(console.Index.Doubt == IndexDoubt.None), "the next check");
+        await console.WaitForAsync(AuditIndexState.Live);
+        Assert.InRange(_topic.LastReadCount, 1, MaxRecordsOfRestart);
     }
 
     [Fact]
@@ -413,11 +429,9 @@ public sealed class AuditCacheTests : IDisposable
         private readonly LiveUpdates _live = new();
         private readonly AuditIndexLoop _loop;
         private readonly Task _started;
-        private readonly MemoryEventTopic _topic;
 
         public IndexProcess(AuditIndexLimits limits, MemoryEventTopic topic)
         {
-            _topic = topic;
             Index = new AuditIndex(TimeProvider.System, _live, limits);
             _loop = new AuditIndexLoop(Index, topic, TimeProvider.System, NullLogger<AuditIndexLoop>.Instance)
             {
@@ -439,9 +453,9 @@ public sealed class AuditCacheTests : IDisposable
         public Task WaitForResultsAsync(string expected) =>
             Eventually.TrueAsync(() => Task.FromResult(ResultsOf(Index) == expected), "the index to match the topic");
 
-        public Task VerifyAsync() =>
+        public Task VerifyAsync(MemoryEventTopic topic) =>
             new BackgroundVerifier(
-                _topic,
+                topic,
                 Index,
                 new AuditIndexOptions { FindTopicAsync = _ => throw new NotSupportedException() },
                 new VerificationMonitor(),

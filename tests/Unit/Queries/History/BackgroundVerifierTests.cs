@@ -140,6 +140,33 @@ public sealed class BackgroundVerifierTests : IDisposable
     }
 
     [Fact]
+    public async Task Result_is_in_doubt_as_soon_as_the_index_has_seen_a_replaced_topic()
+    {
+        await VerifyAsync();
+        var index = new AuditIndexStatus(AuditIndexState.Live) { RestartedAt = _time.GetUtcNow().AddSeconds(1) };
+        VerificationStatus Current() => VerificationSummary.Of(_monitor.State, index, _time.GetUtcNow()).Status;
+
+        Assert.Equal(VerificationStatus.Rechecking, Current());
+        await VerifyAsync();
+
+        Assert.Equal(VerificationStatus.Intact, Current());
+    }
+
+    [Fact]
+    public async Task Replaced_topic_without_an_id_is_in_doubt_until_the_whole_log_is_read()
+    {
+        _topic.Id = null;
+        _time.AutoAdvanceAmount = TimeSpan.FromSeconds(20);
+        await VerifyAsync();
+        _time.AutoAdvanceAmount = TimeSpan.Zero;
+
+        _index.Clear(topicId: null, wasTopicReplaced: true);
+        await VerifyAsync();
+
+        Assert.Equal((VerificationStatus.Rechecking, 1), (Status, _topic.FullReads));
+    }
+
+    [Fact]
     public async Task Topic_id_that_is_briefly_unreadable_causes_no_read_of_the_whole_log()
     {
         foreach (var id in new[] { "first", null, "first" })
@@ -163,7 +190,7 @@ public sealed class BackgroundVerifierTests : IDisposable
 
         await VerifyAsync();
 
-        Assert.Equal(differs, _index.Damage is not null);
+        Assert.Equal(differs ? IndexDoubt.RecordsDiffer : IndexDoubt.None, _index.Doubt);
     }
 
     [Fact]
