@@ -172,7 +172,7 @@ internal sealed class AuditLogReadThread : IDisposable
         positions.RemoveAll(position => !_follow && position.Offset.Value >= endOffsets[position.Partition.Value]);
         var records = (_follow, _maxConsumers) switch
         {
-            (true, _) => new SingleConsumerReader(_clients.Options, _cancellationToken).Follow(consumer, positions),
+            (true, _) => new TopicFollower(_clients, _cancellationToken).Follow(consumer, positions),
             (false, 1) => new SingleConsumerReader(_clients.Options, _cancellationToken).Read(
                 consumer,
                 positions,

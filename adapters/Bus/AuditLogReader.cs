@@ -59,28 +59,12 @@ public sealed class AuditLogReader(BusOptions options, ILogger<AuditLogReader> l
     ) => ReadAsync(start, false, maxConsumers, cancellationToken);
 
     /// <summary>Returns the offset of the next record for each partition; empty if the topic does not exist.</summary>
-    public Task<ImmutableDictionary<int, long>> GetEndOffsetsAsync(CancellationToken cancellationToken) =>
-        Task.Run(
-            () =>
-            {
-                using var consumer = AuditLogReadThread.CreateConsumer(_clients);
-                try
-                {
-                    var endOffsets = TransientErrors.Retry(
-                        () => AuditLogReadThread.GetEndOffsets(consumer, options),
-                        options.RequestTimeout,
-                        cancellationToken
-                    );
-                    return endOffsets.ToImmutableDictionary();
-                }
-                catch (KafkaException failure)
-                    when (failure.Error.IsLocalError && _clients.FindRejection(consumer) is { } rejection)
-                {
-                    throw new KafkaException(rejection, failure);
-                }
-            },
-            cancellationToken
-        );
+    public async Task<ImmutableDictionary<int, long>> GetEndOffsetsAsync(CancellationToken cancellationToken)
+    {
+        using var offsets = OpenOffsets();
+        var ranges = await offsets.QueryAsync(cancellationToken);
+        return ranges.ToImmutableDictionary(range => range.Key, range => range.Value.End);
+    }
 
     private async IAsyncEnumerable<AuditLogRecord> ReadAsync(
         AuditLogStart start,

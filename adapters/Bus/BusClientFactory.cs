@@ -15,6 +15,24 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
 
     public BusCredentials Credentials { get; } = new(options, logger);
 
+    /// <summary>Runs a client of an external topic until it ends, the credentials change or the topic is recreated.</summary>
+    /// <param name="run">Runs the client. Its function tells whether the topic was recreated.</param>
+    public async Task RunUntilChangedAsync(
+        Func<Func<bool>, CancellationToken, Task> run,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        using var topic = new TopicIdReader(this);
+        Task RunAsync(CancellationToken token) => run(() => topic.WasRecreated, token);
+        Task WatchAsync(CancellationToken token) => topic.WaitForRecreationAsync(logger, time, token);
+        await Credentials.RunUntilChangedAsync(
+            token => ClientSession.RunAsync(RunAsync, WatchAsync, token),
+            time,
+            cancellationToken
+        );
+    }
+
     /// <summary>Creates the idempotent event producer.</summary>
     /// <param name="isBatching">False sends each event in its own record batch.</param>
     /// <param name="onError">

@@ -34,9 +34,9 @@ public sealed class BusOptions
     public Dictionary<string, string> Kafka { get; set; } = [];
 
     /// <summary>
-    /// How often a process checks the TLS and SASL properties in its settings directory, and the files that they name,
-    /// for changes. Other keys need a restart, and so do credentials in environment variables or in a volume with
-    /// <c>subPath</c>.
+    /// How often a process checks the TLS and SASL properties in its settings directory, the files that they name, and
+    /// the id of an external topic for changes. Other keys need a restart, and so do credentials in environment
+    /// variables or in a volume with <c>subPath</c>.
     /// </summary>
     /// <value>Default 10 s.</value>
     [DurationRange("100ms", "1h")]

@@ -52,9 +52,12 @@ public sealed class EventPump : BackgroundService
             try
             {
                 if (_connection is null)
-                    await _clients.Credentials.RunUntilChangedAsync(ConsumeAsync, _time, stoppingToken);
+                    await _clients.RunUntilChangedAsync(ConsumeAsync, _time, stoppingToken);
                 else
-                    await _connection.RunAsync((_, token) => ConsumeAsync(token), stoppingToken);
+                    await _connection.RunAsync(
+                        (target, token) => ConsumeAsync(() => _connection.Current!.TopicId != target.TopicId, token),
+                        stoppingToken
+                    );
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {
@@ -69,9 +72,17 @@ public sealed class EventPump : BackgroundService
         }
     }
 
-    private async Task ConsumeAsync(CancellationToken cancellationToken)
+    private async Task ConsumeAsync(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
     {
         await EventTopic.EnsureAsync(_clients, _logger, cancellationToken);
-        await PumpThread.RunAsync(_clients, _options, _dispatcher, _assignment, _logger, cancellationToken);
+        await PumpThread.RunAsync(
+            _clients,
+            _options,
+            _dispatcher,
+            _assignment,
+            _logger,
+            wasTopicRecreated,
+            cancellationToken
+        );
     }
 }

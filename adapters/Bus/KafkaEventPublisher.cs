@@ -124,8 +124,8 @@ public sealed class KafkaEventPublisher : BackgroundService, IEventPublisher
             try
             {
                 if (_connection is null)
-                    await _clients.Credentials.RunUntilChangedAsync(
-                        token => ConnectAsync(isBatching, token),
+                    await _clients.RunUntilChangedAsync(
+                        (_, token) => ConnectAsync(isBatching, token),
                         _time,
                         stoppingToken
                     );

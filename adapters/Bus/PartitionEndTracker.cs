@@ -12,6 +12,9 @@ namespace GitOpsKafka.Adapters.Bus;
 /// <param name="timeout">How long the partition may end too early before the missing records count as lost.</param>
 internal sealed class PartitionEndTracker(long endOffset, TimeSpan timeout)
 {
+    /// <summary>A broker that throttles a consumer can be silent for longer than one request timeout.</summary>
+    private const int TimeoutsUntilStalled = 12;
+
     /// <summary>The end of the partition that a broker last reported; null if a record has arrived since.</summary>
     private TopicPartitionOffset? _reportedEnd;
 
@@ -30,10 +33,17 @@ internal sealed class PartitionEndTracker(long endOffset, TimeSpan timeout)
     }
 
     /// <summary>Records that nothing has arrived for the given time.</summary>
-    /// <exception cref="KafkaException">The partition remains shorter than it was at the start of the read.</exception>
+    /// <exception cref="KafkaException">The partition has stalled, or is shorter than at the start of the read.</exception>
     public void RecordIdle(TimeSpan elapsed)
     {
         _idleTime += elapsed;
+        if (!IsReached && _idleTime > timeout * TimeoutsUntilStalled)
+        {
+            var reason =
+                "the brokers stopped sending records; check that they run and that the topic was not recreated";
+            throw new KafkaException(new Error(ErrorCode.Local_TimedOut, reason));
+        }
+
         if (!IsReached && _reportedEnd is { } reportedEnd && _idleTime > timeout)
         {
             throw new KafkaException(

@@ -60,6 +60,7 @@ internal sealed class PumpThread
     private long PauseAt => (long)_options.MaxBufferedBytes * (_assignment.AwaitsEvent ? AwaitedEventFactor : 1);
 
     /// <summary>Runs until it is canceled, and then releases its partitions.</summary>
+    /// <param name="wasTopicRecreated">Is asked at the end, so that no old offset is committed for a new topic.</param>
     /// <exception cref="KafkaException">The consumer failed with a fatal error.</exception>
     public static Task RunAsync(
         BusClientFactory clients,
@@ -67,20 +68,25 @@ internal sealed class PumpThread
         PumpDispatcher dispatcher,
         WorkerAssignment assignment,
         ILogger logger,
+        Func<bool> wasTopicRecreated,
         CancellationToken cancellationToken
     )
     {
         var pump = new PumpThread(clients, options, dispatcher, assignment, logger);
-        new Thread(() => pump.Run(cancellationToken)) { Name = "event-pump", IsBackground = true }.Start();
+        new Thread(() => pump.Run(wasTopicRecreated, cancellationToken))
+        {
+            Name = "event-pump",
+            IsBackground = true,
+        }.Start();
         return pump._completion.Task;
     }
 
-    private void Run(CancellationToken cancellationToken)
+    private void Run(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
     {
         try
         {
             using (_consumer)
-                Poll(cancellationToken);
+                Poll(wasTopicRecreated, cancellationToken);
             _completion.SetResult();
         }
         catch (Exception exception)
@@ -89,7 +95,7 @@ internal sealed class PumpThread
         }
     }
 
-    private void Poll(CancellationToken cancellationToken)
+    private void Poll(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
     {
         _consumer.Subscribe(_topic);
         try
@@ -99,16 +105,19 @@ internal sealed class PumpThread
         }
         finally
         {
-            Close();
+            Close(commits: !wasTopicRecreated());
         }
     }
 
-    private void Close()
+    private void Close(bool commits)
     {
         try
         {
-            // Close calls the revocation handler, which waits for the running handlers.
-            _consumer.Close();
+            // Both wait for the running handlers. Close always commits, even the offsets that it has committed before.
+            if (commits)
+                _consumer.Close();
+            else
+                _dispatcher.Revoke(_consumer.Assignment.ConvertAll(partition => partition.Partition.Value));
         }
         finally
         {

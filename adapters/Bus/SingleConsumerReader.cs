@@ -36,19 +36,4 @@ internal sealed class SingleConsumerReader(BusOptions options, CancellationToken
             }
         }
     }
-
-    /// <summary>Returns records as they arrive, until the read is canceled.</summary>
-    public IEnumerable<AuditLogRecord> Follow(IConsumer<string, byte[]> consumer, List<TopicPartitionOffset> partitions)
-    {
-        consumer.Assign(partitions);
-        while (true)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (
-                AuditLogReadThread.Poll(consumer, requestTimeout: null, cancellationToken) is
-                { IsPartitionEOF: false } consumed
-            )
-                yield return AuditLogReadThread.ToRecord(consumed);
-        }
-    }
 }

@@ -1,6 +1,7 @@
 using GitOpsKafka.Adapters.Kafka.Admin;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Kafka.Connections;
+using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Adapters.Bus;
 
@@ -11,30 +12,43 @@ namespace GitOpsKafka.Adapters.Bus;
 internal sealed class TopicIdReader(BusClientFactory clients) : IDisposable
 {
     private KafkaAdmin? _admin;
+    private ResolvedConnection? _connection;
+
+    public bool WasRecreated { get; private set; }
 
     public async Task<(string? Id, string? Problem)> ReadAsync(CancellationToken cancellationToken)
     {
         var topic = clients.Options.Topic;
         try
         {
-            _admin ??= Connect();
-            var ids = await _admin.DescribeTopicIdsAsync([topic], cancellationToken);
+            var ids = await Connect().DescribeTopicIdsAsync([topic], cancellationToken);
             return ids.TryGetValue(topic, out var id) ? (id, null) : (null, "the brokers do not report it");
         }
         catch (Exception failure) when (failure is ConnectionException or ServerApiException)
         {
-            // The next attempt reads the credentials again.
-            Dispose();
             return (null, failure.Message);
         }
     }
 
-    public void Dispose()
+    /// <summary>Completes when the topic has another id than the first one that could be read.</summary>
+    public async Task WaitForRecreationAsync(ILogger logger, TimeProvider time, CancellationToken cancellationToken)
     {
-        _admin?.Dispose();
-        _admin = null;
+        var (first, _) = await ReadAsync(cancellationToken);
+        var id = first;
+        while (id is null || id == first)
+        {
+            await Task.Delay(clients.Options.CredentialsInterval, time, cancellationToken);
+            (id, _) = await ReadAsync(cancellationToken);
+            first ??= id;
+        }
+
+        WasRecreated = true;
+        logger.TopicRecreated(clients.Options.Topic, first!, id);
     }
 
+    public void Dispose() => _admin?.Dispose();
+
+    /// <summary>Returns a client with the current credentials.</summary>
     private KafkaAdmin Connect()
     {
         var (options, properties) = (clients.Options, clients.Credentials.ReadProperties());
@@ -42,6 +56,12 @@ internal sealed class TopicIdReader(BusClientFactory clients) : IDisposable
         if (BusCredentials.TlsTuning.FirstOrDefault(properties.ContainsKey) is { } tuning)
             throw PropertyValues.Invalid($"only librdkafka supports {tuning}");
         var connection = ClientPropertiesResolver.Resolve(properties, options.BootstrapServers);
-        return new KafkaAdmin(connection, options.RequestTimeout, options.Forwarder);
+        if (_admin is null || connection != _connection)
+        {
+            _admin?.Dispose();
+            (_admin, _connection) = (new KafkaAdmin(connection, options.RequestTimeout, options.Forwarder), connection);
+        }
+
+        return _admin;
     }
 }

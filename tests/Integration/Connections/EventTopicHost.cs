@@ -27,6 +27,8 @@ internal sealed class EventTopicHost : IAsyncDisposable
 
     public int Published => _published;
 
+    public int Handled => _handled.Count;
+
     private KafkaEventPublisher Publisher => _host!.Services.GetRequiredService<KafkaEventPublisher>();
 
     /// <summary>Replaces an entry of the mounted Secret atomically, and returns its path.</summary>
@@ -102,7 +104,7 @@ internal sealed class EventTopicHost : IAsyncDisposable
 
     private Task HandleAsync(ChangeDelivery delivery, CancellationToken cancellationToken)
     {
-        _handled[$"{delivery.Partition}/{delivery.Offset}"] = true;
+        _handled[delivery.Envelope.Id] = true;
         return Task.CompletedTask;
     }
 }

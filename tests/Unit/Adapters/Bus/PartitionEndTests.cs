@@ -43,6 +43,17 @@ public sealed class PartitionEndTests(MockBusFixture bus) : IClassFixture<MockBu
         );
     }
 
+    [Fact]
+    public void Read_fails_when_the_brokers_send_nothing()
+    {
+        var end = new PartitionEndTracker(endOffset: 3, TimeSpan.FromSeconds(10));
+
+        end.RecordIdle(TimeSpan.FromMinutes(2));
+        var failure = Assert.Throws<KafkaException>(() => end.RecordIdle(TimeSpan.FromSeconds(1)));
+
+        Assert.StartsWith("the brokers stopped sending records", failure.Message, StringComparison.Ordinal);
+    }
+
     private async Task<BusOptions> CreateTopicWithTwoRecordsAsync()
     {
         var options = bus.NewTopicOptions();
