@@ -35,33 +35,8 @@ internal static class LedgerConfigMap
             : throw new InvalidDataException("the mirror has too many partitions or gaps; divide its topics");
 
     /// <param name="stored">The ConfigMap to replace, or null. The write fails if it was modified since.</param>
-    public static KubeObject Render(KafkaMirror mirror, KubeObject connect, string text, KubeObject? stored)
-    {
-        var key = KeyOf(mirror);
-        var owner = new JsonObject
-        {
-            ["apiVersion"] = ResourceKinds.ApiVersion,
-            ["kind"] = connect.Key.Type.Kind,
-            ["name"] = connect.Key.Name,
-            ["uid"] = connect.Uid,
-        };
-        var metadata = new JsonObject
-        {
-            ["name"] = key.Name,
-            ["namespace"] = key.Namespace,
-            ["ownerReferences"] = new JsonArray(owner),
-        };
-        if (stored is not null)
-            metadata["resourceVersion"] = stored.ResourceVersion;
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = metadata,
-            ["data"] = new JsonObject { [DataKey] = text },
-        };
-        return KubeObject.Of(key.Type, json);
-    }
+    public static KubeObject Render(KafkaMirror mirror, KubeObject connect, string text, KubeObject? stored) =>
+        StateConfigMap.Render(KeyOf(mirror), connect, new JsonObject { [DataKey] = text }, stored);
 
     private static bool IsValid(MirrorLedger ledger) =>
         ledger.Partitions.All(row => row is not null)

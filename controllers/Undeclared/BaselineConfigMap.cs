@@ -62,31 +62,8 @@ internal static class BaselineConfigMap
         if (baseline.Length + pending.Length > CompressedJson.MaxStoredLength)
             throw TooLarge();
 
-        var key = KeyOf(server.Key);
-        var metadata = new JsonObject
-        {
-            ["name"] = key.Name,
-            ["namespace"] = key.Namespace,
-            ["ownerReferences"] = new JsonArray(
-                new JsonObject
-                {
-                    ["apiVersion"] = ResourceKinds.ApiVersion,
-                    ["kind"] = server.Key.Type.Kind,
-                    ["name"] = server.Key.Name,
-                    ["uid"] = server.Uid,
-                }
-            ),
-        };
-        if (stored is not null)
-            metadata["resourceVersion"] = stored.ResourceVersion;
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = metadata,
-            ["data"] = new JsonObject { [BaselineKey] = baseline, [PendingKey] = pending },
-        };
-        return KubeObject.Of(key.Type, json);
+        var data = new JsonObject { [BaselineKey] = baseline, [PendingKey] = pending };
+        return StateConfigMap.Render(KeyOf(server.Key), server, data, stored);
     }
 
     private static InvalidDataException TooLarge() =>

@@ -50,31 +50,8 @@ public static class SlaHistoryConfigMap
     public static KubeObject Render(KubeObject cluster, SlaHistory history, string writeId, KubeObject? stored)
     {
         var key = KeyOf(ResourceKinds.ResourceOf(cluster.Key));
-        var metadata = new JsonObject
-        {
-            ["name"] = key.Name,
-            ["namespace"] = key.Namespace,
-            ["labels"] = new JsonObject { [Label] = cluster.Key.Name },
-            ["ownerReferences"] = new JsonArray(
-                new JsonObject
-                {
-                    ["apiVersion"] = ResourceKinds.ApiVersion,
-                    ["kind"] = cluster.Key.Type.Kind,
-                    ["name"] = cluster.Key.Name,
-                    ["uid"] = cluster.Uid,
-                }
-            ),
-        };
-        if (stored is not null)
-            metadata["resourceVersion"] = stored.ResourceVersion;
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = metadata,
-            ["data"] = new JsonObject { [BucketsKey] = SlaHistoryText.Write(history), [WriteIdKey] = writeId },
-        };
-        return KubeObject.Of(key.Type, json);
+        var data = new JsonObject { [BucketsKey] = SlaHistoryText.Write(history), [WriteIdKey] = writeId };
+        return StateConfigMap.Render(key, cluster, data, stored, new JsonObject { [Label] = cluster.Key.Name });
     }
 
     private static string? ValueOf(KubeObject? configMap, string key) =>

@@ -1,0 +1,40 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Objects;
+
+namespace GitOpsKafka.Platform.Resources;
+
+/// <summary>Renders a ConfigMap that stores state for a resource, and is deleted with that resource. Pure.</summary>
+public static class StateConfigMap
+{
+    /// <param name="stored">The ConfigMap to replace, or null. The write fails if it was modified since.</param>
+    public static KubeObject Render(
+        ObjectKey key,
+        KubeObject owner,
+        JsonObject data,
+        KubeObject? stored,
+        JsonObject? labels = null
+    )
+    {
+        var metadata = new JsonObject { ["name"] = key.Name, ["namespace"] = key.Namespace };
+        if (labels is not null)
+            metadata["labels"] = labels;
+        var reference = new JsonObject
+        {
+            ["apiVersion"] = ResourceKinds.ApiVersion,
+            ["kind"] = owner.Key.Type.Kind,
+            ["name"] = owner.Key.Name,
+            ["uid"] = owner.Uid,
+        };
+        metadata["ownerReferences"] = new JsonArray(reference);
+        if (stored is not null)
+            metadata["resourceVersion"] = stored.ResourceVersion;
+        var json = new JsonObject
+        {
+            ["apiVersion"] = key.Type.ApiVersion,
+            ["kind"] = key.Type.Kind,
+            ["metadata"] = metadata,
+            ["data"] = data,
+        };
+        return KubeObject.Of(key.Type, json);
+    }
+}
