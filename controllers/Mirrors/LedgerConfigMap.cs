@@ -35,8 +35,11 @@ internal static class LedgerConfigMap
             : throw new InvalidDataException("the mirror has too many partitions or gaps; divide its topics");
 
     /// <param name="stored">The ConfigMap to replace, or null. The write fails if it was modified since.</param>
-    public static KubeObject Render(KafkaMirror mirror, KubeObject connect, string text, KubeObject? stored) =>
-        StateConfigMap.Render(KeyOf(mirror), connect, new JsonObject { [DataKey] = text }, stored);
+    public static KubeObject Render(KafkaMirror mirror, KubeObject connect, string text, KubeObject? stored)
+    {
+        var owner = (ResourceKinds.ResourceOf(connect.Key), connect.Uid);
+        return StateConfigMap.Render(KeyOf(mirror), owner, new JsonObject { [DataKey] = text }, stored);
+    }
 
     private static bool IsValid(MirrorLedger ledger) =>
         ledger.Partitions.All(row => row is not null)

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Topics.Policies;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
@@ -94,26 +93,8 @@ internal sealed record BudgetLock(Resource Cluster, KubeObject? Live)
 
     private KubeObject Write(Dictionary<string, string> data)
     {
-        var key = KeyOf(Cluster);
-        var owner = new JsonObject
-        {
-            ["apiVersion"] = ResourceKinds.ApiVersion,
-            ["kind"] = Cluster.Kind,
-            ["name"] = Cluster.Metadata.Name,
-            ["uid"] = Cluster.Metadata.Uid,
-        };
-        var json = new JsonObject
-        {
-            ["apiVersion"] = key.Type.ApiVersion,
-            ["kind"] = key.Type.Kind,
-            ["metadata"] = new JsonObject
-            {
-                ["name"] = key.Name,
-                ["namespace"] = key.Namespace,
-                ["ownerReferences"] = new JsonArray(owner),
-            },
-            ["data"] = JsonSerializer.SerializeToNode(data),
-        };
-        return Preconditions.Require(KubeObject.Of(key.Type, json), Live);
+        var json = JsonSerializer.SerializeToNode(data)!.AsObject();
+        var configMap = StateConfigMap.Render(KeyOf(Cluster), (Cluster.Key, Cluster.Metadata.Uid), json, stored: null);
+        return Preconditions.Require(configMap, Live);
     }
 }

@@ -63,7 +63,12 @@ internal static class BaselineConfigMap
             throw TooLarge();
 
         var data = new JsonObject { [BaselineKey] = baseline, [PendingKey] = pending };
-        return StateConfigMap.Render(KeyOf(server.Key), server, data, stored);
+        return StateConfigMap.Render(
+            KeyOf(server.Key),
+            (ResourceKinds.ResourceOf(server.Key), server.Uid),
+            data,
+            stored
+        );
     }
 
     private static InvalidDataException TooLarge() =>

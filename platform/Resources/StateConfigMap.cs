@@ -9,7 +9,7 @@ public static class StateConfigMap
     /// <param name="stored">The ConfigMap to replace, or null. The write fails if it was modified since.</param>
     public static KubeObject Render(
         ObjectKey key,
-        KubeObject owner,
+        (ResourceKey Key, string? Uid) owner,
         JsonObject data,
         KubeObject? stored,
         JsonObject? labels = null
@@ -21,7 +21,7 @@ public static class StateConfigMap
         var reference = new JsonObject
         {
             ["apiVersion"] = ResourceKinds.ApiVersion,
-            ["kind"] = owner.Key.Type.Kind,
+            ["kind"] = owner.Key.Kind,
             ["name"] = owner.Key.Name,
             ["uid"] = owner.Uid,
         };

@@ -49,9 +49,10 @@ public static class SlaHistoryConfigMap
     /// <param name="stored">The ConfigMap to replace, or null. The write fails if it was modified since.</param>
     public static KubeObject Render(KubeObject cluster, SlaHistory history, string writeId, KubeObject? stored)
     {
-        var key = KeyOf(ResourceKinds.ResourceOf(cluster.Key));
+        var owner = ResourceKinds.ResourceOf(cluster.Key);
         var data = new JsonObject { [BucketsKey] = SlaHistoryText.Write(history), [WriteIdKey] = writeId };
-        return StateConfigMap.Render(key, cluster, data, stored, new JsonObject { [Label] = cluster.Key.Name });
+        var labels = new JsonObject { [Label] = owner.Name };
+        return StateConfigMap.Render(KeyOf(owner), (owner, cluster.Uid), data, stored, labels);
     }
 
     private static string? ValueOf(KubeObject? configMap, string key) =>
