@@ -62,7 +62,8 @@ internal sealed class BackgroundVerifier(
         var (topicId, ranges, _) = await connection.DescribeAsync(cancellationToken);
         if (_tail is not null && monitor.State.Result is { } last)
         {
-            var mayBeSameTopic = topicId is null ? interruptions == _interruptions : topicId == _topicId;
+            var hasIds = topicId is not null && _topicId is not null;
+            var mayBeSameTopic = hasIds ? topicId == _topicId : interruptions == _interruptions;
             var result = mayBeSameTopic
                 ? await _tail.AdvanceAsync(connection, ranges, evidence, now, cancellationToken)
                 : null;
@@ -74,7 +75,7 @@ internal sealed class BackgroundVerifier(
             else
             {
                 // Without the id, the new records do not prove that the earlier ones are still the same.
-                var verifiedAt = topicId is null ? last.VerifiedAt : now;
+                var verifiedAt = hasIds ? now : last.VerifiedAt;
                 monitor.State = new VerificationState { Result = result with { VerifiedAt = verifiedAt } };
                 _interruptions = interruptions;
                 if (now - last.FullyReadAt < FullReadInterval && now - verifiedAt < FullReadIntervalWithoutId)

@@ -167,6 +167,23 @@ public sealed class BackgroundVerifierTests : IDisposable
     }
 
     [Fact]
+    public async Task Topic_id_that_becomes_readable_renews_the_result_only_after_a_read_of_the_whole_log()
+    {
+        _topic.Id = null;
+        await VerifyAsync();
+        var verifiedAt = Result.VerifiedAt;
+        _topic.Id = "first";
+
+        await VerifyAsync();
+        Assert.Equal((VerificationStatus.Intact, verifiedAt), (Status, Result.VerifiedAt));
+        _time.Advance(TimeSpan.FromMinutes(9));
+        await VerifyAsync();
+        await VerifyAsync();
+
+        Assert.Equal((_time.GetUtcNow(), 2), (Result.VerifiedAt, _topic.FullReads));
+    }
+
+    [Fact]
     public async Task Topic_id_that_is_briefly_unreadable_causes_no_read_of_the_whole_log()
     {
         foreach (var id in new[] { "first", null, "first" })
