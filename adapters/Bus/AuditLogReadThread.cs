@@ -103,7 +103,7 @@ internal sealed class AuditLogReadThread : IDisposable
     /// <param name="requestTimeout">See <see cref="TransientErrors.Retry"/>.</param>
     public static ConsumeResult<string, byte[]>? Poll(
         IConsumer<string, byte[]> consumer,
-        TimeSpan? requestTimeout,
+        TimeSpan requestTimeout,
         CancellationToken cancellationToken
     )
     {

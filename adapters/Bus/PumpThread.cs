@@ -60,7 +60,7 @@ internal sealed class PumpThread
     private long PauseAt => (long)_options.MaxBufferedBytes * (_assignment.AwaitsEvent ? AwaitedEventFactor : 1);
 
     /// <summary>Runs until it is canceled, and then releases its partitions.</summary>
-    /// <param name="wasTopicRecreated">Is asked at the end, so that no old offset is committed for a new topic.</param>
+    /// <param name="wasTopicRecreated">Is asked at the end. If it was, the group continues from offset 0.</param>
     /// <exception cref="KafkaException">The consumer failed with a fatal error.</exception>
     public static Task RunAsync(
         BusClientFactory clients,
@@ -105,19 +105,23 @@ internal sealed class PumpThread
         }
         finally
         {
-            Close(commits: !wasTopicRecreated());
+            Close(rewinds: wasTopicRecreated());
         }
     }
 
-    private void Close(bool commits)
+    private void Close(bool rewinds)
     {
         try
         {
-            // Both wait for the running handlers. Close always commits, even the offsets that it has committed before.
-            if (commits)
-                _consumer.Close();
-            else
-                _dispatcher.Revoke(_consumer.Assignment.ConvertAll(partition => partition.Partition.Value));
+            if (rewinds)
+            {
+                var partitions = _consumer.Assignment.ConvertAll(partition => partition.Partition.Value);
+                _dispatcher.Revoke(partitions);
+                StoreOffsets(partitions.ConvertAll(partition => (partition, 0L)));
+            }
+
+            // Close calls the revocation handler, which waits for the running handlers, and commits the stored offsets.
+            _consumer.Close();
         }
         finally
         {

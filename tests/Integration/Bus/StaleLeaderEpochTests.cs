@@ -8,27 +8,33 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace GitOpsKafka.Tests.Integration.Bus;
 
 /// <summary>
-/// Tests readers of a topic that is recreated with a lower leader epoch. librdkafka keeps the higher epoch, and retries
-/// its rejected fetches without reporting an error.
+/// Tests the consumers of a topic that is recreated. If a restart has raised the leader epoch of the old topic,
+/// librdkafka keeps that epoch, and retries its rejected fetches without reporting an error.
 /// </summary>
 public sealed class StaleLeaderEpochTests
 {
     private const string Topic = "events";
 
-    [SkippableFact]
-    public async Task Follower_receives_the_records_of_a_recreated_topic()
+    [SkippableTheory]
+    [InlineData(true, "new")]
+    [InlineData(false, "later")]
+    public async Task Follower_receives_the_records_of_a_recreated_topic(bool isIdReadable, string expected)
     {
-        Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
-        await using var broker = await KafkaBroker.StartNewAsync(CancellationToken.None);
-        await CreateAsync(broker, "first");
-        // The restart raises the leader epoch.
-        await broker.StopAsync(CancellationToken.None);
-        await broker.StartAsync(CancellationToken.None);
+        await using var broker = await StartBrokerAsync();
+        using var admin = ConnectTo(broker);
+        await CreateAsync(admin, partitions: 1);
+        await ProduceAsync(broker, "old");
+        await RestartAsync(broker);
+        // The consumer reports a missing topic immediately, as it does once it has run for 30 s.
+        var properties = new Dictionary<string, string> { ["topic.metadata.propagation.max.ms"] = "0" };
+        if (!isIdReadable)
+            properties["ssl.cipher.suites"] = "HIGH";
         var options = new BusOptions
         {
             BootstrapServers = broker.BootstrapServers,
             Topic = Topic,
             RequestTimeout = TimeSpan.FromSeconds(2),
+            Kafka = properties,
         };
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         await using var records = new AuditLogReader(options, NullLogger<AuditLogReader>.Instance)
@@ -36,47 +42,35 @@ public sealed class StaleLeaderEpochTests
             .GetAsyncEnumerator();
         Assert.True(await records.MoveNextAsync());
 
-        using (var admin = ConnectTo(broker))
-            await admin.DeleteTopicsAsync([Topic]);
-        await CreateAsync(broker, "first", "second");
+        // The follower reads the id in the background, and must then see that the topic is missing.
+        await Task.Delay(4 * options.RequestTimeout, timeout.Token);
+        await admin.DeleteTopicsAsync([Topic]);
+        await Task.Delay(options.RequestTimeout, timeout.Token);
+        await CreateAsync(admin, partitions: 1);
+        await ProduceAsync(broker, "new", "later");
 
-        while (records.Current.Key != "second")
-            Assert.True(await records.MoveNextAsync());
+        Assert.True(await records.MoveNextAsync());
+        Assert.Equal(expected, records.Current.Key);
     }
 
-    [SkippableFact]
-    public async Task Worker_handles_the_events_of_a_recreated_external_topic()
+    [SkippableTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Worker_handles_the_events_of_a_recreated_external_topic(bool wasRestarted)
     {
-        Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
-        await using var broker = await KafkaBroker.StartNewAsync(CancellationToken.None);
-        await using var host = new EventTopicHost();
+        await using var broker = await StartBrokerAsync();
+        await using var host = new EventTopicHost { CredentialsInterval = wasRestarted ? "200ms" : "10s" };
+        using var admin = ConnectTo(broker);
+        await CreateAsync(admin, partitions: 2);
+        if (wasRestarted)
+            await RestartAsync(broker);
         await host.StartAsync(broker.BootstrapServers, Topic);
-        await host.PublishAsync();
-        await host.AssertAllDeliveredAsync();
-        await broker.StopAsync(CancellationToken.None);
-        await broker.StartAsync(CancellationToken.None);
         for (var i = 0; i < 10; i++)
             await host.PublishAsync();
         await host.AssertAllDeliveredAsync();
 
-        using var admin = ConnectTo(broker);
-        await Eventually.TrueAsync(
-            async () =>
-            {
-                var groups = await admin.ListConsumerGroupOffsetsAsync([new(Topic, null)]);
-                return groups[0].Partitions.Sum(partition => partition.Offset.Value) == host.Published;
-            },
-            "the worker to commit its offsets"
-        );
         await admin.DeleteTopicsAsync([Topic]);
-        await admin.CreateTopicsAsync([
-            new TopicSpecification
-            {
-                Name = Topic,
-                NumPartitions = 2,
-                Configs = new() { ["retention.ms"] = "-1" },
-            },
-        ]);
+        await CreateAsync(admin, partitions: 2);
         for (var i = 0; i < 20; i++)
             await host.PublishAsync();
 
@@ -86,13 +80,34 @@ public sealed class StaleLeaderEpochTests
         );
     }
 
+    private static Task<KafkaBroker> StartBrokerAsync()
+    {
+        Skip.If(TestDependencies.Current.KafkaSkipReason is not null, TestDependencies.Current.KafkaSkipReason);
+        var settings = new Dictionary<string, string> { ["auto.create.topics.enable"] = "false" };
+        return KafkaBroker.StartNewAsync(CancellationToken.None, settings: settings);
+    }
+
+    private static async Task RestartAsync(KafkaBroker broker)
+    {
+        await broker.StopAsync(CancellationToken.None);
+        await broker.StartAsync(CancellationToken.None);
+    }
+
     private static IAdminClient ConnectTo(KafkaBroker broker) =>
         new AdminClientBuilder(new AdminClientConfig { BootstrapServers = broker.BootstrapServers }).Build();
 
-    private static async Task CreateAsync(KafkaBroker broker, params string[] keys)
+    private static Task CreateAsync(IAdminClient admin, int partitions) =>
+        admin.CreateTopicsAsync([
+            new TopicSpecification
+            {
+                Name = Topic,
+                NumPartitions = partitions,
+                Configs = new() { ["retention.ms"] = "-1" },
+            },
+        ]);
+
+    private static async Task ProduceAsync(KafkaBroker broker, params string[] keys)
     {
-        using var admin = ConnectTo(broker);
-        await admin.CreateTopicsAsync([new TopicSpecification { Name = Topic, NumPartitions = 1 }]);
         var config = new ProducerConfig { BootstrapServers = broker.BootstrapServers };
         using var producer = new ProducerBuilder<string, string>(config).Build();
         foreach (var key in keys)

@@ -23,6 +23,8 @@ internal sealed class EventTopicHost : IAsyncDisposable
 
     public EventTopicHost() => _secret = _folder.CreateFolder("secret");
 
+    public string CredentialsInterval { get; init; } = "200ms";
+
     public RecordedLog Log { get; } = new();
 
     public int Published => _published;
@@ -51,7 +53,7 @@ internal sealed class EventTopicHost : IAsyncDisposable
             $"--Bus:Topic={topic}",
             $"--Bus:SpoolDirectory={_folder.CreateFolder("spool")}",
             "--Bus:Partitions=2",
-            "--Bus:CredentialsInterval=200ms",
+            $"--Bus:CredentialsInterval={CredentialsInterval}",
             $"--Pump:GroupId={topic}",
         ];
         builder.Configuration.AddProcessSettings(arguments, WorkerSwitches.Table);
