@@ -16,7 +16,7 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
     public BusCredentials Credentials { get; } = new(options, logger);
 
     /// <summary>Runs a client of an external topic until it ends, the credentials change or the topic is recreated.</summary>
-    /// <param name="run">Runs the client. Its function tells whether the topic was recreated.</param>
+    /// <param name="run">Runs the client. Its function returns whether the topic was recreated.</param>
     public async Task RunUntilChangedAsync(
         Func<Func<bool>, CancellationToken, Task> run,
         TimeProvider time,
