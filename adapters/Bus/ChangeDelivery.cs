@@ -56,9 +56,6 @@ public sealed class ChangeDelivery
     /// </summary>
     public CancellationToken Superseded => _superseded.Token;
 
-    /// <summary>The newer event that is queued behind this one; null if there is none.</summary>
-    public EventEnvelope? SupersededBy => _supersededBy?.Envelope;
-
     internal LaneKey Lane { get; }
 
     /// <summary>The memory that the event uses while it waits.</summary>

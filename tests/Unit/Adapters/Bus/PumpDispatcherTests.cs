@@ -96,7 +96,7 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
             var newer = new TaskCompletionSource();
             await using var registration = delivery.Superseded.Register(newer.SetResult);
             await newer.Task.WaitAsync(cancellationToken);
-            superseded.TrySetResult(((PlatformEvent.ChangeRequested)delivery.SupersededBy!.Data).Cause.Commit.Sequence);
+            superseded.TrySetResult(((PlatformEvent.ChangeRequested)delivery.Envelope.Data).Cause.Commit.Sequence);
         });
 
         Accept(dispatcher, 0, "orders", 7);
@@ -104,7 +104,7 @@ public sealed class PumpDispatcherTests(MockBusFixture bus) : IClassFixture<Mock
         Assert.False(superseded.Task.IsCompleted);
         Accept(dispatcher, 2, "orders", 8);
 
-        Assert.Equal(8, await superseded.Task.WaitAsync(WaitTimeout));
+        Assert.Equal(7, await superseded.Task.WaitAsync(WaitTimeout));
         dispatcher.Abort([0]);
     }
 
