@@ -9,7 +9,8 @@ namespace GitOpsKafka.Adapters.Bus;
 /// <param name="endpoint">Returns the current credentials for the managed event cluster, if it is used.</param>
 internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<BusEndpoint?>? endpoint = null)
 {
-    private volatile string? _lastRejection;
+    /// <summary>The last TLS or SASL failure of any client, until a caller clears it.</summary>
+    public string? LastRejection { get; set; }
 
     public BusOptions Options => options;
 
@@ -81,10 +82,10 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
     /// <param name="consumer">The consumer whose request failed. It must have no assignment.</param>
     public Error? FindRejection(IConsumer<string, byte[]> consumer)
     {
-        _lastRejection = null;
+        LastRejection = null;
         // A poll passes the queued errors to the handler.
         consumer.Consume(TimeSpan.FromMilliseconds(100));
-        return _lastRejection is { } reason ? new Error(ErrorCode.Local_Authentication, reason) : null;
+        return LastRejection is { } reason ? new Error(ErrorCode.Local_Authentication, reason) : null;
     }
 
     public ConsumerConfig ConsumerConfig(string groupId)
@@ -146,7 +147,7 @@ internal sealed class BusClientFactory(BusOptions options, ILogger logger, Func<
     {
         if (IsRejection(error))
         {
-            _lastRejection = error.Reason;
+            LastRejection = error.Reason;
             logger.BusAuthenticationFailed(error.Reason);
         }
         else if (error.Code == ErrorCode.Local_AllBrokersDown || error.IsFatal)

@@ -25,6 +25,9 @@ internal sealed class BusCredentials(BusOptions options, ILogger logger)
     private volatile IReadOnlyDictionary<string, string>? _lastRead;
     private volatile ClientSecurity? _security;
 
+    /// <summary>Whether the credentials have changed since <see cref="RunUntilChangedAsync"/> last started.</summary>
+    public bool HaveChanged { get; private set; }
+
     /// <summary>Returns the configured properties, with the current values of those for TLS and SASL.</summary>
     public Dictionary<string, string> ReadProperties()
     {
@@ -69,6 +72,7 @@ internal sealed class BusCredentials(BusOptions options, ILogger logger)
         CancellationToken cancellationToken
     )
     {
+        HaveChanged = false;
         var fingerprint = ReadFingerprint();
         return ClientSession.RunAsync(run, token => WaitForChangeAsync(fingerprint, time, token), cancellationToken);
     }
@@ -79,6 +83,7 @@ internal sealed class BusCredentials(BusOptions options, ILogger logger)
         {
             await Task.Delay(options.CredentialsInterval, time, cancellationToken);
         } while (ReadFingerprint() == fingerprint);
+        HaveChanged = true;
         logger.BusCredentialsChanged();
     }
 

@@ -22,10 +22,9 @@ internal sealed class PumpThread
     private readonly PumpOptions _options;
     private readonly PumpDispatcher _dispatcher;
     private readonly ILogger _logger;
-    private readonly string _topic;
     private readonly IConsumer<string, byte[]> _consumer;
     private readonly HashSet<int> _paused = [];
-    private readonly BusOptions _bus;
+    private readonly BusClientFactory _clients;
     private readonly WorkerAssignment _assignment;
     private bool _hasAssignmentChanged;
 
@@ -37,8 +36,8 @@ internal sealed class PumpThread
         ILogger logger
     )
     {
-        (_options, _dispatcher, _logger, _topic) = (options, dispatcher, logger, clients.Options.Topic);
-        (_bus, _assignment) = (clients.Options, assignment);
+        (_clients, _options, _dispatcher, _assignment, _logger) = (clients, options, dispatcher, assignment, logger);
+        clients.LastRejection = null;
         var config = clients.ConsumerConfig(options.GroupId);
         config.GroupInstanceId ??= options.GroupInstanceId;
         config.EnableAutoCommit = true;
@@ -97,7 +96,7 @@ internal sealed class PumpThread
 
     private void Poll(Func<bool> wasTopicRecreated, CancellationToken cancellationToken)
     {
-        _consumer.Subscribe(_topic);
+        _consumer.Subscribe(_clients.Options.Topic);
         try
         {
             while (!cancellationToken.IsCancellationRequested)
@@ -113,15 +112,18 @@ internal sealed class PumpThread
     {
         try
         {
-            if (rewinds)
+            // With revoked credentials, Close can hang forever. The group then evicts the consumer instead.
+            var closes = rewinds || (_clients.LastRejection is null && !_clients.Credentials.HaveChanged);
+            if (rewinds || !closes)
             {
                 var partitions = _consumer.Assignment.ConvertAll(partition => partition.Partition.Value);
-                _dispatcher.Revoke(partitions);
-                StoreOffsets(partitions.ConvertAll(partition => (partition, 0L)));
+                var handled = _dispatcher.Revoke(partitions);
+                StoreOffsets(rewinds ? partitions.ConvertAll(partition => (partition, 0L)) : handled);
             }
 
             // Close calls the revocation handler, which waits for the running handlers, and commits the stored offsets.
-            _consumer.Close();
+            if (closes)
+                _consumer.Close();
         }
         finally
         {
@@ -161,7 +163,7 @@ internal sealed class PumpThread
         {
             _assignment.Update(
                 [.. _consumer.Assignment.Select(partition => partition.Partition.Value)],
-                AuditLogReadThread.GetPartitions(_consumer, _bus).Count
+                AuditLogReadThread.GetPartitions(_consumer, _clients.Options).Count
             );
             _hasAssignmentChanged = false;
         }
@@ -259,5 +261,5 @@ internal sealed class PumpThread
     }
 
     private TopicPartitionOffset ToTopicPartitionOffset((int Partition, long Offset) position) =>
-        new(_topic, position.Partition, position.Offset);
+        new(_clients.Options.Topic, position.Partition, position.Offset);
 }

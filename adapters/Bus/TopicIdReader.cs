@@ -33,17 +33,12 @@ internal sealed class TopicIdReader(BusClientFactory clients) : IDisposable
     /// <summary>Completes when the topic has another id than the first one that could be read.</summary>
     public async Task WaitForRecreationAsync(ILogger logger, TimeProvider time, CancellationToken cancellationToken)
     {
-        var (first, _) = await ReadAsync(cancellationToken);
-        var id = first;
-        while (id is null || id == first)
-        {
+        string? first = null;
+        string? id;
+        while ((id = (await ReadAsync(cancellationToken)).Id) is null || id == (first ??= id))
             await Task.Delay(clients.Options.CredentialsInterval, time, cancellationToken);
-            (id, _) = await ReadAsync(cancellationToken);
-            first ??= id;
-        }
-
         WasRecreated = true;
-        logger.TopicRecreated(clients.Options.Topic, first!, id);
+        logger.TopicRecreated(clients.Options.Topic, first, id);
     }
 
     public void Dispose() => _admin?.Dispose();
