@@ -23,7 +23,18 @@ internal static class OtlpSettings
         var options = new OtlpExporterOptions { Protocol = ReadProtocol(configuration) };
         options.Endpoint = ReadEndpoint(configuration, options.Protocol == OtlpExportProtocol.Grpc);
         if (Find(configuration, "HEADERS") is { } headers)
+        {
             options.Headers = CheckHeaders(headers);
+            var isInsecure = bool.TryParse(Find(configuration, "INSECURE")?.Value, out var isSet) && isSet;
+            if (options.Endpoint is { Scheme: "http", IsLoopback: false } && !isInsecure)
+            {
+                throw new FormatException(
+                    $"{headers.Name} must not be sent without TLS; use an https:// endpoint, or set "
+                        + $"{Prefix}INSECURE=true"
+                );
+            }
+        }
+
         if (Find(configuration, "TIMEOUT") is { } timeout)
         {
             if (!int.TryParse(timeout.Value, CultureInfo.InvariantCulture, out var milliseconds) || milliseconds <= 0)

@@ -33,11 +33,17 @@ internal sealed class ServiceOptions(string prefix, string server, CliServices s
         "FILE"
     );
 
+    private readonly Option<bool> _allowCleartext = CommonOptions.Flag(
+        $"--{prefix}-allow-cleartext",
+        $"Send the credentials of {server} although its URL uses HTTP."
+    );
+
     public void AddTo(Command command)
     {
         command.Add(_url);
         command.Add(_ca);
         command.Add(_certificate);
+        command.Add(_allowCleartext);
     }
 
     /// <returns>Null if the server is not imported.</returns>
@@ -55,8 +61,16 @@ internal sealed class ServiceOptions(string prefix, string server, CliServices s
             throw new CommandException($"{_ca.Name} and {_certificate.Name} require an HTTPS URL in {_url.Name}");
         if (url is null)
             return null;
+        var credentials = ReadCredentials();
+        if (credentials is not null && CleartextCredentials.IsExposed(url) && !parsed.GetValue(_allowCleartext))
+        {
+            throw new CommandException(
+                $"{_url.Name} would send the credentials without TLS; use an HTTPS URL, or pass {_allowCleartext.Name}"
+            );
+        }
+
         var (ca, certificate) = (FindFile(parsed, _ca), FindFile(parsed, _certificate));
-        var connection = new ResolvedHttpConnection(url, hasFiles ? ReadTls(ca, certificate) : null, ReadCredentials());
+        var connection = new ResolvedHttpConnection(url, hasFiles ? ReadTls(ca, certificate) : null, credentials);
         return new ServiceAccess(prefix, server, connection, ca, certificate);
     }
 

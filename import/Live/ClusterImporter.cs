@@ -40,7 +40,7 @@ internal sealed class ClusterImporter(ImportScope scope, ClientFiles files, Impo
             {
                 BootstrapServers = connection.BootstrapServers,
                 Tls = connection.Tls is { } tls ? ConvertTls(tls) : null,
-                Authentication = ConvertAuthentication(connection),
+                Authentication = AcceptCleartext(ConvertAuthentication(connection), connection),
             },
             ClusterId = clusterId.Length > 0 ? clusterId : null,
             Mode = scope.Mode,
@@ -62,6 +62,20 @@ internal sealed class ClusterImporter(ImportScope scope, ClientFiles files, Impo
         if (connection is { Sasl: not null, Tls.CertificatePem: not null })
             Omit("client certificate", "a cluster resource uses either SASL or mTLS; use a listener that requires one");
     }
+
+    /// <summary>The client properties have selected <c>SASL_PLAINTEXT</c> by its name.</summary>
+    private static KafkaAuthenticationSpec? AcceptCleartext(
+        KafkaAuthenticationSpec? authentication,
+        ResolvedConnection connection
+    ) =>
+        authentication is null
+        || connection.Tls is not null
+        || CleartextCredentials.AreLoopback(connection.BootstrapServers)
+            ? authentication
+            : authentication with
+            {
+                AllowCleartext = true,
+            };
 
     private ConnectionTlsSpec ConvertTls(TlsSettings tls)
     {

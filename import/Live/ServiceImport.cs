@@ -69,6 +69,8 @@ internal sealed class ServiceImport(ImportScope scope, TimeSpan timeout, TimePro
     private HttpConnectionSpec ConvertConnection(ServiceAccess access)
     {
         var name = $"{scope.Name}-{access.Prefix}";
+        // The command sends credentials to such a URL only if the user has allowed it.
+        bool? allowCleartext = CleartextCredentials.IsExposed(access.Connection.Url) ? true : null;
         return new HttpConnectionSpec
         {
             Url = access.Connection.Url.OriginalString,
@@ -87,11 +89,13 @@ internal sealed class ServiceImport(ImportScope scope, TimeSpan timeout, TimePro
                 {
                     Type = ServiceAuthenticationType.Basic,
                     SecretRef = _secrets.AddLogin($"{name}-credentials", login.User),
+                    AllowCleartext = allowCleartext,
                 },
                 HttpCredentials.Bearer => new ServiceAuthenticationSpec
                 {
                     Type = ServiceAuthenticationType.Bearer,
                     SecretRef = _secrets.AddCredentials($"{name}-credentials", (ConnectionSecrets.TokenKey, "token")),
+                    AllowCleartext = allowCleartext,
                 },
                 _ => null,
             },

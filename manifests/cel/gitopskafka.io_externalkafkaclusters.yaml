@@ -75,6 +75,9 @@ spec:
                     description: How GitOpsKafka authenticates. Omit it for a listener without authentication. If it uses a password, the Secret of each KafkaUser with a generated password has client.properties for the same listener.
                     type: object
                     properties:
+                      allowCleartext:
+                        description: Whether the credentials may be sent without TLS, for example if a service mesh encrypts the connection. A loopback address does not need it.
+                        type: boolean
                       aws:
                         description: The AWS region. Required for the type `aws-msk-iam`.
                         type: object

@@ -62,6 +62,9 @@ spec:
                 description: How the workers authenticate to the brokers at bootstrapServers. If omitted, they connect anonymously.
                 type: object
                 properties:
+                  allowCleartext:
+                    description: Whether the credentials may be sent without TLS, for example if a service mesh encrypts the connection. A loopback address does not need it.
+                    type: boolean
                   certificateAndKey:
                     description: Client certificate and private key for mtls.
                     type: object

@@ -31,8 +31,8 @@ internal static class HttpConnectionRules
             ),
             Rule.State<T>(
                 "CONN-12",
-                Severity.Warn,
-                "Passwords and tokens are sent over HTTPS",
+                Severity.Deny,
+                "Passwords and tokens are sent over HTTPS, unless allowCleartext is set",
                 "HTTP exposes the credentials on the network.",
                 (resource, _) => CheckCleartext(connectionOf(resource))
             ),
@@ -102,12 +102,11 @@ internal static class HttpConnectionRules
 
     private static IEnumerable<Finding> CheckCleartext(HttpConnectionSpec spec)
     {
-        if (spec.Authentication is not null && ParseUrl(spec.Url)?.Scheme == Uri.UriSchemeHttp)
-        {
-            yield return Finding.FieldRemark(
-                Connection.Field("url"),
-                "uses HTTP, so the credentials are sent in cleartext; use HTTPS"
-            );
-        }
+        if (
+            spec.Authentication is { AllowCleartext: not true }
+            && ParseUrl(spec.Url) is { } url
+            && CleartextCredentials.IsExposed(url)
+        )
+            yield return CleartextCredentials.Deny(Connection.Field("authentication"), spec.Url, "use an HTTPS URL");
     }
 }

@@ -28,4 +28,7 @@ public sealed record KafkaAuthenticationSpec
 
     [Description("The AWS region. Required for the type `aws-msk-iam`.")]
     public AwsIamSpec? Aws { get; init; }
+
+    [Description(CleartextCredentials.FieldDescription)]
+    public bool? AllowCleartext { get; init; }
 }

@@ -48,9 +48,10 @@ internal static partial class KafkaConnectionRules
             ),
             Rule.State<T>(
                 "CONN-05",
-                Severity.Warn,
-                "Passwords and tokens are sent over TLS",
-                "Without TLS, PLAIN and OAUTHBEARER expose the credentials on the network.",
+                Severity.Deny,
+                "Passwords and tokens are sent over TLS, unless allowCleartext is set",
+                "Without TLS, PLAIN and OAUTHBEARER expose the credentials on the network, and SCRAM exposes the "
+                    + "password to offline guessing.",
                 (resource, _) => CheckCleartext(connectionOf(resource))
             ),
             Rule.State<T>(
@@ -157,11 +158,17 @@ internal static partial class KafkaConnectionRules
 
     private static IEnumerable<Finding> CheckCleartext(KafkaConnectionSpec spec)
     {
-        if (spec is { Tls: null, Authentication.Type: KafkaAuthenticationType.Plain or KafkaAuthenticationType.OAuth })
+        // CONN-03 reports the types that cannot work without TLS.
+        if (
+            spec is { Tls: null, Authentication: { AllowCleartext: not true } authentication }
+            && authentication.Type is not (KafkaAuthenticationType.Mtls or KafkaAuthenticationType.AwsMskIam)
+            && !CleartextCredentials.AreLoopback(spec.BootstrapServers)
+        )
         {
-            yield return Finding.FieldRemark(
-                Connection.Field("tls"),
-                "is not set, so the credentials are sent in cleartext; use a listener with TLS"
+            yield return CleartextCredentials.Deny(
+                Authentication,
+                spec.BootstrapServers,
+                "set spec.connection.tls and use a listener with TLS"
             );
         }
     }

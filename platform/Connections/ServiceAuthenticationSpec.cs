@@ -22,4 +22,7 @@ public sealed record ServiceAuthenticationSpec
             + "are supported, and are sent in the headers that Confluent Cloud expects."
     )]
     public OAuthClientSpec? Oauth { get; init; }
+
+    [Description(CleartextCredentials.FieldDescription)]
+    public bool? AllowCleartext { get; init; }
 }

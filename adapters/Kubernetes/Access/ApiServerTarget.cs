@@ -18,7 +18,6 @@ internal sealed class ApiServerTarget
     )
     {
         Cluster = cluster;
-        User = user;
         Namespace = string.IsNullOrEmpty(@namespace) ? "default" : @namespace;
         CaPem = ReadPem("certificate-authority", cluster.CertificateAuthorityData, cluster.CertificateAuthority);
         Server = ParseServer(cluster.Server ?? "", usesTls: CaPem is not null || cluster.SkipTlsVerify)
@@ -34,10 +33,13 @@ internal sealed class ApiServerTarget
         {
             Proxy = ProxyEnvironment.ForKubernetes(Server, environment.Variable);
         }
+
+        User = IsCleartext(Server, cluster.ProxyUrl) ? WithoutCredentials(user) : user;
     }
 
     public KubeconfigFile.ClusterSection Cluster { get; }
 
+    /// <summary>The user, without its credentials if they would cross a network unencrypted.</summary>
     public KubeconfigFile.UserSection User { get; }
 
     public string Namespace { get; }
@@ -71,6 +73,23 @@ internal sealed class ApiServerTarget
             throw new KubeConfigException($"{field} cannot be read: {failure.Message}", failure);
         }
     }
+
+    /// <summary>A proxy from the environment is never used for a loopback address.</summary>
+    private static bool IsCleartext(Uri server, string? proxyUrl) =>
+        server.Scheme == Uri.UriSchemeHttp && !(server.IsLoopback && string.IsNullOrEmpty(proxyUrl));
+
+    /// <summary>
+    /// kubectl also connects anonymously to such a server, which is typically a proxy that adds its own credentials.
+    /// Source: ClientConfig in k8s.io/client-go/tools/clientcmd/client_config.go.
+    /// </summary>
+    private static KubeconfigFile.UserSection WithoutCredentials(KubeconfigFile.UserSection user) =>
+        new()
+        {
+            Impersonate = user.Impersonate,
+            ImpersonateUid = user.ImpersonateUid,
+            ImpersonateGroups = user.ImpersonateGroups,
+            ImpersonateExtras = user.ImpersonateExtras,
+        };
 
     private static Uri? ParseServer(string text, bool usesTls)
     {

@@ -20,9 +20,10 @@ internal static class ApiServerTls
         ClientCredential credential
     )
     {
+        X509Certificate2Collection trusted = [];
         if (target is { Cluster.SkipTlsVerify: false, CaPem: { } pem })
         {
-            var trusted = ReadCertificates(pem, "certificate-authority");
+            trusted = ReadCertificates(pem, "certificate-authority");
             options.CertificateChainPolicy = new X509ChainPolicy
             {
                 TrustMode = X509ChainTrustMode.CustomRootTrust,
@@ -31,13 +32,30 @@ internal static class ApiServerTls
             };
             options.CertificateChainPolicy.CustomTrustStore.AddRange(trusted);
             options.CertificateChainPolicy.ExtraStore.AddRange(trusted);
-            options.RemoteCertificateValidationCallback = (_, _, chain, errors) =>
-                errors == SslPolicyErrors.None
-                || (errors == SslPolicyErrors.RemoteCertificateChainErrors && ReachesAnchor(chain!, trusted));
+        }
+
+        if (!target.Cluster.SkipTlsVerify)
+        {
+            options.RemoteCertificateValidationCallback = (stream, presented, chain, errors) =>
+                (
+                    errors == SslPolicyErrors.None
+                    || (errors == SslPolicyErrors.RemoteCertificateChainErrors && ReachesAnchor(chain!, trusted))
+                ) && HasAlternativeName((X509Certificate2)presented!, ((SslStream)stream).TargetHostName);
         }
 
         if (credential is { CertificatePem: { } certificate, KeyPem: { } key })
             options.ClientCertificateContext = ReadClientCertificate(certificate, key);
+    }
+
+    /// <summary>
+    /// .NET falls back to the common name, which kubectl ignores. The cluster's CA also signs client certificates,
+    /// whose common name is a user name that the requester chooses.
+    /// </summary>
+    private static bool HasAlternativeName(X509Certificate2 certificate, string host)
+    {
+        var name = host.Trim('[', ']');
+        return Uri.CheckHostName(name) != UriHostNameType.Unknown
+            && certificate.MatchesHostname(name, allowWildcards: true, allowCommonName: false);
     }
 
     /// <summary>kubectl also trusts a listed certificate that is not a root, such as an intermediate CA.</summary>

@@ -132,6 +132,10 @@ internal sealed class CredentialSource : IDisposable
 
         if (Setting("refresh-token") is not { } refresh || Setting("idp-issuer-url") is not { } issuer)
             return (Setting("id-token"), null);
+        if (Uri.TryCreate(issuer, UriKind.Absolute, out var url) && url is { Scheme: "http", IsLoopback: false })
+            throw new KubeConfigException(
+                "idp-issuer-url would get the refresh token without TLS; use an https:// URL"
+            );
         return (
             null,
             new OidcTokenProvider(Setting("client-id"), Setting("client-secret"), issuer, Setting("id-token"), refresh)

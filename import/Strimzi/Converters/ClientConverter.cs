@@ -95,7 +95,7 @@ internal sealed class ClientConverter(Conversion conversion, string @namespace, 
         return new JsonObject().With(
             ("bootstrapServers", client["bootstrapServers"].Copy()),
             ("trustedCertificates", Json.Object(("secretKeyRef", trust))),
-            ("authentication", ConvertConnectAuthentication())
+            ("authentication", KeepCleartext(ConvertConnectAuthentication(), hasTls: trust is not null))
         );
     }
 
@@ -107,9 +107,13 @@ internal sealed class ClientConverter(Conversion conversion, string @namespace, 
         return Json.Object(
             ("bootstrapServers", client["bootstrapServers"].Copy()),
             ("tls", tls?.With(("caSecretRef", ConvertTrust(client["tls"]["trustedCertificates"])))),
-            ("authentication", ConvertConnectionAuthentication(secret))
+            ("authentication", KeepCleartext(ConvertConnectionAuthentication(secret), hasTls: tls is not null))
         );
     }
+
+    /// <summary>States in the manifest that a client continues to send its credentials without TLS.</summary>
+    public static JsonObject? KeepCleartext(JsonObject? authentication, bool hasTls) =>
+        hasTls ? authentication : authentication?.With(("allowCleartext", true));
 
     private static bool IsClusterCa(InputField trusted) =>
         trusted["secretName"].Text?.EndsWith("-cluster-ca-cert", StringComparison.Ordinal) == true;

@@ -30,10 +30,13 @@ internal sealed class ExternalClusterConverter(Conversion conversion, StrimziRes
             );
         }
 
+        var address = AddressOf(listener);
+        var tls = ConvertTls(listener);
+        var authentication = ConvertAuthentication(listener["authentication"]);
         var connection = new JsonObject().With(
-            ("bootstrapServers", AddressOf(listener)),
-            ("tls", ConvertTls(listener)),
-            ("authentication", ConvertAuthentication(listener["authentication"]))
+            ("bootstrapServers", address),
+            ("tls", tls),
+            ("authentication", ClientConverter.KeepCleartext(authentication, hasTls: tls is not null))
         );
         kafka.Spec.Drop($"{KeptReason}; GitOpsKafka connects to its listener {listener["name"].Text}");
         foreach (var pool in conversion.ChildrenOf(kafka, StrimziKinds.NodePool))

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Connect;
@@ -19,6 +20,9 @@ public sealed record ClientAuthentication
 
     [Description("Password for the SCRAM and plain types.")]
     public SecretValue? Password { get; init; }
+
+    [Description(CleartextCredentials.FieldDescription)]
+    public bool? AllowCleartext { get; init; }
 }
 
 public enum ClientAuthenticationType

@@ -110,11 +110,14 @@ internal static class AccessCases
             $"spec.authorization.superUsers[0]: Invalid value: \"CN=billing\": {NoCertificate}",
             Create(WithSuperUser("billing"))
         ),
-        Warns(
-            "CN-14",
-            Create(WithPassword(trusted: null)),
-            "spec.authentication: sends credentials without TLS; set spec.trustedCertificates to the CA of the brokers",
-            Create(WithPassword(trusted: Secret))
+        .. new[] { WithPassword(trusted: Secret), WithPassword(trusted: null, allowCleartext: true) }.Select(valid =>
+            Denies(
+                "CN-14",
+                Create(WithPassword(trusted: null)),
+                "spec.authentication: Forbidden: would send the credentials without TLS; set spec.trustedCertificates "
+                    + "to the CA of the brokers, or accept that with allowCleartext: true",
+                Create(valid)
+            )
         ),
         Warns(
             "CT-12",
@@ -207,7 +210,7 @@ internal static class AccessCases
             Spec = SecuredCluster.Spec with { Authorization = new Authorization { SuperUsers = [name] } },
         };
 
-    private static KafkaConnect WithPassword(SecretValue? trusted)
+    private static KafkaConnect WithPassword(SecretValue? trusted, bool? allowCleartext = null)
     {
         var connect = Etl.WithBootstrapServers("kafka.example.com:9092");
         var authentication = new ClientAuthentication
@@ -215,6 +218,7 @@ internal static class AccessCases
             Type = ClientAuthenticationType.Plain,
             Username = "etl",
             Password = Secret,
+            AllowCleartext = allowCleartext,
         };
         return connect with
         {

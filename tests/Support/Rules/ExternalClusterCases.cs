@@ -12,6 +12,12 @@ namespace GitOpsKafka.Tests.Support.Rules;
 
 internal static class ExternalClusterCases
 {
+    private const string Remote = "kafka.invalid:9092";
+
+    private const string Cleartext =
+        "spec.connection.authentication: Forbidden: would send the credentials without TLS; set spec.connection.tls "
+        + "and use a listener with TLS, or accept that with allowCleartext: true";
+
     /// <summary>
     /// The integration tests store these resources on API servers that no worker watches, so nothing connects to them.
     /// </summary>
@@ -72,11 +78,17 @@ internal static class ExternalClusterCases
                 + "address, without a port or a wildcard",
             Create(Expecting("10.0.0.1"))
         ),
-        Warns(
+        Denies(
             "CONN-05",
-            Create(Authenticating(Login(KafkaAuthenticationType.Plain), tls: false)),
-            "spec.connection.tls: is not set, so the credentials are sent in cleartext; use a listener with TLS",
-            Create(Authenticating(Login(KafkaAuthenticationType.Plain)))
+            Create(WithoutTls(Remote, Login(KafkaAuthenticationType.Plain))),
+            Cleartext,
+            Create(WithoutTls(Remote, Login(KafkaAuthenticationType.Plain) with { AllowCleartext = true }))
+        ),
+        Denies(
+            "CONN-05",
+            Create(WithoutTls($"localhost:9092,{Remote}", Login(KafkaAuthenticationType.ScramSha512))),
+            Cleartext,
+            Create(WithoutTls("localhost:9092,[::1]:9092", Login(KafkaAuthenticationType.ScramSha512)))
         ),
         Denies(
             "EK-01",
@@ -198,6 +210,9 @@ internal static class ExternalClusterCases
                 Tls = tls ? new ConnectionTlsSpec() : null,
             }
         );
+
+    private static ExternalKafkaCluster WithoutTls(string servers, KafkaAuthenticationSpec authentication) =>
+        Connecting(new KafkaConnectionSpec { BootstrapServers = servers, Authentication = authentication });
 
     private static ExternalKafkaCluster Expecting(string serverName, bool hasCa = true)
     {

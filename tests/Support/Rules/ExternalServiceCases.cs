@@ -13,9 +13,14 @@ namespace GitOpsKafka.Tests.Support.Rules;
 /// <summary>The integration tests store these resources on API servers that no worker watches.</summary>
 internal static class ExternalServiceCases
 {
+    private const string Cleartext =
+        "spec.connection.authentication: Forbidden: would send the credentials without TLS; use an HTTPS URL, or "
+        + "accept that with allowCleartext: true";
+
     private static readonly ResourceMetadata Legacy = new() { Name = "legacy", Namespace = "streaming" };
     private static readonly HttpConnectionSpec Https = new() { Url = "https://127.0.0.1/api" };
     private static readonly HttpConnectionSpec Http = new() { Url = "http://127.0.0.1/api" };
+    private static readonly HttpConnectionSpec Remote = new() { Url = "http://service.invalid/api" };
     private static readonly ServiceAuthenticationSpec Basic = new() { SecretRef = new ObjectRef { Name = "login" } };
     private static readonly OAuthClientSpec Token = new() { TokenEndpoint = "https://127.0.0.1/token" };
     private static readonly ServiceAuthenticationSpec OAuth = Basic with { Type = ServiceAuthenticationType.OAuth };
@@ -99,11 +104,17 @@ internal static class ExternalServiceCases
                 "spec.connection.authentication.oauth: Required value: set the token endpoint for the type oauth",
                 Create(service(Https with { Authentication = OAuth with { Oauth = Token } }))
             ),
-            Warns(
+            Denies(
                 "CONN-12",
-                Create(service(Http with { Authentication = Basic })),
-                "spec.connection.url: uses HTTP, so the credentials are sent in cleartext; use HTTPS",
-                Create(service(Https with { Authentication = Basic }))
+                Create(service(Remote with { Authentication = Basic })),
+                Cleartext,
+                Create(service(Remote with { Authentication = Basic with { AllowCleartext = true } }))
+            ),
+            Denies(
+                "CONN-12",
+                Create(service(Remote with { Authentication = Basic with { AllowCleartext = false } })),
+                Cleartext,
+                Create(service(Http with { Authentication = Basic }))
             ),
         ];
 

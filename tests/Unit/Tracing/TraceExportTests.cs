@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Tests.Support.Tracing;
+using Microsoft.Extensions.Configuration;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 
@@ -37,6 +38,25 @@ public sealed class TraceExportTests : TracingTestBase
         var line = Assert.Single(Log.Lines);
         Assert.Contains($"{variable.Split('=')[0]} must", line, StringComparison.Ordinal);
         Assert.DoesNotContain("s3cret", line, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("https://collector.invalid", null, true)]
+    [InlineData("http://collector.invalid", null, false)]
+    [InlineData("http://collector.invalid", "false", false)]
+    [InlineData("http://collector.invalid", "true", true)]
+    public void Headers_need_TLS_unless_the_endpoint_is_declared_insecure(string url, string? insecure, bool isSent)
+    {
+        using var configuration = new ConfigurationManager
+        {
+            ["OTEL_EXPORTER_OTLP_ENDPOINT"] = url,
+            ["OTEL_EXPORTER_OTLP_HEADERS"] = "authorization=s3cret",
+            ["OTEL_EXPORTER_OTLP_INSECURE"] = insecure,
+        };
+
+        var failure = Record.Exception(() => OtlpSettings.Read(configuration));
+
+        Assert.Equal(isSent ? null : typeof(FormatException), failure?.GetType());
     }
 
     [Fact]

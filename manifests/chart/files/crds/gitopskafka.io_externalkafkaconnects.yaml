@@ -67,6 +67,9 @@ spec:
                     description: The `Authorization` header. Omit it if the server needs none.
                     type: object
                     properties:
+                      allowCleartext:
+                        description: Whether the credentials may be sent without TLS, for example if a service mesh encrypts the connection. A loopback address does not need it.
+                        type: boolean
                       oauth:
                         description: The token request. Required for the type `oauth`. Of its extensions, `logicalCluster` and `identityPoolId` are supported, and are sent in the headers that Confluent Cloud expects.
                         type: object

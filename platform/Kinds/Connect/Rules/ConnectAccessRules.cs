@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -29,8 +30,8 @@ internal static partial class ConnectAccessRules
         ),
         Rule.State<KafkaConnect>(
             "CN-14",
-            Severity.Warn,
-            "Password authentication uses TLS",
+            Severity.Deny,
+            "Password authentication uses TLS, unless allowCleartext is set",
             "Without TLS, PLAIN sends the password in clear text and SCRAM exposes it to offline guessing.",
             CheckPasswordUsesTls
         ),
@@ -97,14 +98,17 @@ internal static partial class ConnectAccessRules
     private static IEnumerable<Finding> CheckPasswordUsesTls(KafkaConnect connect, RuleInput input)
     {
         if (
-            connect.Spec
-            is not { BootstrapServers: not null, TrustedCertificates: null, Authentication.Password: not null }
+            connect.Spec is { BootstrapServers: { } servers, TrustedCertificates: null }
+            && connect.Spec.Authentication is { Password: not null, AllowCleartext: not true }
+            && !CleartextCredentials.AreLoopback(servers)
         )
-            yield break;
-        yield return Finding.FieldRemark(
-            AuthenticationPath,
-            "sends credentials without TLS; set spec.trustedCertificates to the CA of the brokers"
-        );
+        {
+            yield return CleartextCredentials.Deny(
+                AuthenticationPath,
+                servers,
+                "set spec.trustedCertificates to the CA of the brokers"
+            );
+        }
     }
 
     private static IEnumerable<Finding> CheckAuthenticationFields(ClientAuthentication authentication)

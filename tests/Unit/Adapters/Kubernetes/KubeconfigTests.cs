@@ -232,9 +232,45 @@ public sealed class KubeconfigTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Intermediate_ca_is_a_trust_anchor_only_for_certificates_that_it_signed(bool isSignedByCa)
+    [InlineData("server: 'http://api.invalid:8080'", false)]
+    [InlineData("server: 'api.invalid:8080'", false)]
+    [InlineData("server: 'http://127.0.0.1:8080', proxy-url: 'http://proxy.invalid:3128'", false)]
+    [InlineData("server: 'http://127.0.0.1:8080'", true)]
+    [InlineData("server: 'https://api.invalid'", true)]
+    public async Task Credentials_leave_the_machine_only_over_TLS(string cluster, bool isSent)
+    {
+        foreach (var user in new[] { "token: s3cret", "username: ada, password: s3cret" })
+        {
+            _fixture.Configure($"{user}, as: grace", cluster);
+            var target = _fixture.Load();
+            using var credentials = new CredentialSource(target, _fixture.Time);
+
+            var credential = await credentials.GetAsync(rejected: null, CancellationToken.None);
+
+            Assert.Equal((isSent, "grace"), (credential.Authorization is not null, target.User.Impersonate));
+        }
+    }
+
+    [Fact]
+    public void Refresh_token_is_not_sent_to_an_issuer_without_TLS()
+    {
+        _fixture.Configure(
+            "auth-provider: {name: oidc, config: {refresh-token: s3cret, idp-issuer-url: 'http://id.invalid'} }"
+        );
+
+        var failure = Assert.Throws<KubeConfigException>(_fixture.Connect);
+
+        Assert.StartsWith("idp-issuer-url would get the refresh token", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public async Task Intermediate_ca_vouches_only_for_the_alternative_names_that_it_signed(
+        bool isSignedByCa,
+        bool hasAlternativeName
+    )
     {
         using var rootKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using var caKey = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -242,7 +278,12 @@ public sealed class KubeconfigTests : IAsyncLifetime
         var caRequest = Request("CN=cluster", caKey);
         caRequest.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
         using var ca = Sign(caRequest, "CN=root", rootKey);
-        using var leaf = Sign(Request("CN=localhost", serverKey), "CN=cluster", isSignedByCa ? caKey : serverKey);
+        var leafRequest = Request("CN=localhost", serverKey);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddDnsName("localhost");
+        if (hasAlternativeName)
+            leafRequest.CertificateExtensions.Add(names.Build());
+        using var leaf = Sign(leafRequest, "CN=cluster", isSignedByCa ? caKey : serverKey);
         await using var fixture = await KubeconfigFixture.StartAsync(leaf.CopyWithPrivateKey(serverKey));
         fixture.Folder.File("ca.crt", ca.ExportCertificatePem());
         fixture.Configure(
@@ -250,7 +291,10 @@ public sealed class KubeconfigTests : IAsyncLifetime
             $"server: '{fixture.Address}', certificate-authority: ca.crt, tls-server-name: localhost"
         );
 
-        Assert.Equal(isSignedByCa, await Record.ExceptionAsync(() => fixture.RequestAsync()) is null);
+        Assert.Equal(
+            isSignedByCa && hasAlternativeName,
+            await Record.ExceptionAsync(() => fixture.RequestAsync()) is null
+        );
     }
 
     [Theory]

@@ -128,6 +128,15 @@ public sealed class ServiceImportTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Credentials_are_not_sent_to_another_machine_over_HTTP()
+    {
+        var result = await _cli.RunAsync("import", "out", "--registry-url", "http://registry.invalid");
+
+        Assert.Equal(2, result.Code);
+        Assert.EndsWith("or pass --registry-allow-cleartext\n", result.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Url_with_credentials_is_rejected_and_not_printed()
     {
         var result = await _cli.RunAsync("import", "out", "--connect-url", Url.Replace("//", "//ada:hunter2@"));

@@ -46,6 +46,23 @@ public sealed class StrimziConversionTests
     }
 
     [Fact]
+    public void Connect_that_sends_its_password_without_TLS_says_so_in_its_manifest()
+    {
+        var objects = StrimziSamples.ReadObjects("connect");
+        var withTls = ConvertAuthentication();
+        objects.Single(json => (string?)json["metadata"]!["name"] == "archive")["spec"]!.AsObject().Remove("tls");
+
+        Assert.Null(withTls["allowCleartext"]);
+        Assert.True((bool?)ConvertAuthentication()["allowCleartext"]);
+
+        JsonNode ConvertAuthentication() =>
+            StrimziSamples
+                .Convert(objects, "new")
+                .Manifests.Select(manifest => manifest.Spec["authentication"])
+                .Single(authentication => (string?)authentication?["username"] == "archive")!;
+    }
+
+    [Fact]
     public void Oauth_listener_with_a_claim_check_does_not_accept_all_tokens()
     {
         var listeners = SpecOf(Convert("listeners", "new"), "gateway-new")["listeners"]!.AsArray();

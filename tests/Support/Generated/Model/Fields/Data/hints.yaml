@@ -221,7 +221,7 @@
   values: ["User:gitopskafka", "User:legacy-app"]
 - fields: ExternalKafkaCluster.connection.authentication*
   with: {connection.tls: {}}
-- fields: ExternalKafkaCluster.connection.authentication.{type,secretRef*}
+- fields: ExternalKafkaCluster.connection.authentication.{type,secretRef*,allowCleartext}
   with: {connection.authentication: {type: scram-sha-512, secretRef: {name: first-secret}}}
 - fields: ExternalKafkaCluster.connection.authentication.aws*
   with: {connection.authentication: {type: aws-msk-iam, aws: {region: eu-west-1}, secretRef: {name: first-secret}}}
@@ -305,8 +305,10 @@
 # Connect and mirrors
 - fields: KafkaConnect.{authentication*,bootstrapServers,trustedCertificates*}
   baselines: [connect-bootstrap]
-- fields: KafkaConnect.authentication{,.type,.username,.password*}
-  with: {authentication: {type: scram-sha-512, username: connect, password: {secretKeyRef: {name: first-secret, key: password}}}}
+- fields: KafkaConnect.authentication{,.type,.username,.password*,.allowCleartext}
+  with:
+    authentication: {type: scram-sha-512, username: connect, password: {secretKeyRef: {name: first-secret, key: password}}}
+    trustedCertificates: {secretKeyRef: {name: first-secret, key: ca.crt}}
 - fields: KafkaConnect.authentication.certificateAndKey*
   with:
     authentication: {type: mtls, certificateAndKey: {secretName: first-secret}}
