@@ -1,12 +1,19 @@
-using System.Text;
+using System.Net;
+using System.Net.WebSockets;
 using System.Text.Json;
+using GitOpsKafka.Adapters.PortForwarding;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Adapters.Kubernetes;
 
 /// <summary>Sends the diagnostic requests to an API server. Thread-safe.</summary>
-internal sealed class KubernetesDiagnostics(ApiClient client) : IKubernetesDiagnostics
+internal sealed class KubernetesDiagnostics(ApiClient client, Func<PodPort, CancellationToken, Task<WebSocket>> forward)
+    : IKubernetesDiagnostics
 {
+    private static readonly TimeSpan MetricsTimeout = TimeSpan.FromSeconds(30);
+
     /// <summary>Names the request in errors and metrics. The version is not a resource.</summary>
     private static readonly ResourceType ServerVersion = new("", "v1", "version", "Version");
 
@@ -56,10 +63,28 @@ internal sealed class KubernetesDiagnostics(ApiClient client) : IKubernetesDiagn
         );
     }
 
-    public Task<string> GetMetricsAsync(ObjectKey pod, int port, CancellationToken cancellationToken) =>
-        client.SendAsync(
-            new ApiRequest("get", HttpMethod.Get, pod.Type, $"{ApiPaths.Of(pod)}:{port}/proxy/metrics"),
-            response => Encoding.UTF8.GetString(response.OrThrow().Body),
-            cancellationToken
-        );
+    /// <summary>
+    /// Uses port forwarding, because the NetworkPolicies of the pods do not admit the API server's proxy.
+    /// </summary>
+    public async Task<string> GetMetricsAsync(ObjectKey pod, int port, CancellationToken cancellationToken)
+    {
+        var target = new PodPort(pod.Namespace, pod.Name, port);
+        await using var connection = new PodStream(await forward(target, cancellationToken), target);
+        var handler = HttpHandlers.Create(proxy: null, tls: null);
+        handler.ConnectCallback = (_, _) => ValueTask.FromResult<Stream>(connection);
+        using var http = new HttpClient(handler) { Timeout = MetricsTimeout };
+        try
+        {
+            return await http.GetStringAsync(new Uri($"http://localhost:{port}/metrics"), cancellationToken);
+        }
+        catch (Exception failure) when (ApiFailures.IsNoResponse(failure, cancellationToken))
+        {
+            throw new KubernetesApiException(
+                HttpStatusCode.BadGateway,
+                "MetricsUnavailable",
+                $"failed to read the metrics at {target}: {failure.GetBaseException().Message}",
+                failure
+            );
+        }
+    }
 }

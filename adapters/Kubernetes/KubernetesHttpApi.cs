@@ -52,7 +52,7 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     /// <summary>The namespace that kubectl would use: that of the context or the pod, or else "default".</summary>
     public string DefaultNamespace { get; }
 
-    public IKubernetesDiagnostics Diagnostics => new KubernetesDiagnostics(_client);
+    public IKubernetesDiagnostics Diagnostics => new KubernetesDiagnostics(_client, ForwardPortAsync);
 
     public IAccessReviewer AccessReviewer => new AccessReviewer(_client);
 

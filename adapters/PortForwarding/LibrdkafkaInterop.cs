@@ -5,7 +5,7 @@ using Confluent.Kafka;
 namespace GitOpsKafka.Adapters.PortForwarding;
 
 /// <summary>
-/// Calls <c>rd_kafka_conf_set_resolve_cb</c>, which Confluent.Kafka does not expose. It reads two private members of
+/// Sets <c>resolve_cb</c> and <c>connect_cb</c>, which Confluent.Kafka does not expose. It reads two private members of
 /// that library, so <c>ForwardedKafkaTests</c> fails if an upgrade renames them. Thread-safe.
 /// </summary>
 internal static class LibrdkafkaInterop
@@ -16,19 +16,25 @@ internal static class LibrdkafkaInterop
     [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
     public delegate int ResolveCallback(nint node, nint service, nint hints, nint result, nint opaque);
 
+    /// <summary>Replaces <c>connect</c>. It returns 0 for a connection in progress, or else an error number.</summary>
+    [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
+    public delegate int ConnectCallback(int socket, nint address, int length, nint broker, nint opaque);
+
     [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
     private delegate nint GetConfiguration(SafeHandle client);
 
     [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
     private delegate void SetCallback(nint configuration, nint callback);
 
-    /// <summary>Sets the callback of a live client. A broker thread reads it for every lookup.</summary>
-    public static void SetResolveCallback(Handle client, nint callback)
+    /// <summary>Sets the callbacks of a live client. A broker thread reads them for every connection.</summary>
+    public static void SetCallbacks(Handle client, nint resolve, nint connect)
     {
         var property = typeof(Handle).GetProperty("LibrdkafkaHandle", BindingFlags.Instance | BindingFlags.NonPublic);
         var native = property?.GetValue(client) as SafeHandle ?? throw Incompatible("its native handle");
         var configuration = Export<GetConfiguration>("rd_kafka_conf")(native);
-        Export<SetCallback>("rd_kafka_conf_set_resolve_cb")(configuration, callback);
+        // In this order, no socket reaches a relay without being recorded.
+        Export<SetCallback>("rd_kafka_conf_set_connect_cb")(configuration, connect);
+        Export<SetCallback>("rd_kafka_conf_set_resolve_cb")(configuration, resolve);
     }
 
     private static T Export<T>(string name)

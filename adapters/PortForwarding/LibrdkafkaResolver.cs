@@ -17,7 +17,7 @@ internal sealed class LibrdkafkaResolver(PortForwarder forwarder, ILogger logger
     private const string BootstrapServers = "bootstrap.servers";
 
     private readonly Lock _gate = new();
-    private nint _callback;
+    private (nint Resolve, nint Connect)? _callbacks;
 
     /// <summary>Builds a client that uses the forwarder, if there is one.</summary>
     /// <param name="build">Builds the client from its configuration.</param>
@@ -60,7 +60,8 @@ internal sealed class LibrdkafkaResolver(PortForwarder forwarder, ILogger logger
         var client = build(properties);
         try
         {
-            LibrdkafkaInterop.SetResolveCallback(client.Handle, GetCallback());
+            var (resolve, connect) = GetCallbacks();
+            LibrdkafkaInterop.SetCallbacks(client.Handle, resolve, connect);
             if (isDeferred)
                 client.AddBrokers(servers);
             return client;
@@ -72,20 +73,25 @@ internal sealed class LibrdkafkaResolver(PortForwarder forwarder, ILogger logger
         }
     }
 
-    private nint GetCallback()
+    private (nint Resolve, nint Connect) GetCallbacks()
     {
         lock (_gate)
         {
-            if (_callback == 0)
-            {
-                LibrdkafkaInterop.ResolveCallback callback = Resolve;
-                // The handle is never freed, because a broker thread may call the delegate until the process exits.
-                _ = GCHandle.Alloc(callback);
-                _callback = Marshal.GetFunctionPointerForDelegate(callback);
-            }
-
-            return _callback;
+            return _callbacks ??= (
+                Pin<LibrdkafkaInterop.ResolveCallback>(Resolve),
+                Pin<LibrdkafkaInterop.ConnectCallback>(
+                    (socket, address, length, _, _) => forwarder.Relays.Clients.Connect(socket, address, length)
+                )
+            );
         }
+    }
+
+    private static nint Pin<T>(T callback)
+        where T : Delegate
+    {
+        // The handle is never freed, because a broker thread may call the delegate until the process exits.
+        _ = GCHandle.Alloc(callback);
+        return Marshal.GetFunctionPointerForDelegate(callback);
     }
 
     /// <summary>Runs on a broker thread. The system creates every result, so the system also frees it.</summary>

@@ -6,7 +6,8 @@ namespace GitOpsKafka.Adapters.PortForwarding;
 
 /// <summary>
 /// Gives each forwarded address a listener on 127.0.0.1, for a client that opens its own sockets. A listener belongs to
-/// a name and not to a pod, so it stays valid when the pod is recreated. Thread-safe.
+/// a name and not to a pod, so it stays valid when the pod is recreated. It serves only the sockets in
+/// <see cref="Clients"/>, because any other local process would get the user's access to the pod. Thread-safe.
 /// </summary>
 /// <param name="connect">Opens the forwarded connection for each accepted connection.</param>
 internal sealed class LoopbackRelays(Func<ServiceHost, int, CancellationToken, Task<Stream>> connect, ILogger logger)
@@ -17,6 +18,8 @@ internal sealed class LoopbackRelays(Func<ServiceHost, int, CancellationToken, T
 
     // Not disposed of, because a relay may end after this instance. It holds no timer or wait handle.
     private readonly CancellationTokenSource _stop = new();
+
+    public OwnSockets Clients { get; } = new();
 
     /// <summary>Returns the local address that leads to the port, and starts its listener on first use.</summary>
     public IPEndPoint Listen(ServiceHost host, int port)
@@ -72,6 +75,12 @@ internal sealed class LoopbackRelays(Func<ServiceHost, int, CancellationToken, T
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
         try
         {
+            if (!Clients.IsPeerOf(accepted))
+            {
+                logger.RelayEnded(host.Service, port, "the connection belongs to another process");
+                return;
+            }
+
             accepted.NoDelay = true;
             await using var local = new NetworkStream(accepted);
             await using var remote = await connect(host, port, ended.Token);

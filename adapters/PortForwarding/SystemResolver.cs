@@ -54,6 +54,7 @@ internal static class SystemResolver
     /// <param name="result">The address of the pointer that received the list.</param>
     public static void Free(nint result) => FreeAddrInfo(Marshal.ReadIntPtr(result));
 
-    private static T Export<T>(string name)
+    /// <summary>Returns a function of the socket library.</summary>
+    public static T Export<T>(string name)
         where T : Delegate => Marshal.GetDelegateForFunctionPointer<T>(NativeLibrary.GetExport(Library, name));
 }

@@ -55,7 +55,7 @@ internal sealed class DeliveryChecks(
             return CheckResult.Warning(
                 name,
                 $"not checked: {failure.Message}",
-                $"allow access to port {MetricsPort} of the pods, or read the metric gitopskafka_bus_pending"
+                $"allow port forwarding to the pods, or read the metric gitopskafka_bus_pending"
             );
         }
 

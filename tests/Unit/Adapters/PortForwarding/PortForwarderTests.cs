@@ -8,6 +8,7 @@ using GitOpsKafka.Adapters.Registries;
 using GitOpsKafka.Network;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -192,16 +193,53 @@ public sealed class PortForwarderTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Relay_closes_a_connection_that_no_client_of_this_process_has_opened()
+    {
+        var address = _forwarder.Relays.Listen(new ServiceHost("streaming", "orders", "orders-0"), 9091);
+        using var own = new TcpClient(AddressFamily.InterNetwork);
+        _forwarder.Relays.Clients.Add(own.Client.Handle);
+        await own.ConnectAsync(address);
+        await using var connection = await _pod.AcceptAsync();
+        using var other = new TcpClient(AddressFamily.InterNetwork);
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+
+        await other.ConnectAsync(address);
+
+        Assert.Equal(0, await other.GetStream().ReadAsync(new byte[1], timeout.Token));
+        Assert.Single(_server.Forwarded);
+    }
+
+    [Fact]
+    public async Task Metrics_of_a_pod_are_read_through_a_forwarded_port()
+    {
+        var pod = new ObjectKey(ResourceType.Pods, "streaming", "orders-0");
+        var metrics = _server.Client.Diagnostics.GetMetricsAsync(pod, 8080, CancellationToken.None);
+
+        await using var connection = await _pod.AcceptAsync();
+        using var request = new StreamReader(connection);
+        Assert.Equal("GET /metrics HTTP/1.1", await request.ReadLineAsync());
+        await connection.WriteAsync("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nup 1"u8.ToArray());
+
+        Assert.Equal("up 1", await metrics);
+        _server.AddPod("orders-0", localPort: null);
+        await Assert.ThrowsAsync<KubernetesApiException>(() =>
+            _server.Client.Diagnostics.GetMetricsAsync(pod, 8080, CancellationToken.None)
+        );
+    }
+
+    [Fact]
     public async Task Relay_listens_on_loopback_and_reaches_a_recreated_pod()
     {
         var address = _forwarder.Relays.Listen(new ServiceHost("streaming", "orders", "orders-0"), 9091);
         _server.DeletePod("orders-0");
-        using var during = new TcpClient();
+        using var during = new TcpClient(AddressFamily.InterNetwork);
+        _forwarder.Relays.Clients.Add(during.Client.Handle);
         await during.ConnectAsync(address);
         Assert.Equal(0, await during.GetStream().ReadAsync(new byte[1]));
 
         _server.AddPod("orders-0", _pod.Port);
-        using var after = new TcpClient();
+        using var after = new TcpClient(AddressFamily.InterNetwork);
+        _forwarder.Relays.Clients.Add(after.Client.Handle);
         await after.ConnectAsync(address);
         await using var connection = await _pod.AcceptAsync();
         await connection.WriteAsync(new byte[] { 42 });
