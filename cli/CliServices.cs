@@ -36,7 +36,7 @@ internal sealed record CliServices
     /// <summary>Returns the names of all environment variables.</summary>
     public Func<IEnumerable<string>> VariableNames { get; init; } = () => [];
 
-    /// <summary>The directory for the passwords of in-memory brokers; null to store none.</summary>
+    /// <summary>The directory for the passwords of embedded brokers; null to store none.</summary>
     public string? BrokerDirectory { get; init; }
 
     public required TimeProvider Time { get; init; }

@@ -22,6 +22,11 @@ internal static class ExitCode
     /// <summary>The plan meets a condition of <c>--fail-on</c>.</summary>
     public const int ConditionMet = 3;
 
+    /// <summary>
+    /// The hash chains of the audit log are consistent, but no checkpoint or saved head confirms them.
+    /// </summary>
+    public const int NotAnchored = 3;
+
     /// <summary>The user interrupted the command. Shells use this code for SIGINT.</summary>
     public const int Canceled = 130;
 }

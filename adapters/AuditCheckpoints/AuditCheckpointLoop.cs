@@ -16,7 +16,15 @@ internal sealed class AuditCheckpointLoop(
     ILogger<AuditCheckpointLoop> logger
 ) : BackgroundService
 {
+    /// <summary>
+    /// The interval until the first event is signed. Before that, <c>audit verify</c> can prove nothing.
+    /// </summary>
+    private static readonly TimeSpan FirstInterval = TimeSpan.FromSeconds(5);
+
     private string? _lastProblem;
+
+    /// <summary>Whether the last attempt ended in a failure that needs an administrator.</summary>
+    private bool _isFailing;
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         options.Value.Enabled
@@ -27,7 +35,11 @@ internal sealed class AuditCheckpointLoop(
     {
         while (true)
         {
-            await Task.Delay(options.Value.Interval, time, cancellationToken);
+            var interval = options.Value.Interval;
+            if (!signer.HasAnchor && !_isFailing && interval > FirstInterval)
+                interval = FirstInterval;
+            await Task.Delay(interval, time, cancellationToken);
+            _isFailing = true;
             try
             {
                 await signer.SignAsync(cancellationToken);
@@ -44,6 +56,8 @@ internal sealed class AuditCheckpointLoop(
                     logger.CheckpointPostponed(outage.Message);
                 _lastProblem = outage.Message;
             }
+
+            _isFailing = false;
         }
     }
 }

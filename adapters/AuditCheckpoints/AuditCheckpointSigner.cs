@@ -25,6 +25,9 @@ internal sealed class AuditCheckpointSigner(
     /// <summary>The end of this process's previous read.</summary>
     private ImmutableDictionary<int, long> _seenOffsets = ImmutableDictionary<int, long>.Empty;
 
+    /// <summary>Whether the last known checkpoint has a head, so that it anchors the log.</summary>
+    public bool HasAnchor { get; private set; }
+
     /// <summary>Signs a checkpoint if the heads or the key have changed, or if the stored one is old.</summary>
     /// <exception cref="AuditCheckpointException">The key or the stored checkpoint is invalid.</exception>
     /// <exception cref="KubernetesApiException">A request failed, or another worker wrote first.</exception>
@@ -40,6 +43,7 @@ internal sealed class AuditCheckpointSigner(
         var secret = await kubernetes.GetAsync(_secretKey, cancellationToken);
         using var key = AuditSigningKey.ReadOrGenerate(secret);
         var (stored, storedKey) = Verify(configMap, key);
+        HasAnchor = stored is { Heads.Length: > 0 };
         if (!AuditSigningKey.IsReadOnly(secret))
             await UpdateSecretAsync(secret, key, storedKey, cancellationToken);
 
@@ -48,6 +52,7 @@ internal sealed class AuditCheckpointSigner(
             return;
         var signed = key.Sign(next).ToData();
         await ConditionalWrite.WriteAsync(kubernetes, _configMapKey, configMap, signed, cancellationToken);
+        HasAnchor = next.Heads.Length > 0;
         if (storedKey != key.PublicKey)
             logger.SigningKeyChanged(key.PublicKey.Fingerprint);
     }

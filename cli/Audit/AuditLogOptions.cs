@@ -160,7 +160,7 @@ internal sealed class AuditLogOptions
         if (!string.IsNullOrEmpty(bootstrap))
         {
             if (localTopics.FindByAddress(bootstrap) is { } local)
-                return (ApplyFlags(local, topic, properties), null, null);
+                return (ApplyFlags(local, topic, properties), null, installNamespace);
 
             // The installation is not queried here, so another topic than the default may not be its event topic.
             var given = new EventTopicTarget(bootstrap, topic ?? DefaultTopic, properties);
@@ -169,7 +169,7 @@ internal sealed class AuditLogOptions
 
         var (worker, runTopic) = await FindWorkerAsync(kubernetes, localTopics, installNamespace, cancellationToken);
         if (runTopic is not null)
-            return (ApplyFlags(runTopic, topic, properties), null, null);
+            return (ApplyFlags(runTopic, topic, properties), null, installNamespace);
         var api = kubernetes.Value.Api;
         var found = worker is null
             ? ApplyFlags(await DemoClient.Find(api)!.FindEventTopicAsync(cancellationToken), topic, properties)
@@ -191,7 +191,7 @@ internal sealed class AuditLogOptions
     }
 
     /// <returns>
-    /// The worker's StatefulSet, or else the in-memory event topic of <c>run</c>. Both are null for the demo.
+    /// The worker's StatefulSet, or else the embedded event topic of <c>run</c>. Both are null for the demo.
     /// </returns>
     private static async Task<(KubeObject? Worker, EventTopicTarget? RunTopic)> FindWorkerAsync(
         Lazy<KubernetesAccess> kubernetes,

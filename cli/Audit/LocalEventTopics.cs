@@ -9,7 +9,7 @@ using GitOpsKafka.Queries.Audit;
 namespace GitOpsKafka.Cli.Audit;
 
 /// <summary>
-/// Passes the password of an in-memory event topic from <c>run</c> or <c>demo</c> to the other commands of the same
+/// Passes the password of an embedded event topic from <c>run</c> or <c>demo</c> to the other commands of the same
 /// user, so that it is never printed. Each process has the file <c>HOST/PID.json</c>, which only that user can read.
 /// </summary>
 internal sealed class LocalEventTopics(CliServices services)

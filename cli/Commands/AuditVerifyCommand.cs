@@ -23,15 +23,16 @@ internal static class AuditVerifyCommand
         gitopskafka audit verify --heads heads.json
 
         # Verify an export without connecting to Kafka
-        gitopskafka audit verify --file audit.jsonl
+        gitopskafka audit verify --file audit.jsonl --heads heads.json
 
         # Verify an export against a saved audit checkpoint and a public key that you trust
         gitopskafka audit verify --file audit.jsonl --checkpoint checkpoint.json --public-key audit.pub
         """,
         """
-        0  The audit log is intact
+        0  The audit log is intact up to its signed audit checkpoint or the saved heads
         1  The audit log is not intact, or its audit checkpoint is invalid; each finding is printed
         2  Invalid usage, or the audit log could not be read
+        3  The hash chains are consistent, but not anchored: there is no audit checkpoint and no saved head
         """
     );
 
@@ -100,7 +101,13 @@ internal static class AuditVerifyCommand
                 cancellationToken
             );
 
-        var document = VerificationDocument.Of(report) with { Checkpoint = checkpoint };
+        var anchor = AuditLogAnchor.Of(report, checkpoint?.Heads ?? [], savedHeads);
+        var document = VerificationDocument.Of(report) with
+        {
+            IsAnchored = anchor.Exists,
+            UnanchoredEvents = anchor.NewerEvents,
+            Checkpoint = checkpoint,
+        };
         if (format == "text")
             console.Write(VerificationLines.Of(report));
         else
@@ -113,8 +120,12 @@ internal static class AuditVerifyCommand
                 console.Warn(warning);
         }
 
-        console.Note(VerificationLines.Summary(report));
-        return report.IsIntact ? ExitCode.Success : ExitCode.Findings;
+        if (report.IsIntact)
+            console.Note(VerificationLines.Proof(anchor));
+        console.Note(VerificationLines.Summary(report, anchor.Exists));
+        if (!report.IsIntact)
+            return ExitCode.Findings;
+        return anchor.Exists ? ExitCode.Success : ExitCode.NotAnchored;
     }
 
     private static async Task<IReadOnlyCollection<ChainHead>> ReadHeadsAsync(

@@ -64,7 +64,8 @@ internal sealed class Timeline(CliConsole console, TimeProvider time) : IDemoTim
             Write(new StyledLine(row.Parts[1..^1]).ToString());
     }
 
-    public void WriteSummary(AuditLogReport report) => Write(VerificationLines.Summary(report).ToString());
+    public void WriteSummary(AuditLogReport report) =>
+        Write(VerificationLines.Summary(report, isAnchored: false).ToString());
 
     public void Expect(bool condition, string expectation)
     {

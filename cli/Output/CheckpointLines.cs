@@ -12,8 +12,7 @@ internal static class CheckpointLines
     public static IEnumerable<string> Notes(CheckpointResult result)
     {
         if (result.Status == CheckpointResult.Unavailable)
-            yield return $"note: no audit checkpoint was checked: {result.Reason}; "
-                + "a truncated or rewritten log is detected only with --heads";
+            yield return $"note: no audit checkpoint was checked: {result.Reason}";
         if (result is not { SignedAt: { } signedAt, Since: { } since })
             yield break;
         var unsigned = Print.Count((int)result.UnsignedEvents.GetValueOrDefault(), "event");

@@ -15,6 +15,14 @@ internal sealed record VerificationDocument(
     ImmutableArray<VerificationDocument.Entry> Findings
 )
 {
+    /// <summary>
+    /// Whether the log was compared with signed or saved heads. Only then does it prove to be intact.
+    /// </summary>
+    public bool IsAnchored { get; init; }
+
+    /// <summary>The number of events after the signed and the saved heads.</summary>
+    public long UnanchoredEvents { get; init; }
+
     /// <summary>Null if the log was selected without an installation and without a checkpoint.</summary>
     public CheckpointResult? Checkpoint { get; init; }
 

@@ -17,7 +17,7 @@ internal static class RunCommand
         # Reconcile a repository, and store the audit log in an existing Kafka cluster
         gitopskafka run --repository https://git.example.com/platform.git --bootstrap-servers kafka:9092
 
-        # Reconcile a local repository, with an in-memory audit log
+        # Reconcile a local repository, and store the audit log on this machine
         gitopskafka run --repository . --context kind-dev
 
         # Connect to a managed cluster at another address than its Service
@@ -51,12 +51,10 @@ internal static class RunCommand
         return command;
     }
 
-    /// <summary>Makes the in-memory event topic available to the user's other commands.</summary>
+    /// <summary>Makes the embedded event topic available to the user's other commands.</summary>
     private static IDisposable? Announce(BusOptions topic, CliServices services)
     {
-        services.Console.Warn(
-            "--bootstrap-servers is not set, so the audit log is kept in memory and is lost when this process exits"
-        );
+        services.Console.Note($"the audit log is stored in {topic.SpoolDirectory}");
         var registration = new LocalEventTopics(services).Register(topic);
         if (registration is not null)
             services.Console.Note($"to read it: gitopskafka audit list --bootstrap-servers {topic.BootstrapServers}");

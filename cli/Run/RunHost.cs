@@ -139,9 +139,7 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
     {
         // A start time needs no request, and a following reader retries transient errors without a limit. So an
         // unavailable event topic delays the output and does not stop the reconciler and the worker.
-        AuditLogStart start = settings.IsEventTopicEmbedded
-            ? new AuditLogStart.Beginning()
-            : new AuditLogStart.Since(since);
+        var start = new AuditLogStart.Since(since);
         await foreach (var record in reader.ReadAsync(start, follow: true, cancellationToken))
         {
             if (EventCodec.Decode(record.Bytes) is DecodedEvent.Known known)

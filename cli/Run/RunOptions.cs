@@ -18,7 +18,8 @@ internal sealed class RunOptions
     [
         SharedSwitches.PollInterval.WithNote("Defaults to 15s."),
         SharedSwitches.BootstrapServers.WithNote(
-            "Defaults to $GITOPSKAFKA_BOOTSTRAP_SERVERS, or else an in-memory broker."
+            "Defaults to $GITOPSKAFKA_BOOTSTRAP_SERVERS, or else an embedded broker that stores the "
+                + "topic in the spool directory."
         ),
         SharedSwitches.Topic.WithNote("Defaults to $GITOPSKAFKA_TOPIC, or else gitopskafka.changes."),
         SharedSwitches.SpoolDirectory.WithNote("Defaults to a directory in the user's local data directory."),
@@ -81,7 +82,7 @@ internal sealed class RunOptions
     public Option<string?> CheckpointNamespace { get; } =
         CommonOptions.Text(
             "--checkpoint-namespace",
-            "Sign audit checkpoints, and store them and their key in this namespace. Requires --bootstrap-servers.",
+            "Sign audit checkpoints, and store them and their key in this namespace.",
             "NAMESPACE"
         );
 

@@ -1,6 +1,9 @@
 using System.CommandLine;
+using System.Security.Cryptography;
+using System.Text;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Standalone;
@@ -13,7 +16,7 @@ namespace GitOpsKafka.Cli.Run;
 
 /// <summary>
 /// The configuration of <c>run</c>, which has the same sources and precedence as that of the processes. It also owns
-/// the in-memory broker that is used if no Kafka is configured for the event topic.
+/// the embedded broker that is used if no Kafka is configured for the event topic.
 /// </summary>
 internal sealed class RunSettings : IAsyncDisposable
 {
@@ -24,7 +27,7 @@ internal sealed class RunSettings : IAsyncDisposable
     private readonly Dictionary<string, string?> _defaults = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, string?> _variables = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, string?> _overrides = new(StringComparer.OrdinalIgnoreCase);
-    private InMemoryBroker? _broker;
+    private EmbeddedBroker? _broker;
 
     private RunSettings(string[] arguments, string? file, CliServices services)
     {
@@ -48,10 +51,7 @@ internal sealed class RunSettings : IAsyncDisposable
 
     public bool HasWebhook { get; private set; }
 
-    /// <summary>Whether the event topic is in memory, and is therefore lost when the process exits.</summary>
-    public bool IsEventTopicEmbedded => EmbeddedTopic is not null;
-
-    /// <summary>The connection to the in-memory event topic, with its password; null if Kafka has the topic.</summary>
+    /// <summary>The connection to the embedded event topic, with its password; null if Kafka has the topic.</summary>
     public BusOptions? EmbeddedTopic { get; private set; }
 
     /// <exception cref="CommandException">An option is invalid.</exception>
@@ -72,7 +72,7 @@ internal sealed class RunSettings : IAsyncDisposable
         using var given = new ConfigurationManager();
         settings.AddTo(given);
         settings.CompleteWebhook(given);
-        settings.CompleteEventTopic(given, services.Time);
+        settings.CompleteEventTopic(given, services);
         if (!string.IsNullOrEmpty(given[SharedSwitches.Repository.Setting]))
             settings._defaults[SharedSwitches.PollInterval.Setting] = "15s";
 
@@ -134,30 +134,40 @@ internal sealed class RunSettings : IAsyncDisposable
         _defaults["Webhook:GracePeriod"] = "0s";
     }
 
-    private void CompleteEventTopic(ConfigurationManager given, TimeProvider time)
+    private void CompleteEventTopic(ConfigurationManager given, CliServices services)
     {
         var bus = given.GetSection("Bus").Get<BusOptions>() ?? new BusOptions();
         var isEmbedded = string.IsNullOrEmpty(bus.BootstrapServers) && !given.UsesEventCluster();
         if (isEmbedded && FindSettingThatNeedsKafka(given) is { } setting)
             throw new CommandException($"{setting} requires --bootstrap-servers");
 
-        var spool = string.IsNullOrEmpty(bus.SpoolDirectory) ? DefaultSpool(isEmbedded) : bus.SpoolDirectory;
+        var spool = bus.SpoolDirectory;
+        if (string.IsNullOrEmpty(spool))
+            spool = Path.Combine(DataDirectory(), isEmbedded ? EmbeddedFolder(given) : "spool");
         _overrides[SharedSwitches.SpoolDirectory.Setting] = spool;
         if (!isEmbedded)
             return;
 
-        _broker = new InMemoryBroker(time, bus.Topic);
+        try
+        {
+            _broker = new EmbeddedBroker(services.Time, bus.Topic, services.FullPath(Path.Combine(spool, "topic")));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandException(
+                $"cannot open the audit log: {failure.Message.TrimEnd('.')}; each process needs a writable "
+                    + "--spool-directory of its own",
+                failure
+            );
+        }
+
         EmbeddedTopic = _broker.CreateOptions(spool);
         foreach (var (key, value) in AllInOne.ConfigurationOf(EmbeddedTopic))
             _overrides[key] = value;
     }
 
-    private string? FindSettingThatNeedsKafka(ConfigurationManager given)
+    private static string? FindSettingThatNeedsKafka(ConfigurationManager given)
     {
-        // A checkpoint would outlive the in-memory log, which then looks truncated.
-        if (CheckpointNamespace is not null)
-            return "--checkpoint-namespace";
-
         // Workers divide their work through the event topic, so with one topic each, all would own every resource.
         if (given.GetValue<bool>("LeaderElection:Enabled"))
             return "LeaderElection:Enabled";
@@ -165,18 +175,25 @@ internal sealed class RunSettings : IAsyncDisposable
     }
 
     /// <summary>
-    /// Returns the default spool directory. An in-memory event topic gets a temporary spool, because its events are
-    /// useless after the process exits.
+    /// Each API server has a log of its own, so that no worker applies the requests of another cluster.
     /// </summary>
-    private static string DefaultSpool(bool isEmbedded) =>
-        isEmbedded
-            ? Directory.CreateTempSubdirectory("gitopskafka-spool-").FullName
-            : Path.Combine(
-                Environment.GetFolderPath(
-                    Environment.SpecialFolder.LocalApplicationData,
-                    Environment.SpecialFolderOption.Create
-                ),
-                "gitopskafka",
-                "spool"
-            );
+    private static string EmbeddedFolder(ConfigurationManager given)
+    {
+        var target = KubeconfigLoader.Load(
+            given[SharedSwitches.Kubeconfig.Setting],
+            given[SharedSwitches.Context.Setting],
+            ClientEnvironment.Current
+        );
+        var hash = SHA256.HashData(Encoding.UTF8.GetBytes(target.Server.AbsoluteUri));
+        return Path.Combine("events", Convert.ToHexStringLower(hash)[..16]);
+    }
+
+    private static string DataDirectory() =>
+        Path.Combine(
+            Environment.GetFolderPath(
+                Environment.SpecialFolder.LocalApplicationData,
+                Environment.SpecialFolderOption.Create
+            ),
+            "gitopskafka"
+        );
 }

@@ -1,3 +1,6 @@
+using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Events;
+
 namespace GitOpsKafka.Queries.Audit;
 
 /// <summary>The part of a verification that concerns the audit checkpoint. Immutable.</summary>
@@ -22,6 +25,10 @@ public sealed record CheckpointResult(string Status)
     public string? KeyFingerprint { get; init; }
 
     public bool? IsKeyPinned { get; init; }
+
+    /// <summary>The signed heads that had not expired.</summary>
+    [JsonIgnore]
+    public IReadOnlyCollection<ChainHead> Heads { get; init; } = [];
 
     /// <summary>The number of events after the signed heads, whose removal this checkpoint cannot reveal.</summary>
     public long? UnsignedEvents { get; init; }

@@ -45,7 +45,8 @@ public static class CheckpointVerification
         );
         if (expiry is not null)
             report = report with { Findings = report.Findings.RemoveAll(expiry.Explains) };
-        return (report, result with { UnsignedEvents = CountUnsigned(report.Chains, heads), ExpiredBefore = cutoff });
+        var unsigned = CountUnsigned(report.Chains, heads);
+        return (report, result with { Heads = heads, UnsignedEvents = unsigned, ExpiredBefore = cutoff });
     }
 
     /// <summary>Returns the number of events after the signed heads.</summary>

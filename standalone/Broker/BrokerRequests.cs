@@ -8,7 +8,7 @@ namespace GitOpsKafka.Standalone.Broker;
 /// consumer that joins a group is its only member. Thread-safe. Source:
 /// https://kafka.apache.org/protocol#protocol_messages.
 /// </summary>
-internal sealed class BrokerRequests(IPEndPoint address, string eventTopic)
+internal sealed class BrokerRequests(IPEndPoint address, string eventTopic, BrokerPartition[] partitions)
 {
     private const int NodeId = 1;
     private const int NoThrottle = 0;
@@ -17,7 +17,6 @@ internal sealed class BrokerRequests(IPEndPoint address, string eventTopic)
     private const string MemberId = "worker";
 
     private readonly Lock _lock = new();
-    private readonly BrokerPartition[] _partitions = [new(), new(), new(), new()];
     private volatile TaskCompletionSource _appended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _producerId;
     private int _generation;
@@ -61,11 +60,11 @@ internal sealed class BrokerRequests(IPEndPoint address, string eventTopic)
         for (; count > 0; count--)
         {
             var topic = requested < 0 ? eventTopic : exchange.ReadText();
-            var partitions = topic == eventTopic ? _partitions.Length : 0;
-            exchange.Code(partitions > 0 ? ErrorCode.NoError : ErrorCode.UnknownTopicOrPart).Text(topic);
-            exchange.Write([0]).Int32(partitions); // not internal
+            var size = topic == eventTopic ? partitions.Length : 0;
+            exchange.Code(size > 0 ? ErrorCode.NoError : ErrorCode.UnknownTopicOrPart).Text(topic);
+            exchange.Write([0]).Int32(size); // not internal
             // This broker is the leader, the only replica and the only in-sync replica.
-            for (var index = 0; index < partitions; index++)
+            for (var index = 0; index < size; index++)
                 exchange.NoError().Int32(index).Int32(NodeId).Int32(1).Int32(NodeId).Int32(1).Int32(NodeId);
         }
 
@@ -139,7 +138,7 @@ internal sealed class BrokerRequests(IPEndPoint address, string eventTopic)
         exchange.ReadInt64(); // retention
         return ForEachPartition(exchange, partition =>
         {
-            partition.Committed[group] = exchange.ReadInt64();
+            partition.Commit(group, exchange.ReadInt64());
             exchange.ReadText(); // metadata
             exchange.NoError();
         });
@@ -149,7 +148,7 @@ internal sealed class BrokerRequests(IPEndPoint address, string eventTopic)
     {
         var group = exchange.ReadText();
         return ForEachPartition(exchange, partition =>
-            exchange.Int64(partition.Committed.GetValueOrDefault(group, -1)).Text(null).NoError()
+            exchange.Int64(partition.CommittedOffset(group)).Text(null).NoError()
         );
     }
 
@@ -168,7 +167,7 @@ internal sealed class BrokerRequests(IPEndPoint address, string eventTopic)
     }
 
     private BrokerPartition Find(string topic, int index) =>
-        topic == eventTopic && index >= 0 && index < _partitions.Length
-            ? _partitions[index]
+        topic == eventTopic && index >= 0 && index < partitions.Length
+            ? partitions[index]
             : throw new IOException($"partition {index} of {topic} does not exist");
 }

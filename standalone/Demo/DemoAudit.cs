@@ -31,7 +31,7 @@ internal sealed class DemoAudit(DemoPlatform platform, IDemoTimeline timeline, C
         timeline.WriteCommand("gitopskafka audit verify");
         var verification = AuditLogVerifier.Verify(records);
         timeline.WriteSummary(verification);
-        timeline.Expect(verification.IsIntact, "the hash chain is intact");
+        timeline.Expect(verification.IsIntact, "the hash chains are consistent");
 
         timeline.WriteCommand("gitopskafka audit verify --file copy.jsonl   # a copy of the log with one altered byte");
         var (copy, offset) = FlipOneBit(records);

@@ -17,7 +17,7 @@ namespace GitOpsKafka.Standalone.Demo;
 /// </summary>
 internal abstract class DemoPlatform : IAsyncDisposable
 {
-    private readonly InMemoryBroker _broker;
+    private readonly EmbeddedBroker _broker;
     private IHost? _host;
 
     protected DemoPlatform(TimeProvider time)
@@ -25,7 +25,7 @@ internal abstract class DemoPlatform : IAsyncDisposable
         Time = time;
         Folder = Directory.CreateTempSubdirectory("gitopskafka-demo-").FullName;
         Git = new DemoRepository(Path.Combine(Folder, "platform"), time);
-        _broker = new InMemoryBroker(time);
+        _broker = new EmbeddedBroker(time);
         BusOptions = _broker.CreateOptions(Path.Combine(Folder, "spool"));
     }
 

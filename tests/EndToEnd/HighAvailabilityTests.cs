@@ -112,7 +112,8 @@ public sealed class HighAvailabilityTests(ITestOutputHelper output)
         long epoch
     )
     {
-        (await cluster.RunCliAsync("audit", "verify", "--bootstrap-servers", events.BootstrapServers)).EnsureSuccess();
+        var verified = await cluster.RunCliAsync("audit", "verify", "--bootstrap-servers", events.BootstrapServers);
+        Assert.Contains("consistent, but NOT anchored", verified.Error, StringComparison.Ordinal);
         var log = await ReadEventsAsync(cluster, events);
 
         var requests = log.OfType<PlatformEvent.ChangeRequested>()

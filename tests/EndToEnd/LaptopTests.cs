@@ -70,8 +70,8 @@ public sealed class LaptopTests(ITestOutputHelper output)
                 "--bootstrap-servers=shop-bootstrap.streaming.svc:9093",
                 $"--kafka-config={await WriteScramConfigAsync(cluster)}"
             );
-            Assert.Equal(0, verified.ExitCode);
-            Assert.Matches(@"[1-9]\d* records from 1 producer: intact", verified.Error);
+            Assert.Equal(3, verified.ExitCode);
+            Assert.Matches(@"[1-9]\d* records from 1 producer: consistent, but NOT anchored", verified.Error);
             var topic = await cluster.FindAsync("kafkatopic/sales", "streaming");
             Assert.Equal(3, (int?)topic!["status"]!["partitions"]);
         });

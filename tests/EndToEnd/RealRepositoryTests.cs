@@ -170,7 +170,7 @@ public sealed class RealRepositoryTests(RealPlatform platform, ITestOutputHelper
             "json"
         );
         Assert.Contains(commit, changes, StringComparison.Ordinal);
-        // AuditAsync fails unless the command exits with 0, which means that every chain is intact.
+        // AuditAsync fails unless every chain is consistent.
         var report = JsonElement.Parse(await platform.AuditAsync("verify", "--output", "json"));
         Assert.NotEmpty(report.GetProperty("chains").EnumerateArray());
     }

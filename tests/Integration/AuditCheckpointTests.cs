@@ -61,7 +61,7 @@ public sealed class AuditCheckpointTests(OldServerPlatform platform)
 
             // The hash chains alone do not reveal the rewritten tail.
             await KubectlAsync("delete", "configmap", SignedCheckpoint.ConfigMapName);
-            await AssertVerifyAsync(ExitCode.Success, "no audit checkpoint was checked");
+            await AssertVerifyAsync(ExitCode.NotAnchored, "no audit checkpoint was checked");
         }
         finally
         {

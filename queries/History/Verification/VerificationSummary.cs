@@ -31,7 +31,7 @@ public sealed record VerificationSummary(
     public StatusLevel Level =>
         Status switch
         {
-            VerificationStatus.Intact => StatusLevel.Success,
+            VerificationStatus.Intact => IsSigned ? StatusLevel.Success : StatusLevel.Warning,
             VerificationStatus.NotIntact => StatusLevel.Error,
             VerificationStatus.Rechecking or VerificationStatus.Unknown => StatusLevel.Warning,
             _ => StatusLevel.Neutral,
@@ -50,7 +50,7 @@ public sealed record VerificationSummary(
             _ when !isCurrent => VerificationStatus.Unknown,
             _ => VerificationStatus.Intact,
         };
-        var isSigned = state.Result?.Checkpoint?.SignedAt is not null;
+        var isSigned = state.Result?.Checkpoint is { Heads.Count: > 0 };
         return new VerificationSummary(status, state.Result?.VerifiedAt, state.Percent, isSigned);
     }
 }

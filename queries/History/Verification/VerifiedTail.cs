@@ -112,7 +112,10 @@ internal sealed class VerifiedTail
         }
 
         var unsigned = CheckpointVerification.CountUnsigned(_result.Report.Chains, _comparedHeads);
-        _result = _result with { Checkpoint = previous with { UnsignedEvents = unsigned } };
+        _result = _result with
+        {
+            Checkpoint = previous with { Heads = [.. _comparedHeads], UnsignedEvents = unsigned },
+        };
         return true;
     }
 }

@@ -132,7 +132,9 @@ public class RealPlatform : IAsyncLifetime
             "--bootstrap-servers",
             _eventBroker!.BootstrapServers,
         ]);
-        return (await ToolRun.RunAsync(commandLine[0], commandLine.Skip(1), None)).EnsureSuccess().Output;
+        var run = await ToolRun.RunAsync(commandLine[0], commandLine.Skip(1), None);
+        // These processes sign no checkpoints, so the best result of a verification is "not anchored".
+        return (arguments.First() == "verify" && run.ExitCode == 3 ? run : run.EnsureSuccess()).Output;
     }
 
     /// <summary>

@@ -37,7 +37,7 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
 
         var (code, text) = await AuditAsync(options.Topic, command);
 
-        Assert.True(code == ExitCode.Success, text);
+        Assert.True(code == (command == "verify" ? ExitCode.NotAnchored : ExitCode.Success), text);
         Assert.True(fault.NextRequestSeen.Task.IsCompleted);
     }
 
@@ -97,7 +97,7 @@ public sealed class LiveAuditTests(ProxiedBroker kafka, ITestOutputHelper output
             for (var run = 1; run <= runs; run++)
             {
                 var (code, text) = await AuditAsync(topic, "verify");
-                Assert.True(code == ExitCode.Success, $"{topic}, run {run}: {text}");
+                Assert.True(code == ExitCode.NotAnchored, $"{topic}, run {run}: {text}");
                 output.WriteLine($"{topic}, run {run}: {text.Trim().Split('\n')[^1]}");
             }
         }

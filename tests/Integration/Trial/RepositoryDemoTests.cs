@@ -133,10 +133,10 @@ public sealed class RepositoryDemoTests(ITestOutputHelper output)
             "rebalance plan main",
             "suspend kafkatopic/orders",
             "resume kafkatopic/orders",
-            "audit verify",
         ];
         foreach (var command in commands)
             Assert.DoesNotMatch("failed", (await demo.CliAsync(command)).EnsureSuccess().Error);
+        Assert.EndsWith("NOT anchored\n", (await demo.CliAsync("audit verify")).Error, StringComparison.Ordinal);
         Assert.Matches("selects the demo", (await demo.CliAsync("run --repository .")).Error);
         Assert.Matches("selects the demo", (await demo.CliAsync("demo --cluster")).Error);
         var check = (await demo.CliAsync("check")).EnsureSuccess();

@@ -27,7 +27,7 @@ public sealed class ServedDemoTests(ServedDemo demo) : IClassFixture<ServedDemo>
         );
 
         Assert.Contains("orders.v1", runs[0].EnsureSuccess().Output, StringComparison.Ordinal);
-        runs[1].EnsureSuccess();
+        Assert.EndsWith("NOT anchored\n", runs[1].Error, StringComparison.Ordinal);
         var lines = demo.Output.Split('\n');
         Assert.All(lines, line => Assert.True(line.Length <= 120, line));
         Assert.Contains(lines, line => line.EndsWith("In another terminal, try:", StringComparison.Ordinal));

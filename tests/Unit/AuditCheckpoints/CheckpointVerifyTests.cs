@@ -37,6 +37,20 @@ public sealed class CheckpointVerifyTests : CheckpointTestBase
         Assert.Equal(0, (await VerifyAsync("--heads", "heads.json")).Code);
     }
 
+    [Fact]
+    public async Task Checkpoint_anchors_the_log_only_after_it_has_signed_an_event()
+    {
+        await SignAsync();
+        Publish("worker-1", 2);
+        Assert.Equal((3, false), ((await VerifyAsync()).Code, Signer.HasAnchor));
+
+        await SignAsync();
+        var result = await VerifyAsync();
+
+        Assert.Equal((0, true), (result.Code, Signer.HasAnchor));
+        AssertContains("no event up to the signed checkpoint was altered", result.Error);
+    }
+
     [Theory]
     [InlineData(1, "missing: worker-1 #4, after worker-1 #3")]
     [InlineData(4, "missing: worker-1 #1 to #4")]
@@ -58,7 +72,7 @@ public sealed class CheckpointVerifyTests : CheckpointTestBase
 
         var result = await VerifyAsync("--bootstrap-servers", "kafka.example.com:9092");
 
-        Assert.Equal(0, result.Code);
+        Assert.Equal(3, result.Code);
         AssertContains("no audit checkpoint was checked: failed to load the kubeconfig", result.Error);
     }
 
@@ -71,7 +85,7 @@ public sealed class CheckpointVerifyTests : CheckpointTestBase
 
         var result = await VerifyAsync("--bootstrap-servers", "kafka.example.com:9092", "--topic", "staging.changes");
 
-        Assert.Equal(0, result.Code);
+        Assert.Equal(3, result.Code);
     }
 
     [Fact]
@@ -113,7 +127,7 @@ public sealed class CheckpointVerifyTests : CheckpointTestBase
     [Theory]
     [InlineData("""{"format":1}""", 1, "its content is malformed")]
     [InlineData("null", 1, "its content is malformed")]
-    [InlineData("""{"format":2}""", 0, "it has format 2, which needs a newer release")]
+    [InlineData("""{"format":2}""", 3, "it has format 2, which needs a newer release")]
     public async Task Signed_content_that_cannot_be_read_is_reported(string content, int code, string expected)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -128,7 +142,10 @@ public sealed class CheckpointVerifyTests : CheckpointTestBase
     [Theory]
     [InlineData(false, "does not exist")]
     [InlineData(true, "you lack the RBAC permission")]
-    public async Task Unavailable_checkpoint_is_a_note_unless_a_key_is_pinned(bool isForbidden, string expected)
+    public async Task Unavailable_checkpoint_anchors_nothing_and_is_a_finding_with_a_pinned_key(
+        bool isForbidden,
+        string expected
+    )
     {
         _isForbidden = isForbidden;
         Publish("worker-1", 4);
@@ -137,7 +154,7 @@ public sealed class CheckpointVerifyTests : CheckpointTestBase
 
         var result = await VerifyAsync();
 
-        Assert.Equal(0, result.Code);
+        Assert.Equal(3, result.Code);
         Assert.StartsWith("note: no audit checkpoint was checked: ", result.Error, StringComparison.Ordinal);
         AssertContains(expected, result.Error);
         AssertFinding(expected, await VerifyAsync("--public-key", "audit.pub"));

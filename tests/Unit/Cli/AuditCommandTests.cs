@@ -67,7 +67,7 @@ public sealed class AuditCommandTests : AuditTestBase
         Assert.Contains($"clients: {Figures}\n", list.Output, StringComparison.Ordinal);
         Assert.Contains($"\nclients    {Figures}\n", show.Output, StringComparison.Ordinal);
         Assert.Equal(9, JsonElement.Parse(json.Output).GetProperty("clients").GetProperty("failedProbes").GetInt32());
-        Assert.Equal(0, (await Harness.RunAsync("audit", "verify")).Code);
+        Assert.Equal(3, (await Harness.RunAsync("audit", "verify")).Code);
     }
 
     [Theory]

@@ -34,7 +34,7 @@ public sealed class AuditDiscoveryTests : IDisposable
 
         var result = await RunAsync("audit", command);
 
-        Assert.Equal(0, result.Code);
+        Assert.Equal(command == "verify" ? 3 : 0, result.Code);
         Assert.DoesNotContain("warning", result.Error, StringComparison.Ordinal);
         Assert.Equal(("orders.streaming.svc:9093", "audit"), (_target!.Bootstrap, _target.Topic));
         Assert.Equal(
@@ -147,7 +147,7 @@ public sealed class AuditDiscoveryTests : IDisposable
 
         var result = await RunAsync("audit", "verify");
 
-        Assert.Equal(0, result.Code);
+        Assert.Equal(3, result.Code);
         Assert.Equal("gitopskafka-events-bootstrap.platform.svc:9093", _target!.Bootstrap);
         Assert.Equal("gitopskafka.changes", _target.Topic);
         Assert.Equal("K", _target.ClientProperties["ssl.key.pem"]);
@@ -198,7 +198,7 @@ public sealed class AuditDiscoveryTests : IDisposable
 
     [Theory]
     [InlineData("auto", 2)]
-    [InlineData("never", 0)]
+    [InlineData("never", 3)]
     public async Task Forbidden_port_forwarding_is_reported_before_the_read(string mode, int code)
     {
         InstallExternal();

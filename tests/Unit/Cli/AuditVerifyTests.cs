@@ -1,16 +1,24 @@
 using System.IO.Pipes;
 using System.Text;
+using System.Text.Json;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
 
 public sealed class AuditVerifyTests : AuditTestBase
 {
     [Fact]
-    public async Task Verify_accepts_an_unmodified_audit_log()
+    public async Task Consistent_chains_alone_are_not_reported_as_intact()
     {
         var result = await Harness.RunAsync("audit", "verify");
+        var json = JsonElement.Parse((await Harness.RunAsync("audit", "verify", "-o", "json")).Output);
 
-        Assert.Equal((0, "7 records from 2 producers: intact\n"), (result.Code, result.Error));
+        Assert.Equal(3, result.Code);
+        Assert.Matches(
+            "^the hash chains fit together, but .*\n7 records from 2 producers: consistent, but NOT anchored\n$",
+            result.Error
+        );
+        Assert.False(json.GetProperty("isAnchored").GetBoolean());
+        Assert.Equal(7, json.GetProperty("unanchoredEvents").GetInt32());
         Assert.StartsWith(
             "PRODUCER       EVENTS   FIRST   LAST   HEAD\nreconciler-1   3        1       3      ",
             result.Output,
@@ -35,11 +43,17 @@ public sealed class AuditVerifyTests : AuditTestBase
     [Fact]
     public async Task Verify_reports_a_duplicate_event_and_succeeds()
     {
+        await SaveHeadsAsync();
         Harness.AuditLog.Add(Harness.AuditLog[0] with { Offset = 7 });
 
-        var result = await Harness.RunAsync("audit", "verify");
+        var result = await Harness.RunAsync("audit", "verify", "--heads", "heads.json");
 
-        Assert.Equal((0, "8 records from 2 producers: intact (1 harmless duplicate)\n"), (result.Code, result.Error));
+        Assert.Equal(0, result.Code);
+        Assert.EndsWith(
+            "8 records from 2 producers: intact (1 harmless duplicate)\n",
+            result.Error,
+            StringComparison.Ordinal
+        );
         Assert.Contains(
             "repeated: reconciler-1 #1 (partition 0 offset 7); first at reconciler-1 #1 (partition 0 offset 0)",
             result.Output,
@@ -67,10 +81,10 @@ public sealed class AuditVerifyTests : AuditTestBase
     [Fact]
     public async Task Verify_detects_a_truncated_log_only_with_saved_heads()
     {
-        Harness.Write("heads.json", (await Harness.RunAsync("audit", "verify", "-o", "json")).Output);
+        await SaveHeadsAsync();
         Harness.AuditLog.RemoveAt(Harness.AuditLog.Count - 1);
 
-        Assert.Equal(0, (await Harness.RunAsync("audit", "verify")).Code);
+        Assert.Equal(3, (await Harness.RunAsync("audit", "verify")).Code);
         var result = await Harness.RunAsync("audit", "verify", "--heads", "heads.json");
 
         Assert.Equal(1, result.Code);
@@ -81,12 +95,15 @@ public sealed class AuditVerifyTests : AuditTestBase
     public async Task Exported_audit_log_is_verified_without_Kafka()
     {
         Harness.Write("trail.jsonl", (await Harness.RunAsync("audit", "export")).Output);
+        Harness.AuditLog.RemoveAt(Harness.AuditLog.Count - 1);
+        await SaveHeadsAsync();
         Harness.AuditLog.Clear();
         Harness.Environment.Clear();
 
         Assert.Equal(
-            "7 records from 2 producers: intact\n",
-            (await Harness.RunAsync("audit", "verify", "--file", "trail.jsonl")).Error
+            "no event up to the saved heads was altered, removed, inserted or reordered; for 1 newer event, only the "
+                + "hash chains were checked\n7 records from 2 producers: intact\n",
+            (await Harness.RunAsync("audit", "verify", "--file", "trail.jsonl", "--heads", "heads.json")).Error
         );
         Assert.Equal("3 changes, 1 open\n", (await Harness.RunAsync("audit", "list", "--file", "trail.jsonl")).Error);
     }
@@ -102,4 +119,18 @@ public sealed class AuditVerifyTests : AuditTestBase
             StringComparison.Ordinal
         );
     }
+
+    [Fact]
+    public async Task Heads_of_an_empty_log_anchor_nothing()
+    {
+        var records = Harness.AuditLog.ToList();
+        Harness.AuditLog.Clear();
+        await SaveHeadsAsync();
+        Harness.AuditLog.AddRange(records);
+
+        Assert.Equal(3, (await Harness.RunAsync("audit", "verify", "--heads", "heads.json")).Code);
+    }
+
+    private async Task SaveHeadsAsync() =>
+        Harness.Write("heads.json", (await Harness.RunAsync("audit", "verify", "-o", "json")).Output);
 }

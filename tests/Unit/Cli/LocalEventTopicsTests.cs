@@ -28,7 +28,7 @@ public sealed class LocalEventTopicsTests : IDisposable
     [Fact]
     public async Task Address_is_enough_for_the_user_who_started_the_broker()
     {
-        await using var broker = new InMemoryBroker(TimeProvider.System, "audit");
+        await using var broker = new EmbeddedBroker(TimeProvider.System, "audit");
         var bus = broker.CreateOptions("unused");
         using var registration = new LocalEventTopics(Services).Register(bus);
         _cli.Environment["GITOPSKAFKA_BOOTSTRAP_SERVERS"] = bus.BootstrapServers;

@@ -75,13 +75,6 @@ public sealed class RunCommandTests : IDisposable
 
     [Theory]
     [InlineData(
-        "--checkpoint-namespace requires --bootstrap-servers",
-        "--checkpoint-namespace",
-        "audit",
-        "--bootstrap-servers",
-        ""
-    )]
-    [InlineData(
         "LeaderElection:Enabled requires --bootstrap-servers",
         "--set",
         "LeaderElection:Enabled=true",

@@ -184,7 +184,28 @@ public sealed class RunSettingsTests : IDisposable
     }
 
     [Fact]
-    public async Task In_memory_event_topic_has_the_given_name_and_requires_its_password()
+    public async Task Audit_log_continues_after_a_restart_and_belongs_to_one_process()
+    {
+        _cli.Environment.Clear();
+        for (var run = 1; run <= 2; run++)
+        {
+            await using var settings = Read("--repository=.", "--spool-directory=spool");
+            var bus = settings.EmbeddedTopic!;
+            using var producer = new BusClientFactory(bus, NullLogger.Instance).CreateProducer(false, _ => { });
+            await producer.ProduceAsync(bus.Topic, new() { Key = "orders", Value = [(byte)run] });
+
+            var records = await new AuditLogReader(bus, NullLogger<AuditLogReader>.Instance)
+                .ReadAsync(new AuditLogStart.Beginning(), follow: false, CancellationToken.None)
+                .ToListAsync();
+
+            Assert.Equal(Enumerable.Range(1, run), records.Select(record => (int)record.Bytes.Span[0]));
+            var conflict = Assert.Throws<CommandException>(() => Read("--repository=.", "--spool-directory=spool"));
+            Assert.EndsWith("--spool-directory of its own", conflict.Message, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Embedded_event_topic_has_the_given_name_and_requires_its_password()
     {
         _cli.Environment.Clear();
         await using var settings = Read("--repository=.", "--spool-directory=spool", "--topic=audit");

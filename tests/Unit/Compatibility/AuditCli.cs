@@ -7,7 +7,9 @@ namespace GitOpsKafka.Tests.Unit.Compatibility;
 internal static class AuditCli
 {
     /// <summary>Returns standard output, and fails unless the exit code is 0.</summary>
-    public static async Task<string> RunAsync(params string[] arguments)
+    public static Task<string> RunAsync(params string[] arguments) => RunAsync(ExitCode.Success, arguments);
+
+    public static async Task<string> RunAsync(int expectedCode, params string[] arguments)
     {
         await using var output = new StringWriter { NewLine = "\n" };
         await using var error = new StringWriter { NewLine = "\n" };
@@ -15,7 +17,7 @@ internal static class AuditCli
 
         var code = await CommandRunner.InvokeAsync(["audit", .. arguments], services, CancellationToken.None);
 
-        Assert.True(code == 0, $"exit code {code}: {output}{error}");
+        Assert.True(code == expectedCode, $"exit code {code}: {output}{error}");
         return output.ToString();
     }
 }

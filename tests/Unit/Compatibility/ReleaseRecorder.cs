@@ -80,7 +80,14 @@ internal static class ReleaseRecorder
         await File.WriteAllTextAsync(release.Export, export);
         await File.WriteAllTextAsync(
             release.Heads,
-            await AuditCli.RunAsync("verify", "--file", release.Export, "-o", "json")
+            await AuditCli.RunAsync(
+                GitOpsKafka.Cli.ExitCode.NotAnchored,
+                "verify",
+                "--file",
+                release.Export,
+                "-o",
+                "json"
+            )
         );
     }
 

@@ -251,7 +251,7 @@ public sealed partial class HistoryPageTests : IAsyncLifetime
     {
         _log.Observe("Grow orders");
         Verify();
-        Assert.Contains("The audit log is intact", await TextAsync(Links.Verification), StringComparison.Ordinal);
+        Assert.Contains("The audit log is not anchored", await TextAsync(Links.Verification), StringComparison.Ordinal);
 
         _index.ReportUnavailable("topic gitopskafka.changes not found", null);
 

@@ -7,11 +7,11 @@ using GitOpsKafka.Adapters.Bus;
 namespace GitOpsKafka.Standalone.Broker;
 
 /// <summary>
-/// An in-memory Kafka broker for the event topic of <c>demo</c> and <c>run</c>. It listens on loopback and requires a
+/// A minimal Kafka broker for the event topic of <c>demo</c> and <c>run</c>. It listens on loopback and requires a
 /// random password, because events contain the user's manifests and the worker applies them. The mock brokers of
 /// librdkafka cannot authenticate a client. Thread-safe.
 /// </summary>
-internal sealed class InMemoryBroker : IAsyncDisposable
+internal sealed class EmbeddedBroker : IAsyncDisposable
 {
     private const int MaxLoginBytes = 1 << 10;
     private const int MaxPendingLogins = 128;
@@ -27,17 +27,22 @@ internal sealed class InMemoryBroker : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _lock = new();
     private readonly List<Socket> _pendingLogins = [];
+    private readonly BrokerPartition[] _partitions = [new(), new(), new(), new()];
     private readonly TimeProvider _time;
     private readonly string _topic;
     private readonly BrokerRequests _requests;
     private readonly Task _accepting;
 
-    public InMemoryBroker(TimeProvider time, string topic = BusOptions.DefaultTopic)
+    /// <param name="directory">The directory that keeps the topic across restarts; null to keep it in memory.</param>
+    /// <exception cref="IOException">Another process uses the directory, or its files are damaged.</exception>
+    public EmbeddedBroker(TimeProvider time, string topic = BusOptions.DefaultTopic, string? directory = null)
     {
+        if (directory is not null)
+            OpenPartitions(directory);
         _time = time;
         _topic = topic;
         _listener.Start();
-        _requests = new BrokerRequests((IPEndPoint)_listener.LocalEndpoint, topic);
+        _requests = new BrokerRequests((IPEndPoint)_listener.LocalEndpoint, topic, _partitions);
         _accepting = Task.Run(AcceptAsync);
     }
 
@@ -66,6 +71,35 @@ internal sealed class InMemoryBroker : IAsyncDisposable
         await _accepting;
         _listener.Dispose();
         _stop.Dispose();
+        ClosePartitions();
+    }
+
+    private void OpenPartitions(string directory)
+    {
+        // On Windows, the directory inherits the permissions of the user's profile.
+        if (OperatingSystem.IsWindows())
+            Directory.CreateDirectory(directory);
+        else
+            Directory.CreateDirectory(
+                directory,
+                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+            );
+        try
+        {
+            foreach (var (index, partition) in _partitions.Index())
+                partition.Open(Path.Combine(directory, $"{index}"));
+        }
+        catch
+        {
+            ClosePartitions();
+            throw;
+        }
+    }
+
+    private void ClosePartitions()
+    {
+        foreach (var partition in _partitions)
+            partition.Dispose();
     }
 
     private static async Task<byte[]> ReadAsync(NetworkStream stream, int maxBytes, CancellationToken cancellationToken)
@@ -142,9 +176,16 @@ internal sealed class InMemoryBroker : IAsyncDisposable
             }
         }
         catch (Exception failure)
-            when (failure is IOException or SocketException or OperationCanceledException or ObjectDisposedException)
+            when (failure
+                    is IOException
+                        or UnauthorizedAccessException
+                        or SocketException
+                        or OperationCanceledException
+                        or ObjectDisposedException
+            )
         {
-            // The client has left, or sent an invalid request. Kafka also reports that by closing the connection.
+            // The client has left, or sent an invalid request. Kafka also reports that by closing the connection. After
+            // a failed write to disk, the client reports the closed connection and keeps its events in the spool.
         }
         finally
         {
