@@ -38,6 +38,7 @@ internal static class InstallTypes
         new(Rbac, "v1", "rolebindings", "RoleBinding"),
         ResourceType.Services,
         ResourceType.PodDisruptionBudgets,
+        ResourceType.NetworkPolicies,
         .. WebhookConfigurations,
         .. Workloads,
     ];

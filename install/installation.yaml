@@ -1188,6 +1188,49 @@ spec:
       app.kubernetes.io/component: worker
       app.kubernetes.io/name: gitopskafka
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gitopskafka-reconciler
+  namespace: gitopskafka
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: reconciler
+      app.kubernetes.io/name: gitopskafka
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gitopskafka-webhook
+  namespace: gitopskafka
+spec:
+  ingress:
+  - ports:
+    - port: https
+      protocol: TCP
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: webhook
+      app.kubernetes.io/name: gitopskafka
+  policyTypes:
+  - Ingress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gitopskafka-worker
+  namespace: gitopskafka
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: worker
+      app.kubernetes.io/name: gitopskafka
+  policyTypes:
+  - Ingress
+---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:

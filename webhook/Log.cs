@@ -75,6 +75,14 @@ internal static partial class Log
     public static partial void AccessReviewFailed(this ILogger logger, Exception failure);
 
     [LoggerMessage(
+        EventId = 3008,
+        EventName = "AuditWebhookNotRegistered",
+        Level = LogLevel.Warning,
+        Message = "Failed to register the webhook for the audit log, so admission events may be missing: {Reason}"
+    )]
+    public static partial void AuditWebhookNotRegistered(this ILogger logger, string reason);
+
+    [LoggerMessage(
         EventId = 3010,
         EventName = "CertificateLoaded",
         Level = LogLevel.Information,

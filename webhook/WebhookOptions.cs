@@ -46,7 +46,10 @@ public sealed class WebhookOptions
     /// <value>The default is <c>gitopskafka-webhook-ca</c>.</value>
     public string CaSecret { get; set; } = "gitopskafka-webhook-ca";
 
-    /// <summary>The name of the ValidatingWebhookConfiguration whose caBundle the webhook maintains.</summary>
+    /// <summary>
+    /// The name of the ValidatingWebhookConfiguration in which the webhook maintains the caBundle and the entry for the
+    /// audit log.
+    /// </summary>
     /// <value>The default is <c>gitopskafka</c>.</value>
     public string ConfigurationName { get; set; } = "gitopskafka";
 

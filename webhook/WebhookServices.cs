@@ -3,6 +3,7 @@ using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Webhook.Admission;
+using GitOpsKafka.Webhook.Auditing;
 using GitOpsKafka.Webhook.Certificates;
 using GitOpsKafka.Webhook.Certificates.SelfManaged;
 using GitOpsKafka.Webhook.Serving;
@@ -83,14 +84,26 @@ internal static class WebhookServices
         var reviews = application.Services.GetRequiredService<ReviewEndpoint>();
         application.MapPost("/validate", reviews.ValidateAsync).RequireRateLimiting(ReviewLimits.Policy);
         application.MapPost("/default", reviews.AddDefaultsAsync).RequireRateLimiting(ReviewLimits.Policy);
+        application
+            .MapPost(AuditWebhookEntry.PathPrefix + "{token}", reviews.AuditAsync)
+            .RequireRateLimiting(ReviewLimits.AuditPolicy);
         application.MapGet("/healthz", static () => Results.Text("ok"));
         application.MapGet(
             "/readyz",
-            static (ShutdownDrain drain, ServingCertificate certificate, AdmissionCache cache, WarmUp warmUp) =>
+            static (
+                ShutdownDrain drain,
+                ServingCertificate certificate,
+                AdmissionCache cache,
+                WarmUp warmUp,
+                AuditWebhookLoop audit
+            ) =>
                 (
                     drain.IsDraining
                         ? "stopping"
-                        : certificate.NotReadyReason ?? cache.NotReadyReason ?? warmUp.NotReadyReason
+                        : certificate.NotReadyReason
+                            ?? cache.NotReadyReason
+                            ?? warmUp.NotReadyReason
+                            ?? audit.NotReadyReason
                 )
                     is { } reason
                     ? Results.Text(reason, statusCode: 503)
@@ -142,6 +155,9 @@ internal static class WebhookServices
 
         services.AddSingleton<AdmissionAuditQueue>();
         services.AddHostedService(provider => provider.GetRequiredService<AdmissionAuditQueue>());
+        services.AddSingleton<AuditWebhookLoop>();
+        services.AddHostedService(provider => provider.GetRequiredService<AuditWebhookLoop>());
+        services.AddSingleton<AuditReviewer>();
     }
 
     /// <summary>

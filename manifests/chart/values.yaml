@@ -115,7 +115,7 @@ tracing:
   # The protocol of the collector: `http/protobuf` or `grpc`.
   protocol: http/protobuf
   # The Secret whose key `headers` has the headers of each request, in the form `NAME=VALUE,NAME=VALUE`. A change of the
-  # Secret needs a restart.
+  # Secret needs a restart. With an `http://` endpoint, it also needs `settings.OTEL_EXPORTER_OTLP_INSECURE: true`.
   headersSecretName: ""
   # The share of traces to export, from 0 to 1.
   samplingRatio: 1
@@ -221,7 +221,7 @@ webhook:
   # `Fail` rejects changes to GitOpsKafka resources while no replica is available. `Ignore` admits them.
   failurePolicy: Fail
   # Your own Secret with `tls.crt` and `tls.key`. If it is empty, the webhook or cert-manager issues the certificate.
-  # With this Secret or cert-manager, the webhook does not write its CA Secret or the webhook configurations, and loads
+  # With this Secret or cert-manager, the webhook does not write its CA Secret or the `caBundle`, and loads
   # a renewed certificate without a restart.
   certificateSecret: ""
   # The PEM-encoded CA of `certificateSecret`.
@@ -301,11 +301,17 @@ console:
     # The annotations of the Ingress.
     annotations: {}
     # The Secret with the certificate of the host. If it is empty, the ingress controller's default is used. On
-    # OpenShift, the chart then requests edge termination. If you render it without access to the cluster, or use
+    # OpenShift, the chart then requests edge termination, or reencryption with `certificateSecret`. If you render it without access to the cluster, or use
     # another IngressClass than `openshift-default`, add the annotation `route.openshift.io/termination: edge` yourself.
     tlsSecretName: ""
-  # The Secret with read-only credentials for an external event topic. If it is empty, `events.secretName` is used.
-  eventsSecretName: ""
+  # The Secret with `tls.crt` and `tls.key` with which the pods serve HTTPS. The Service then has the port 443 instead of
+  # 80. A renewed certificate needs no restart.
+  certificateSecret: ""
+  # Whether your proxy may forward session cookies and tokens to the pods over plain HTTP. An `https://` URL requires
+  # either this value or `certificateSecret`.
+  allowCleartext: false
+  # The optional Secret with read-only credentials for an external event topic, in the format of `events.secretName`.
+  eventsSecretName: gitopskafka-console-bus
   # The KafkaClusters with `internalTls` whose super user certificate the console can read, by namespace, such as
   # `{streaming: [orders]}`. Without the certificate, the console shows no partitions, ACLs or consumer groups for them.
   tlsClusters: {}
@@ -344,8 +350,8 @@ podDisruptionBudget:
   maxUnavailable: 1
 
 networkPolicy:
-  # Whether to create NetworkPolicies for the pods of GitOpsKafka.
-  enabled: false
+  # Whether to create NetworkPolicies for the pods of GitOpsKafka. They admit only the peers below.
+  enabled: true
   # The peers that can scrape metrics. If the list is empty, no peer can.
   metricsFrom: []
   # The peers that can send push webhooks to the reconciler, such as your ingress controller.
@@ -355,9 +361,9 @@ networkPolicy:
   # The peers that can call the admission webhook. If the list is empty, all peers can. On GKE and AKS, the calls come
   # from the konnectivity pods in `kube-system`.
   apiServerFrom: []
-  # The egress rules. The default allows all traffic. The pods need DNS, the API server, Git, the event topic, the
-  # managed clusters and the console's OIDC provider.
-  egress: [{}]
+  # The egress rules. If the list is empty, the policies do not affect egress. `[{}]` allows all traffic. The pods need
+  # DNS, the API server, Git, the event topic, the managed clusters and the console's OIDC provider.
+  egress: []
 
 monitoring:
   # Additional labels for the PodMonitor and the PrometheusRule, by which your Prometheus selects them.

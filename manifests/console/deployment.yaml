@@ -1,4 +1,5 @@
-# The Service carries plain HTTP. Terminate TLS at your Ingress or Gateway.
+# The console does not start until it has a certificate, or you accept plain HTTP between your proxy and this Service.
+# See docs/guides/console.md#proxies.
 apiVersion: v1
 kind: Service
 metadata:
@@ -58,4 +59,5 @@ spec:
         - {name: data, emptyDir: {sizeLimit: 1Gi}}
         - {name: tmp, emptyDir: {}}
         - {name: console, secret: {secretName: gitopskafka-console, defaultMode: 0440}}
-        - {name: bus, secret: {secretName: gitopskafka-bus, optional: true, defaultMode: 0440}}
+        # Read-only credentials for an external event topic.
+        - {name: bus, secret: {secretName: gitopskafka-console-bus, optional: true, defaultMode: 0440}}

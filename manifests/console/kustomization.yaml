@@ -5,3 +5,4 @@ kind: Component
 resources:
   - rbac.yaml
   - deployment.yaml
+  - network-policy.yaml

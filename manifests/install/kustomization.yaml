@@ -8,6 +8,7 @@ resources:
   - namespace.yaml
   - event-cluster.yaml
   - leases.yaml
+  - network-policies.yaml
   - readers.yaml
   - reconciler.yaml
   - repository.yaml

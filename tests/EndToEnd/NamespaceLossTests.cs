@@ -101,6 +101,7 @@ public sealed class NamespaceLossTests(ITestOutputHelper output)
         await cluster.Helm.InstallAsync(
             $"source.url={cluster.Repository.GitUrl}",
             "monitoring.podMonitor.enabled=true",
+            "networkPolicy.metricsFrom[0].ipBlock.cidr=10.244.0.0/15",
             "events.cluster.replicas=1,reconciler.replicas=1,worker.replicas=1,webhook.replicas=1",
             // The volumes are on the disk of this machine, whose usage must not be a finding.
             "settings.HealthChecks__MaxDiskUsage=1"

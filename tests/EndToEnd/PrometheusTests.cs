@@ -119,6 +119,7 @@ public sealed class PrometheusTests(ITestOutputHelper output)
             $"source.url={cluster.Repository.GitUrl}",
             "source.interval=5s",
             "monitoring.podMonitor.enabled=true",
+            "networkPolicy.metricsFrom[0].ipBlock.cidr=10.244.0.0/15",
             "monitoring.podMonitor.kafka=true",
             "monitoring.dashboards.enabled=true"
         );

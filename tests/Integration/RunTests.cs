@@ -67,6 +67,7 @@ public sealed class RunTests
                 controlPlane.KubeconfigPath,
                 "--spool-directory",
                 folder.CreateFolder("spool"),
+                "--checkpoint-namespace=gitopskafka",
                 "--webhook-certificate-file",
                 webhook.CertificateFile,
                 "--webhook-key-file",
@@ -99,6 +100,15 @@ public sealed class RunTests
                     )
                 ).ExitCode == 0,
             "the StatefulSet of the commit to be created"
+        );
+        string[] names = ["get", "validatingwebhookconfiguration/gitopskafka", "-ojsonpath={.webhooks[*].name}"];
+        await Eventually.TrueAsync(
+            async () =>
+                (await controlPlane.Kubectl.GetAsync(None, names)).EndsWith(
+                    " audit.gitopskafka.io",
+                    StringComparison.Ordinal
+                ),
+            "the webhook to add its entry for the audit log"
         );
         await Eventually.TrueAsync(
             async () =>
@@ -144,6 +154,16 @@ public sealed class RunTests
         Assert.Contains("ReconcilerNotRunning", (await CliAsync("status", "-A")).Output, StringComparison.Ordinal);
         const string Labels = "--selector=gitopskafka.io/operator=true,app.kubernetes.io/managed-by=gitopskafka-cli";
         Assert.Equal("namespace/gitopskafka", await controlPlane.Kubectl.GetAsync(None, "get", "ns", Labels, "-oname"));
+
+        // The next process continues the same log.
+        await run.StartAsync(None);
+        string[] verify = ["audit", "verify", "--install-namespace=gitopskafka"];
+        await Eventually.TrueAsync(async () => (await CliAsync(verify)).ExitCode != 3, "the log to be anchored");
+        (await CliAsync(verify)).EnsureSuccess();
+        Assert.Contains("orders", (await CliAsync("audit", "list")).Output, StringComparison.Ordinal);
+        var events = (await CliAsync("audit", "list", "--include-rejected")).Output;
+        Assert.Matches("orders.v1 .*denied", events);
+        Assert.True(await run.StopAsync(None), run.Log);
         await AssertOnlyAbandonedConfigMapsAreDeletedAsync(controlPlane);
 
         Task<ToolRun> CliAsync(params string[] arguments) =>

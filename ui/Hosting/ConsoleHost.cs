@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Security;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
@@ -10,6 +11,7 @@ using GitOpsKafka.Ui.Views;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -47,6 +49,7 @@ internal static class ConsoleHost
         services.AddOperations();
         services.AddSingleton<ConsoleMetrics>();
         services.AddSingleton<PortRouter>();
+        services.AddSingleton<ConsoleCertificate>();
 
         // Register these caches before AddKubernetes, whose default caches hold every generated object.
         services.AddSingleton(CreateCaches);
@@ -94,14 +97,29 @@ internal static class ConsoleHost
         var console = configuration.GetSection(ConsoleOptions.Section).Get<ConsoleOptions>() ?? new ConsoleOptions();
         if (!IPEndPoint.TryParse(console.Listen, out var endPoint) || console.HealthPort is < 1 or > IPEndPoint.MaxPort)
             return;
-        foreach (var port in new[] { endPoint.Port, console.HealthPort })
+        Listen(kestrel, endPoint.Address, console.HealthPort, _ => { });
+        Listen(kestrel, endPoint.Address, endPoint.Port, listen =>
         {
-            // 0.0.0.0 includes IPv6, because some Kubernetes clusters have only IPv6.
-            if (endPoint.Address.Equals(IPAddress.Any))
-                kestrel.ListenAnyIP(port);
-            else
-                kestrel.Listen(endPoint.Address, port);
-        }
+            if (console.HasCertificate)
+                listen.UseHttps(new TlsHandshakeCallbackOptions { OnConnection = _ => CreateTlsOptionsAsync(listen) });
+        });
+    }
+
+    private static ValueTask<SslServerAuthenticationOptions> CreateTlsOptionsAsync(ListenOptions listen) =>
+        ValueTask.FromResult(listen.ApplicationServices.GetRequiredService<ConsoleCertificate>().CreateTlsOptions());
+
+    private static void Listen(
+        KestrelServerOptions kestrel,
+        IPAddress address,
+        int port,
+        Action<ListenOptions> configure
+    )
+    {
+        // 0.0.0.0 includes IPv6, because some Kubernetes clusters have only IPv6.
+        if (address.Equals(IPAddress.Any))
+            kestrel.ListenAnyIP(port, configure);
+        else
+            kestrel.Listen(address, port, configure);
     }
 
     private static WatchCaches CreateCaches(IServiceProvider provider) =>

@@ -13,8 +13,23 @@ internal sealed class ConsoleOptions
     /// </summary>
     public string Url { get; set; } = "";
 
-    /// <summary>The address and port of the pages, which are served over plain HTTP.</summary>
+    /// <summary>The address and port of the pages.</summary>
     public string Listen { get; set; } = "0.0.0.0:8080";
+
+    /// <summary>
+    /// The PEM file with the certificate of the pages, followed by its intermediates. It is reloaded when it changes.
+    /// Without it, the pages use plain HTTP.
+    /// </summary>
+    public string CertificateFile { get; set; } = "";
+
+    /// <summary>The PEM file with the unencrypted private key of the certificate.</summary>
+    public string KeyFile { get; set; } = "";
+
+    /// <summary>
+    /// Whether a proxy on another machine or in another pod may forward session cookies and tokens over plain HTTP.
+    /// Otherwise, plain HTTP is served only to loopback addresses.
+    /// </summary>
+    public bool AllowCleartext { get; set; }
 
     /// <summary>The port that serves <c>/healthz</c>, <c>/readyz</c> and <c>/metrics</c>.</summary>
     public int HealthPort { get; set; } = 8081;
@@ -42,6 +57,8 @@ internal sealed class ConsoleOptions
     /// scratch space grow with it. The event topic keeps all events.
     /// </summary>
     public int MaxEvents { get; set; } = AuditIndexOptions.DefaultMaxEvents;
+
+    internal bool HasCertificate => CertificateFile.Length > 0 || KeyFile.Length > 0;
 
     internal Uri PublicUrl => new(Url);
 

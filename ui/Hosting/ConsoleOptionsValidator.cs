@@ -31,6 +31,8 @@ internal sealed class ConsoleOptionsValidator(IOptions<KubernetesApiOptions> kub
             yield return "Console:Listen must be an address and a port, such as 0.0.0.0:8080.";
         if (options.HealthPort is < 1 or > IPEndPoint.MaxPort || options.HealthPort == endPoint?.Port)
             yield return "Console:HealthPort must be a port from 1 to 65535 that differs from that of Console:Listen.";
+        if (FindTransportFailure(options, endPoint) is { } transport)
+            yield return transport;
         if (FindSessionKeyFailure(options) is { } failure)
             yield return failure;
         if (options.MaxEvents < MinEvents)
@@ -43,6 +45,18 @@ internal sealed class ConsoleOptionsValidator(IOptions<KubernetesApiOptions> kub
         Uri.TryCreate(text, UriKind.Absolute, out var url)
         && url is { PathAndQuery: "/", UserInfo: "", Fragment: "" }
         && url is { Scheme: "https" } or { Scheme: "http", IsLoopback: true };
+
+    private static string? FindTransportFailure(ConsoleOptions options, IPEndPoint? endPoint)
+    {
+        if (options.HasCertificate)
+            return ConsoleCertificate.FindProblem(options);
+        // A console with an http:// URL is reached through a forwarded port, which arrives on loopback.
+        var needsProxy = IsPublicUrl(options.Url) && options.IsHttps;
+        if (!needsProxy || options.AllowCleartext || endPoint is null || IPAddress.IsLoopback(endPoint.Address))
+            return null;
+        return "Console:Listen would receive session cookies and tokens without TLS. Set Console:CertificateFile and "
+            + "Console:KeyFile, or accept that with Console:AllowCleartext.";
+    }
 
     private static string? FindSessionKeyFailure(ConsoleOptions options)
     {

@@ -20,4 +20,11 @@ internal static partial class HostingLog
         Message = "The permissions of {User} could not be checked: {Reason}"
     )]
     public static partial void AccessReviewFailed(this ILogger logger, string user, string reason);
+
+    [LoggerMessage(
+        EventId = 9504,
+        Level = LogLevel.Warning,
+        Message = "Failed to load the certificate; keeping the current one: {Reason}"
+    )]
+    public static partial void CertificateKept(this ILogger logger, string reason);
 }

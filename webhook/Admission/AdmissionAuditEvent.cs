@@ -12,7 +12,7 @@ internal static class AdmissionAuditEvent
     private const int MaxGroups = 100;
 
     /// <summary>
-    /// The limit in characters. Any client that reaches the port can send arbitrary data, and an oversized event would
+    /// The limit in characters. An authenticator can report names of any length, and an oversized event would
     /// also fail the other events in its batch.
     /// </summary>
     private const int MaxNameLength = 1024;

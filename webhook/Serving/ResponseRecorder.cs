@@ -3,12 +3,8 @@ using GitOpsKafka.Webhook.Admission;
 
 namespace GitOpsKafka.Webhook.Serving;
 
-/// <summary>Records each response in the metrics, the log and the audit log. Thread-safe.</summary>
-internal sealed class ResponseRecorder(
-    AdmissionMetrics metrics,
-    AdmissionAuditQueue auditLog,
-    ILogger<ResponseRecorder> logger
-)
+/// <summary>Records each response in the metrics and the log. Thread-safe.</summary>
+internal sealed class ResponseRecorder(AdmissionMetrics metrics, ILogger<ResponseRecorder> logger)
 {
     public void Record(ReviewResponse response, TimeSpan elapsed)
     {
@@ -21,8 +17,6 @@ internal sealed class ResponseRecorder(
 
     private void Record(ReviewSummary summary)
     {
-        if (summary.Event is { } auditEvent)
-            auditLog.Enqueue(auditEvent);
         var key = $"{summary.Kind}/{summary.Namespace}/{summary.Name}";
         if (!summary.IsAllowed)
             logger.ReviewDenied(summary.Operation, key, JoinRuleIds(summary, Severity.Deny), summary.IsDryRun);

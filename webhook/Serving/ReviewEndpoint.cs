@@ -1,14 +1,17 @@
 using System.Buffers;
 using System.Text;
 using GitOpsKafka.Webhook.Admission;
+using GitOpsKafka.Webhook.Auditing;
 
 namespace GitOpsKafka.Webhook.Serving;
 
 /// <summary>
-/// Serves POST /validate and POST /default by passing the request body to the <see cref="AdmissionReviewer"/>.
+/// Serves POST /validate, /default and /audit/TOKEN by passing the request body to the <see cref="AdmissionReviewer"/>.
+/// Any caller gets a decision from the first two, but only the third writes to the audit log.
 /// </summary>
 internal sealed class ReviewEndpoint(
     AuthorizingReviewer reviewer,
+    AuditReviewer audit,
     ResponseRecorder recorder,
     ShutdownDrain drain,
     TimeProvider time,
@@ -22,9 +25,16 @@ internal sealed class ReviewEndpoint(
 
     public Task AddDefaultsAsync(HttpContext context) => HandleAsync(context, reviewer.MutateAsync);
 
+    public Task AuditAsync(HttpContext context) =>
+        audit.Accepts(context.GetRouteValue("token") as string ?? "")
+            ? HandleAsync(context, audit.RecordAsync, isCounted: false)
+            : WriteAsync(context, TextResponse(403, "only the API server can add reviews to the audit log"));
+
+    /// <param name="isCounted">False if the metrics and the log get the same request from another call.</param>
     private async Task HandleAsync(
         HttpContext context,
-        Func<ReadOnlySequence<byte>, ValueTask<ReviewResponse>> handleReview
+        Func<ReadOnlySequence<byte>, ValueTask<ReviewResponse>> handleReview,
+        bool isCounted = true
     )
     {
         var start = time.GetTimestamp();
@@ -35,13 +45,14 @@ internal sealed class ReviewEndpoint(
         else if (!IsJson(context.Request))
             await WriteAsync(context, TextResponse(415, "the Content-Type must be application/json"));
         else
-            await RespondAsync(context, handleReview, start);
+            await RespondAsync(context, handleReview, start, isCounted);
     }
 
     private async Task RespondAsync(
         HttpContext context,
         Func<ReadOnlySequence<byte>, ValueTask<ReviewResponse>> handleReview,
-        long start
+        long start,
+        bool isCounted
     )
     {
         ReviewResponse response;
@@ -60,7 +71,8 @@ internal sealed class ReviewEndpoint(
             );
         }
 
-        recorder.Record(response, time.GetElapsedTime(start));
+        if (isCounted)
+            recorder.Record(response, time.GetElapsedTime(start));
         await WriteAsync(context, response);
     }
 

@@ -9,6 +9,11 @@ internal static class ReviewLimits
     public const string Policy = "reviews";
 
     /// <summary>
+    /// The calls for the audit log have their own queue, so that they cause no rejection of a validation.
+    /// </summary>
+    public const string AuditPolicy = "audit";
+
+    /// <summary>
     /// The size in bytes above which a review counts as large. A review needs several times its size in memory, so
     /// dozens of concurrent large reviews would exhaust the memory of the process.
     /// </summary>
@@ -39,11 +44,13 @@ internal static class ReviewLimits
             return ValueTask.CompletedTask;
         };
         // API servers always send a Content-Length.
-        limits.AddPolicy(Policy, context =>
+        RateLimitPartition<string> Limit(HttpContext context, int largeReviews) =>
             context.Request.ContentLength is <= MaxRegularReviewBytes
                 ? ConcurrencyPartition("usual", options.MaximumConcurrency, options.MaximumConcurrency * 2)
-                : ConcurrencyPartition("large", MaxConcurrentLargeReviews, options.MaximumConcurrency * 2)
-        );
+                : ConcurrencyPartition("large", largeReviews, options.MaximumConcurrency * 2);
+
+        limits.AddPolicy(Policy, context => Limit(context, MaxConcurrentLargeReviews));
+        limits.AddPolicy(AuditPolicy, context => Limit(context, largeReviews: 1));
     }
 
     private static RateLimitPartition<string> ConcurrencyPartition(

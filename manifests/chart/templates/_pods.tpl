@@ -69,13 +69,13 @@ imagePullPolicy: {{ . }}
 securityContext: {{- .root.Values.containerSecurityContext | default dict | toYaml | nindent 2 }}
 {{- end }}
 
-{{/* The container fields of a long-running process. It also takes "probePort", "readinessPath" and optionally "readinessPort". */}}
+{{/* The container fields of a long-running process. It also takes "probePort", "readinessPath" and optionally "readinessPort" and "readinessScheme". */}}
 {{- define "gitopskafka.process" -}}
 {{ include "gitopskafka.container" . }}
 envFrom:
   - configMapRef: {name: gitopskafka-settings}
 startupProbe: {httpGet: {path: /healthz, port: {{ .probePort }}}, periodSeconds: 1, failureThreshold: 120}
-readinessProbe: {httpGet: {path: {{ quote .readinessPath }}, port: {{ .readinessPort | default .probePort }}}, periodSeconds: 5}
+readinessProbe: {httpGet: {path: {{ quote .readinessPath }}, port: {{ .readinessPort | default .probePort }}{{ with .readinessScheme }}, scheme: {{ . }}{{ end }}}, periodSeconds: 5}
 livenessProbe: {httpGet: {path: /healthz, port: {{ .probePort }}}, timeoutSeconds: 5}
 resources: {{- (get .root.Values .component).resources | default dict | toYaml | nindent 2 }}
 {{- end }}

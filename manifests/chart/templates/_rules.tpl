@@ -139,6 +139,12 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
   resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations]
   resourceNames: [gitopskafka{{ include "gitopskafka.suffix" . }}]
   verbs: [get, patch]
+{{- else }}
+{{- /* The webhook adds its entry for the audit log. */}}
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations]
+  resourceNames: [gitopskafka{{ include "gitopskafka.suffix" . }}]
+  verbs: [get, patch]
 {{- end }}
 {{- end }}
 

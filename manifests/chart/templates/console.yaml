@@ -6,6 +6,14 @@
 {{- fail (printf "console.%s is required, because the console needs an OIDC login; see 'gitopskafka docs guides/console.md#run-the-console-in-the-cluster'" $name) }}
 {{- end }}
 {{- end }}
+{{- $tls := $console.certificateSecret }}
+{{- if and (hasPrefix "https:" $console.url) (not $tls) (not $console.allowCleartext) }}
+{{- fail "the console would receive session cookies and tokens without TLS; set console.certificateSecret, or accept that with console.allowCleartext: true" }}
+{{- end }}
+{{- $eventsSecret := $console.eventsSecretName | default "gitopskafka-console-bus" }}
+{{- if eq $eventsSecret .Values.events.secretName }}
+{{- fail "console.eventsSecretName must differ from events.secretName, whose credentials can request changes" }}
+{{- end }}
 {{- $self := dict "root" $ "component" "console" }}
 {{ include "gitopskafka.serviceAccount" $self }}
 {{ include "gitopskafka.componentRoles" $self }}
@@ -26,7 +34,11 @@ metadata:
   {{- end }}
 spec:
   selector: {{- include "gitopskafka.selector" $self | nindent 4 }}
+  {{- if $tls }}
+  ports: [{name: https, port: 443, targetPort: web, protocol: TCP, appProtocol: https}]
+  {{- else }}
   ports: [{name: http, port: 80, targetPort: web, protocol: TCP}]
+  {{- end }}
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -43,7 +55,7 @@ spec:
       containers:
         - args: [/app/GitOpsKafka.Ui.dll]
           {{- /* GKE's Ingress derives its health check from a readiness probe on the serving port. */}}
-          {{- include "gitopskafka.process" (merge (dict "probePort" "health" "readinessPort" "web" "readinessPath" "/readyz") $self) | nindent 10 }}
+          {{- include "gitopskafka.process" (merge (dict "probePort" "health" "readinessPort" "web" "readinessScheme" (ternary "" "HTTPS" (empty $tls)) "readinessPath" "/readyz") $self) | nindent 10 }}
           {{- /* The PodMonitor scrapes every port that is named http. */}}
           ports:
             - {name: web, containerPort: 8080, protocol: TCP}
@@ -51,6 +63,12 @@ spec:
           env:
             - {name: Console__SessionKeyFile, value: /etc/gitopskafka/console/session-key}
             - {name: Console__ScratchDirectory, value: /var/lib/gitopskafka}
+            {{- if $tls }}
+            - {name: Console__CertificateFile, value: /etc/gitopskafka/certificate/tls.crt}
+            - {name: Console__KeyFile, value: /etc/gitopskafka/certificate/tls.key}
+            {{- else if $console.allowCleartext }}
+            - {name: Console__AllowCleartext, value: "true"}
+            {{- end }}
             {{- if .Values.namespaceScoped }}
             - {name: Console__LocalAccessReviews, value: "true"}
             {{- end }}
@@ -75,12 +93,18 @@ spec:
             {{- end }}
           volumeMounts:
             - {name: console, mountPath: /etc/gitopskafka/console, readOnly: true}
+            {{- if $tls }}
+            - {name: certificate, mountPath: /etc/gitopskafka/certificate, readOnly: true}
+            {{- end }}
             {{- include "gitopskafka.volumeMounts" $self | nindent 12 }}
       volumes:
         - {name: data, emptyDir: {sizeLimit: {{ $console.scratchSize }}}}
         - {name: tmp, emptyDir: {}}
         - {name: console, secret: {secretName: {{ quote $console.secretName }}, defaultMode: 0440}}
-        - {name: bus, secret: {secretName: {{ $console.eventsSecretName | default .Values.events.secretName | quote }}, optional: true, defaultMode: 0440}}
+        - {name: bus, secret: {secretName: {{ quote $eventsSecret }}, optional: true, defaultMode: 0440}}
+        {{- with $tls }}
+        - {name: certificate, secret: {secretName: {{ quote . }}, defaultMode: 0440}}
+        {{- end }}
         {{- with $console.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -91,7 +115,7 @@ spec:
 {{- $termination := "route.openshift.io/termination" }}
 {{- $isRoute := and (.Capabilities.APIVersions.Has "route.openshift.io/v1") (has ($console.ingress.className | default "") (list "" "openshift-default")) }}
 {{- $usesRouterCertificate := and (not $console.ingress.tlsSecretName) (or $isRoute (hasKey $annotations $termination)) }}
-{{- if $usesRouterCertificate }}{{ $annotations = merge $annotations (dict $termination "edge") }}{{ end }}
+{{- if $usesRouterCertificate }}{{ $annotations = merge $annotations (dict $termination (ternary "edge" "reencrypt" (empty $tls))) }}{{ end }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -115,6 +139,6 @@ spec:
     - host: {{ quote $host }}
       http:
         paths:
-          - {path: /, pathType: Prefix, backend: {service: {name: gitopskafka-console, port: {name: http}}}}
+          - {path: /, pathType: Prefix, backend: {service: {name: gitopskafka-console, port: {name: {{ if $tls }}https{{ else }}http{{ end }} }}}}
 {{- end }}
 {{- end }}

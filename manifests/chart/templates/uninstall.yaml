@@ -12,7 +12,7 @@ metadata:
   {{- include "gitopskafka.metadata" $self | nindent 2 }}
   annotations: {{- toYaml $hook | nindent 4 }}
 {{ include "gitopskafka.grant" (merge (dict "rules" (include "gitopskafka.rules.uninstall" .) "annotations" $hook) $self) }}
-{{- if .Values.networkPolicy.enabled }}
+{{- if and .Values.networkPolicy.enabled .Values.networkPolicy.egress }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -33,7 +33,7 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [list, watch]
-  # The webhook updates the caBundle of its own webhook configurations.
+  # The webhook updates the caBundle of its own webhook configurations, and adds its entry for the audit log.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations]
     resourceNames: [gitopskafka]

@@ -4,5 +4,6 @@ resources:
   - certificates.yaml
   - deployment.yaml
   - mutatingwebhookconfiguration.yaml
+  - network-policy.yaml
   - service.yaml
   - validatingwebhookconfiguration.yaml

@@ -1,6 +1,7 @@
 # Makes the API server call the webhook before it creates, updates or deletes a GitOpsKafka resource.
 # The webhook sets and renews clientConfig.caBundle. To use your own certificate, see
 # docs/guides/production.md#use-your-own-certificate-or-cert-manager.
+# The webhook also adds a copy of this entry, audit.gitopskafka.io, through which the reviews reach the audit log.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:

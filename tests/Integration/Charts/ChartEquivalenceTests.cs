@@ -59,7 +59,9 @@ public sealed class ChartEquivalenceTests : IDisposable
     {
         chart.Settings.AsObject().Remove("Console__Url");
         var variables = chart.Container("console")["env"]!.AsArray();
-        variables.RemoveAll(variable => variable!["name"]!.ToString() is "Oidc__IssuerUrl" or "Oidc__ClientId");
+        variables.RemoveAll(variable =>
+            variable!["name"]!.ToString() is "Console__AllowCleartext" or "Oidc__IssuerUrl" or "Oidc__ClientId"
+        );
     }
 
     private static async Task<string> BuildKustomizationAsync(bool hasConsole)

@@ -32,7 +32,7 @@ public sealed class ChartRenderingTests : IDisposable
             ["gitopskafka-reconciler", "gitopskafka-webhook", "gitopskafka-worker"],
             chart.OfKind("PodDisruptionBudget").Select(NameOf).Order(StringComparer.Ordinal)
         );
-        Assert.Empty(chart.OfKind("NetworkPolicy").Concat(chart.OfKind("PodMonitor")));
+        Assert.Empty(chart.OfKind("PodMonitor"));
     }
 
     [SkippableFact]
@@ -435,13 +435,13 @@ public sealed class ChartRenderingTests : IDisposable
     [SkippableFact]
     public async Task Network_policies_admit_only_admission_requests_by_default()
     {
-        var chart = await RenderAsync("networkPolicy: {enabled: true}");
+        var chart = await RenderAsync("{}");
 
         Assert.Null(Ingress(chart, "reconciler"));
         Assert.Null(Ingress(chart, "worker"));
-        AssertIs("[{ports: [{port: 10250, protocol: TCP}]}]", Ingress(chart, "webhook"));
-        Assert.Equal(4, chart.OfKind("NetworkPolicy").Count);
-        Assert.All(chart.OfKind("NetworkPolicy"), policy => AssertIs("[{}]", policy["spec"]!["egress"]));
+        AssertIs("[{ports: [{port: https, protocol: TCP}]}]", Ingress(chart, "webhook"));
+        Assert.Equal(3, chart.OfKind("NetworkPolicy").Count);
+        Assert.All(chart.OfKind("NetworkPolicy"), policy => AssertIs("[Ingress]", policy["spec"]!["policyTypes"]));
     }
 
     [SkippableFact]
@@ -458,10 +458,10 @@ public sealed class ChartRenderingTests : IDisposable
 
         AssertIs($"[{Rule(Metrics, 8080)}, {Rule(Hooks, 8080)}]", Ingress(chart, "reconciler"));
         AssertIs($"[{Rule(Metrics, 8080)}]", Ingress(chart, "worker"));
-        AssertIs($"[{Rule(Metrics, 8081)}, {Rule(ApiServer, 10250)}]", Ingress(chart, "webhook"));
+        AssertIs($"[{Rule(Metrics, 8081)}, {Rule(ApiServer, "https")}]", Ingress(chart, "webhook"));
         Assert.All(chart.OfKind("NetworkPolicy"), policy => AssertIs(ApiServer, policy["spec"]!["egress"]![0]!["to"]));
 
-        static string Rule(string peers, int port) => $"{{from: {peers}, ports: [{{port: {port}, protocol: TCP}}]}}";
+        static string Rule(string peers, object port) => $"{{from: {peers}, ports: [{{port: {port}, protocol: TCP}}]}}";
     }
 
     [SkippableFact]
@@ -469,6 +469,7 @@ public sealed class ChartRenderingTests : IDisposable
     {
         var chart = await RenderAsync(
             """
+            networkPolicy: {metricsFrom: [{podSelector: {}}]}
             monitoring:
               labels: {release: prometheus}
               podMonitor: {enabled: true, interval: 30s}
@@ -498,6 +499,7 @@ public sealed class ChartRenderingTests : IDisposable
     {
         var chart = await RenderAsync(
             """
+            networkPolicy: {enabled: false}
             monitoring:
               podMonitor: {enabled: true, kafka: true}
               dashboards: {enabled: true, namespace: grafana, annotations: {grafana_folder: Kafka}}
@@ -530,7 +532,10 @@ public sealed class ChartRenderingTests : IDisposable
         Assert.Equal($"{folder}/tls.crt", chart.Variable("webhook", "Webhook__CertificateFile"));
         Assert.Equal($"{folder}/tls.key", chart.Variable("webhook", "Webhook__KeyFile"));
         Assert.Empty(chart.OfKind("Secret"));
-        Assert.DoesNotMatch("patch", chart.Get("ClusterRole", "gitopskafka-webhook").ToJsonString());
+        var rules = chart.Get("ClusterRole", "gitopskafka-webhook")["rules"]!.AsArray();
+        var write = rules.Single(rule => rule!["verbs"]!.AsArray().GetValues<string>().Contains("patch"))!;
+        AssertIs("[validatingwebhookconfigurations]", write["resources"]);
+        AssertIs("[gitopskafka]", write["resourceNames"]);
     }
 
     private static JsonObject[] Configurations(RenderedObjects chart) =>

@@ -10,6 +10,7 @@ public sealed class ConsoleChartTests : IDisposable
         console:
           enabled: true
           url: https://kafka.example.com:8443
+          allowCleartext: true
           oidc: {issuerUrl: "https://id.example.com", clientId: console}
         """;
 
@@ -29,6 +30,7 @@ public sealed class ConsoleChartTests : IDisposable
               replicas: 2
               secretName: login
               eventsSecretName: auditor
+              certificateSecret: pods
               scratchSize: 2Gi
               tlsClusters: {streaming: [orders]}
               connectionSecrets: {payments: [legacy-admin]}
@@ -78,8 +80,13 @@ public sealed class ConsoleChartTests : IDisposable
         AssertIs("{sizeLimit: 2Gi}", Named(volumes, "data")!["emptyDir"]);
         AssertIs("1", chart.Get("PodDisruptionBudget", Name)["spec"]!["maxUnavailable"]);
         AssertIs("{c: d}", chart.Get("Service", Name)["metadata"]!["annotations"]);
-        AssertIs("{path: /readyz, port: web}", chart.Container("console")["readinessProbe"]!["httpGet"]);
+        AssertIs("{path: /readyz, port: web, scheme: HTTPS}", chart.Container("console")["readinessProbe"]!["httpGet"]);
+        AssertIs("pods", Named(volumes, "certificate")!["secret"]!["secretName"]);
+        var folder = Named(chart.Container("console")["volumeMounts"], "certificate")!["mountPath"];
+        Assert.Equal($"{folder}/tls.key", chart.Variable("console", "Console__KeyFile"));
+        AssertIs("443", Named(chart.Get("Service", Name)["spec"]!["ports"], "https")!["port"]);
         var ingress = chart.Get("Ingress", Name)["spec"]!;
+        AssertIs("{name: https}", ingress["rules"]![0]!["http"]!["paths"]![0]!["backend"]!["service"]!["port"]);
         AssertIs("[{hosts: [kafka.example.com], secretName: tls}]", ingress["tls"]);
         AssertIs("kafka.example.com", ingress["rules"]![0]!["host"]);
         AssertIs("nginx", ingress["ingressClassName"]);
@@ -109,7 +116,11 @@ public sealed class ConsoleChartTests : IDisposable
     [InlineData("example.com/v1", "null", "[{hosts: [kafka.example.com]}]")]
     public async Task Ingress_without_a_Secret_suits_the_router_of_OpenShift(string api, string annotations, string tls)
     {
-        string[] flags = ["--set=crds.install=false,console.ingress.enabled=true", $"--api-versions={api}"];
+        string[] flags =
+        [
+            "--set=crds.install=false,console.ingress.enabled=true,networkPolicy.enabled=false",
+            $"--api-versions={api}",
+        ];
 
         var ingress = (await _chart.RenderAsync(RequiredValues, flags)).Get("Ingress", Name);
 
@@ -135,6 +146,7 @@ public sealed class ConsoleChartTests : IDisposable
         Assert.All(defaults.All, item => Assert.DoesNotMatch("(?i)console", item.ToJsonString()));
         Assert.DoesNotMatch("secrets", enabled.Get("ClusterRole", Name).ToJsonString());
         Assert.DoesNotMatch("secrets", enabled.Get("Role", $"{Name}-audit").ToJsonString());
+        AssertIs("gitopskafka-console-bus", Named(enabled.Pod("console")["volumes"], "bus")!["secret"]!["secretName"]);
         Assert.Empty(enabled.OfKind("Ingress"));
     }
 
@@ -145,6 +157,19 @@ public sealed class ConsoleChartTests : IDisposable
     public async Task Unsafe_values_are_rejected(string values, string error)
     {
         var run = await _chart.TemplateAsync(values);
+
+        Assert.Equal(1, run.ExitCode);
+        Assert.Contains(error, run.Error, StringComparison.Ordinal);
+    }
+
+    [SkippableTheory]
+    [InlineData("console.allowCleartext=false", "set console.certificateSecret")]
+    [InlineData("console.eventsSecretName=gitopskafka-bus", "must differ from events.secretName")]
+    [InlineData("console.ingress.enabled=true", "needs networkPolicy.consoleFrom")]
+    [InlineData("monitoring.podMonitor.enabled=true", "needs networkPolicy.metricsFrom")]
+    public async Task Value_that_would_expose_a_credential_or_be_blocked_is_rejected(string value, string error)
+    {
+        var run = await _chart.TemplateAsync(RequiredValues, $"--set={value}");
 
         Assert.Equal(1, run.ExitCode);
         Assert.Contains(error, run.Error, StringComparison.Ordinal);

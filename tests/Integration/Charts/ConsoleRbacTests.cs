@@ -198,6 +198,7 @@ public sealed class ConsoleRbacTests(ITestOutputHelper output) : IAsyncLifetime
             console:
               enabled: true
               url: https://kafka.example.com
+              allowCleartext: true
               oidc:
                 issuerUrl: {{Issuer.Url}}
                 clientId: {{OidcIssuer.ClientId}}

@@ -137,12 +137,7 @@ public sealed class CliInstallTests(ITestOutputHelper output)
     private async Task AssertCheckExplainsAnUnreachableWebhookAsync(ControlPlane cluster)
     {
         const string Configuration = "validatingwebhookconfiguration/gitopskafka";
-        const string Policy = """
-            apiVersion: networking.k8s.io/v1
-            kind: NetworkPolicy
-            metadata: {name: gitopskafka-webhook, namespace: operators}
-            spec: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: 172.16.0.0/28}}]}]}
-            """;
+        const string Peers = """[{"ipBlock": {"cidr": "172.16.0.0/28"}}]""";
         using var port = LoopbackPort.Reserve();
         using var listener = new TcpListener(IPAddress.Loopback, port.Number);
         listener.Start();
@@ -150,7 +145,7 @@ public sealed class CliInstallTests(ITestOutputHelper output)
         await PatchAsync(cluster, Configuration, "/webhooks/0/clientConfig/url", $"\"https://{port.Address}/\"");
 
         await WaitForRemedyAsync("webhook.hostNetwork=true");
-        (await cluster.Kubectl.ApplyAsync(Policy, None)).EnsureSuccess();
+        await PatchAsync(cluster, "networkpolicy/gitopskafka-webhook", "/spec/ingress/0/from", Peers);
         await WaitForRemedyAsync("konnectivity");
 
         Task WaitForRemedyAsync(string remedy) =>

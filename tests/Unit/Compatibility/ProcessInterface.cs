@@ -147,6 +147,7 @@ internal static class ProcessInterface
             ["Bus:BootstrapServers"] = "kafka.invalid:9092",
             ["Bus:SpoolDirectory"] = folder.Folder("spool"),
             ["Console:Url"] = "https://console.invalid",
+            ["Console:AllowCleartext"] = "true",
             ["Console:SessionKeyFile"] = folder.File("session-key", "a-session-key-of-sufficient-length-0123"),
             ["Oidc:IssuerUrl"] = "https://issuer.invalid",
             ["Oidc:ClientId"] = "test",

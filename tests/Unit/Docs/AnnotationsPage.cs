@@ -375,6 +375,7 @@ internal static class AnnotationsPage
     private static readonly string[][] FieldManagers =
     [
         ["gitopskafka", "Resources from Git, and generated objects."],
+        ["gitopskafka-audit", "The webhook `audit.gitopskafka.io` in the ValidatingWebhookConfiguration."],
         [
             "gitopskafka-blocks",
             "The condition `Blocked` and the fields `status.removal` and `status.unacknowledgedSince`.",

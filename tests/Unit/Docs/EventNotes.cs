@@ -7,8 +7,8 @@ internal static class EventNotes
     public static readonly Dictionary<string, string> ByHeading = new(StringComparer.Ordinal)
     {
         ["admission.allowed"] = """
-            Dry runs produce no admission events. The webhook records the user that its caller reports, so [allow only
-            the API servers to reach it](../security.md#network-endpoints).
+            Dry runs produce no admission events. The webhook records [only the reviews of the API
+            server](../guides/production.md#admission-events).
             """,
         ["change.requested"] = """
             A retry keeps the id, the operation and the cause of its change. A blocked change also keeps its id while

@@ -261,12 +261,17 @@ public sealed class ServingTests
         var auditLog = new GatedEventPublisher();
         await using var server = await WebhookServer.StartAsync(auditLog, "--grace-period", "00:00:00");
         using var client = server.Client();
-        await server.PostAsync(client, Reviews.Create(Reviews.Orders));
-        await server.PostAsync(client, Reviews.Create(Reviews.Orders.Replace(":12", ":0")));
-        await server.PostAsync(client, Reviews.Create(Reviews.Orders).Replace("\"dryRun\":false", "\"dryRun\":true"));
+        var entry = await server.GetAuditEntryAsync();
+        var path = entry.GetProperty("clientConfig").GetProperty("service").GetProperty("path").GetString()!;
+        var review = Reviews.Create(Reviews.Orders);
+        await server.PostAsync(client, review, path: path);
+        var denied = await server.PostAsync(client, Reviews.Create(Reviews.Orders.Replace(":12", ":0")), path: path);
+        await server.PostAsync(client, review.Replace("\"dryRun\":false", "\"dryRun\":true"), path: path);
 
         await server.StopAsync();
 
+        Assert.Equal("Ignore", entry.GetProperty("failurePolicy").GetString());
+        Assert.Contains("\"allowed\":true", denied.Text, StringComparison.Ordinal);
         Assert.Equal(
             [
                 "io.gitopskafka.admission.allowed.v1 KafkaTopic/streaming/orders CREATE ada system:authenticated ",
@@ -279,6 +284,24 @@ public sealed class ServingTests
                     + $"{string.Join(',', decision.Groups)} {string.Join(',', decision.RuleIds)}"
                 )
         );
+    }
+
+    [Theory]
+    [InlineData("/validate", HttpStatusCode.OK)]
+    [InlineData("/default", HttpStatusCode.OK)]
+    [InlineData("/audit/", HttpStatusCode.NotFound)]
+    [InlineData("/audit/0000000000000000000000000000000000000000000000000000000000000000", HttpStatusCode.Forbidden)]
+    public async Task Review_without_the_token_of_the_API_server_is_no_audit_event(string path, HttpStatusCode expected)
+    {
+        var auditLog = new GatedEventPublisher();
+        await using var server = await WebhookServer.StartAsync(auditLog, "--grace-period", "00:00:00");
+        using var client = server.Client();
+
+        var response = await server.PostAsync(client, Reviews.Create(Reviews.Orders), path: path);
+        await server.StopAsync();
+
+        Assert.Equal(expected, response.Status);
+        Assert.Empty(auditLog.Events);
     }
 
     [Fact]

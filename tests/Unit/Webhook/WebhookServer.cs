@@ -9,6 +9,8 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Support.Workers;
+using GitOpsKafka.Tests.Unit.Webhook.Certificates;
+using GitOpsKafka.Webhook.Auditing;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -63,6 +65,7 @@ internal sealed class WebhookServer : IAsyncDisposable
             new ApplyOptions(MetadataKeys.FieldManager),
             CancellationToken.None
         );
+        var configurations = new FakeWebhookConfigurationApi();
         string[] allArgs =
         [
             "--listen",
@@ -87,9 +90,18 @@ internal sealed class WebhookServer : IAsyncDisposable
                 ))
             );
             builder.Services.AddSingleton(publisher);
+            // The simulated API server has no cluster-scoped objects.
+            builder.Services.AddSingleton(configurations);
+            builder.Services.Replace(
+                ServiceDescriptor.Singleton(provider =>
+                    ActivatorUtilities.CreateInstance<AuditWebhookLoop>(provider, configurations)
+                )
+            );
         });
         await application.StartAsync();
         await application.Services.GetRequiredService<WatchCaches>().WaitForSyncAsync(CancellationToken.None);
+        var audit = application.Services.GetRequiredService<AuditWebhookLoop>();
+        await Eventually.TrueAsync(() => Task.FromResult(audit.NotReadyReason is null), "the entry for the audit log");
         return new WebhookServer(application, files, time);
     }
 
@@ -111,12 +123,13 @@ internal sealed class WebhookServer : IAsyncDisposable
     public async Task<(HttpStatusCode Status, string Text, bool IsClosing)> PostAsync(
         HttpClient client,
         byte[] body,
-        string type = "application/json"
+        string type = "application/json",
+        string path = "/validate"
     )
     {
         using var content = new ByteArrayContent(body);
         content.Headers.TryAddWithoutValidation("Content-Type", type);
-        using var response = await client.PostAsync(new Uri(Https, "/validate?timeout=5s"), content);
+        using var response = await client.PostAsync(new Uri(Https, $"{path}?timeout=5s"), content);
         return (
             response.StatusCode,
             await response.Content.ReadAsStringAsync(),
@@ -127,8 +140,21 @@ internal sealed class WebhookServer : IAsyncDisposable
     public Task<(HttpStatusCode Status, string Text, bool IsClosing)> PostAsync(
         HttpClient client,
         string body,
-        string type = "application/json"
-    ) => PostAsync(client, Encoding.UTF8.GetBytes(body), type);
+        string type = "application/json",
+        string path = "/validate"
+    ) => PostAsync(client, Encoding.UTF8.GetBytes(body), type, path);
+
+    /// <summary>Returns the webhook for the audit log, as an API server reads it.</summary>
+    public async Task<JsonElement> GetAuditEntryAsync()
+    {
+        var live = await Services
+            .GetRequiredService<FakeWebhookConfigurationApi>()
+            .GetAsync(FakeWebhookConfigurationApi.ValidatingConfiguration, CancellationToken.None);
+        return live!
+            .At("webhooks")!
+            .Value.EnumerateArray()
+            .Single(entry => entry.Text("name") == AuditWebhookEntry.Name);
+    }
 
     public Task StopAsync() => _application.StopAsync();
 

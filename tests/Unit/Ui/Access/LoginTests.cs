@@ -325,6 +325,8 @@ public sealed class LoginTests
             ($"--oidc-client-secret-file={console.ClientSecretFile}.missing", "Oidc:ClientSecretFile"),
             ("--Oidc:CaCertificate=ca.crt", "Oidc:CaCertificate"),
             ("--Oidc:GroupsPattern=(", "Oidc:GroupsPattern"),
+            ("--listen=0.0.0.0:8080", "Console:AllowCleartext"),
+            ($"--Console:CertificateFile={console.ClientSecretFile}", "must name a PEM certificate"),
             ("--Console:MaxEvents=10", "Console:MaxEvents"),
             ("--Console:LocalAccessReviews=true", "Set --namespace"),
         ];

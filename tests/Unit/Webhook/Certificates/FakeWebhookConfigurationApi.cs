@@ -139,9 +139,11 @@ internal sealed class FakeWebhookConfigurationApi : KubernetesApiStub
     private static void MergeEntries(JsonArray live, JsonArray desired)
     {
         foreach (var entry in desired)
-            Merge(
-                live.Single(existing => JsonNode.DeepEquals(existing!["name"], entry!["name"]))!.AsObject(),
-                entry!.AsObject()
-            );
+        {
+            if (live.SingleOrDefault(existing => JsonNode.DeepEquals(existing!["name"], entry!["name"])) is { } found)
+                Merge(found.AsObject(), entry!.AsObject());
+            else
+                live.Add(entry!.DeepClone());
+        }
     }
 }
