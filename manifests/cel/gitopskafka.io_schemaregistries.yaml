@@ -65,6 +65,9 @@ spec:
                 description: Client authentication. If omitted, clients are anonymous.
                 type: object
                 properties:
+                  allowCleartext:
+                    description: Whether clients may send their passwords without TLS, for example if a service mesh encrypts the connections.
+                    type: boolean
                   type:
                     description: "Authentication type. A SchemaRegistry requires basic, which checks passwords against the users field. A RestProxy requires kafka: clients log in with the password of a KafkaUser, whose ACLs apply."
                     default: basic

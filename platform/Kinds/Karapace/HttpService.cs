@@ -65,6 +65,11 @@ public sealed record HttpAuthentication
             + "full access. The operator logs in as the first admin."
     )]
     public SecretValue? Users { get; init; }
+
+    [Description(
+        "Whether clients may send their passwords without TLS, for example if a service mesh encrypts the connections."
+    )]
+    public bool? AllowCleartext { get; init; }
 }
 
 public enum HttpAuthenticationType

@@ -50,6 +50,7 @@ internal static class RegistrySamples
     public static HttpAuthentication BasicAuthentication { get; } =
         new()
         {
+            AllowCleartext = true,
             Users = new SecretValue
             {
                 SecretKeyRef = new SecretKeyRef { Name = "users", Key = "users" },

@@ -56,9 +56,33 @@ internal static class RestProxyCases
         ),
         Denies(
             "RP-101",
-            Create(Shop.With(spec => spec with { Authentication = new HttpAuthentication() })),
+            Create(Shop.With(spec => spec with { Authentication = new HttpAuthentication { AllowCleartext = true } })),
             "spec.authentication.users: Required value: must be set for authentication type basic",
             Create(Shop.With(spec => spec with { Authentication = BasicAuthentication }))
+        ),
+        Denies(
+            "RP-105",
+            Create(
+                Shop.With(spec => spec with { Authentication = BasicAuthentication with { AllowCleartext = null } })
+            ),
+            "spec.authentication: Forbidden: would send the credentials without TLS; set spec.tls, or accept that with "
+                + "allowCleartext: true",
+            Create(Shop.With(spec => spec with { Authentication = BasicAuthentication }))
+        ),
+        Denies(
+            "RP-105",
+            Create(Partners.With(spec => spec with { Authentication = new() { Type = HttpAuthenticationType.Kafka } })),
+            "spec.authentication: Forbidden: would send the credentials without TLS; set spec.tls, or accept that with "
+                + "allowCleartext: true",
+            Create(
+                Partners.With(spec =>
+                    spec with
+                    {
+                        Authentication = new() { Type = HttpAuthenticationType.Kafka },
+                        Tls = Tls,
+                    }
+                )
+            )
         ),
         Denies(
             "RP-102",
@@ -307,7 +331,8 @@ internal static class RestProxyCases
         ),
     ];
 
-    private static HttpAuthentication KafkaAuthentication => new() { Type = HttpAuthenticationType.Kafka };
+    private static HttpAuthentication KafkaAuthentication =>
+        new() { Type = HttpAuthenticationType.Kafka, AllowCleartext = true };
 
     private static PodTemplate TemplateWithVariable(string variable) =>
         new() { ExtraEnv = [new EnvironmentVariable { Name = variable, Value = "80" }] };

@@ -62,7 +62,7 @@ public sealed class WebhookParityTests
             """,
         """
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"RestProxy","metadata":{"name":"partners","namespace":"streaming"},
-             "spec":{"clusterRef":{"name":"prod"},"replicas":2,"sessionAffinity":true,"authentication":{"type":"kafka"},"maxRequestBytes":"1Mi","producer":{"config":{"acks":"all"}},"consumer":{"idleTimeout":"5m"}}}
+             "spec":{"clusterRef":{"name":"prod"},"replicas":2,"sessionAffinity":true,"authentication":{"type":"kafka","allowCleartext":true},"maxRequestBytes":"1Mi","producer":{"config":{"acks":"all"}},"consumer":{"idleTimeout":"5m"}}}
             """,
     ];
 

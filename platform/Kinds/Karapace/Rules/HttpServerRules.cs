@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
@@ -7,8 +8,8 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Karapace.Rules;
 
 /// <summary>
-/// RP-01, RP-02, RP-101 and RP-102: validates the HTTP server configuration of a RestProxy or SchemaRegistry. Both
-/// kinds run the same server.
+/// RP-01, RP-02, RP-101, RP-102 and RP-105: validates the HTTP server configuration of a RestProxy or SchemaRegistry.
+/// Both kinds run the same server.
 /// </summary>
 internal static class HttpServerRules
 {
@@ -28,6 +29,10 @@ internal static class HttpServerRules
 
     private const string SecretsWhy =
         "Anyone who can read the manifest, the audit log or the pod's environment variables would see the secret.";
+
+    private const string CleartextTitle = "Authentication uses TLS, unless allowCleartext is set";
+
+    private const string CleartextWhy = "Every request of a client, and of GitOpsKafka, contains a password.";
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -52,7 +57,26 @@ internal static class HttpServerRules
         Rule.State<SchemaRegistry>("RP-102", Severity.Deny, SecretsTitle, SecretsWhy, (registry, input) =>
             CheckNoLiteralSecrets(registry.Spec)
         ),
+        Rule.State<RestProxy>("RP-105", Severity.Deny, CleartextTitle, CleartextWhy, (proxy, input) =>
+            CheckCleartext(proxy.Spec)
+        ),
+        Rule.State<SchemaRegistry>("RP-105", Severity.Deny, CleartextTitle, CleartextWhy, (registry, input) =>
+            CheckCleartext(registry.Spec)
+        ),
     ];
+
+    private static IEnumerable<Finding> CheckCleartext(HttpService service)
+    {
+        if (
+            service is { Tls: null, Authentication: { AllowCleartext: not true } authentication }
+            && authentication.Type is HttpAuthenticationType.Basic or HttpAuthenticationType.Kafka
+        )
+        {
+            // A live service without TLS stays valid, but cannot be exposed.
+            var reach = service.Expose is null ? "internal" : "exposed";
+            yield return CleartextCredentials.Deny(FieldPath.Spec.Field("authentication"), reach, "set spec.tls");
+        }
+    }
 
     private static IEnumerable<Finding> CheckPort(int port)
     {

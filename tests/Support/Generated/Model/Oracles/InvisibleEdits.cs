@@ -19,7 +19,11 @@ internal static class InvisibleEdits
                 == step.Active[edit.Resource].Text("spec", "offsetReset", "id"),
         },
         new("KafkaCluster", "profile", "It acts in the validation of a commit."),
-        new("KafkaConnect", @"authentication\.allowCleartext", "It acts in the validation of a commit."),
+        new(
+            "KafkaConnect|SchemaRegistry|RestProxy",
+            @"authentication\.allowCleartext",
+            "It acts in the validation of a commit."
+        ),
         new("Schema", "naming|mode", "It acts in the validation of a commit."),
         new("KafkaCluster|External.*", "tenants", "It decides which resources of other namespaces are accepted."),
         new(

@@ -199,7 +199,7 @@ public sealed class KarapacePlanningTests
     [Fact]
     public void Password_authentication_needs_a_listener_that_accepts_passwords()
     {
-        var change = WithCluster().PlanOf(World.Proxy(""" "authentication":{"type":"kafka"} """));
+        var change = WithCluster().PlanOf(World.Proxy(""" "authentication":{"type":"kafka","allowCleartext":true} """));
 
         Assert.Equal(
             "KafkaCluster/streaming/orders has no internal listener that accepts clients with a password; "

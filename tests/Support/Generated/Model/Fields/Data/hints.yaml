@@ -350,6 +350,8 @@
 - fields: RestProxy.{authentication,expose}*
   baselines: [proxy-secured]
   with: {userRef: null, authentication: {type: kafka}}
+- fields: "{SchemaRegistry,RestProxy}.authentication*"
+  with: {tls: {secretName: first-secret}}
 - fields: RestProxy.expose*
   with: {tls: {secretName: first-secret}}
 - fields: "*.expose"
