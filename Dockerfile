@@ -1,8 +1,8 @@
 # One image for all processes: dotnet /app/GitOpsKafka.{Reconciler,Worker,Webhook,Backup,Ui}.dll, and the CLI /app/gitopskafka.dll.
 # To use a mirror or your own base images, pass: --build-arg SDK=… --build-arg RUNTIME=…
-ARG SDK=mcr.microsoft.com/dotnet/sdk:10.0
+ARG SDK=mcr.microsoft.com/dotnet/sdk:11.0
 # The runtime image has no shell and no package manager.
-ARG RUNTIME=mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled
+ARG RUNTIME=mcr.microsoft.com/dotnet/aspnet:11.0-resolute-chiseled
 # The reconciler renders with these two static binaries. A replacement image must have the binary at the same path.
 ARG KUSTOMIZE=registry.k8s.io/kustomize/kustomize:v5.8.1
 ARG HELM=docker.io/alpine/helm:4.2.0

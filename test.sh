@@ -102,7 +102,7 @@ case $tier in
   soak) folders=("${unit[@]}" "${integration[@]}" "${e2e[@]}" "$simulation"); export GITOPSKAFKA_SOAK=1 ;;
 esac
 
-if ! command -v "$dotnet" > /dev/null; then echo "test.sh: the .NET 10 SDK is required (dotnet is not on the PATH)" >&2; exit 1; fi
+if ! command -v "$dotnet" > /dev/null; then echo "test.sh: the .NET 11 SDK is required (dotnet is not on the PATH)" >&2; exit 1; fi
 if ! version=$("$dotnet" --version 2>&1); then echo "test.sh: $version" >&2; exit 1; fi
 # Test processes run for only seconds, so profile-guided optimization costs more CPU time than it saves.
 export DOTNET_TieredPGO=0
