@@ -20,6 +20,7 @@ internal static class FailureConditions
         ),
         ("data-loss", (plan, notices) => notices.MayLoseData || HasRisk(plan, RiskClass.DataLoss)),
         ("skipped-records", (plan, _) => HasRisk(plan, RiskClass.SkippedRecords)),
+        ("open-access", (plan, _) => HasRisk(plan, RiskClass.OpenAccess)),
         ("access-loss", (plan, _) => HasRisk(plan, RiskClass.AccessLoss)),
         ("availability", (plan, _) => HasRisk(plan, RiskClass.Availability)),
         ("restart", (plan, _) => HasRisk(plan, RiskClass.Restart)),

@@ -59,7 +59,7 @@ spec:
             type: object
             properties:
               authorization:
-                description: Enables authorization with ACLs. If omitted, all clients are allowed all operations.
+                description: "Required. Either {type: simple} for ACLs, or {type: none} to allow all clients all operations."
                 type: object
                 properties:
                   className:
@@ -83,12 +83,13 @@ spec:
                     maxItems: 64
                     x-kubernetes-list-type: atomic
                   type:
-                    description: Either simple, which uses Kafka's built-in ACLs, or custom, which uses the plugin in className.
+                    description: The type simple uses Kafka's built-in ACLs, custom uses the plugin in className, and none allows all clients all operations.
                     default: simple
                     type: string
                     enum:
                     - simple
                     - custom
+                    - none
               brokerPools:
                 description: Further groups of brokers, each with its own size, resources, storage and scheduling. A pool inherits nothing from spec.brokers. The brokers of a removed pool are drained first. The Secret with its certificates stays until you delete it or the cluster.
                 type: array
@@ -211,9 +212,12 @@ spec:
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                     storage:
-                      description: Persistent storage for the nodes. If omitted, storage is ephemeral, which is intended for development. Cannot be added or removed after creation.
+                      description: "Required. Either the persistent volumes of each node, or {ephemeral: true}. You cannot switch between the two after creation."
                       type: object
                       properties:
+                        ephemeral:
+                          description: If true, the nodes have no volumes, and each node loses its data whenever its pod is recreated. Use it only for a throwaway cluster.
+                          type: boolean
                         metadataVolume:
                           description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. A change moves the log in a rolling restart.
                           type: integer
@@ -228,7 +232,7 @@ spec:
                           - Retain
                           - Delete
                         volumes:
-                          description: Data volumes of each node (JBOD). Each volume must have a unique ID.
+                          description: Data volumes of each node (JBOD), each with a unique ID. Required unless the storage is ephemeral.
                           type: array
                           items:
                             type: object
@@ -328,8 +332,6 @@ spec:
                           x-kubernetes-list-type: map
                           x-kubernetes-list-map-keys:
                           - id
-                      required:
-                      - volumes
                     template:
                       description: Customizes the pods of the nodes. Values that the operator manages are rejected.
                       type: object
@@ -693,9 +695,12 @@ spec:
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                   storage:
-                    description: Persistent storage for the nodes. If omitted, storage is ephemeral, which is intended for development. Cannot be added or removed after creation.
+                    description: "Required. Either the persistent volumes of each node, or {ephemeral: true}. You cannot switch between the two after creation."
                     type: object
                     properties:
+                      ephemeral:
+                        description: If true, the nodes have no volumes, and each node loses its data whenever its pod is recreated. Use it only for a throwaway cluster.
+                        type: boolean
                       metadataVolume:
                         description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. A change moves the log in a rolling restart.
                         type: integer
@@ -710,7 +715,7 @@ spec:
                         - Retain
                         - Delete
                       volumes:
-                        description: Data volumes of each node (JBOD). Each volume must have a unique ID.
+                        description: Data volumes of each node (JBOD), each with a unique ID. Required unless the storage is ephemeral.
                         type: array
                         items:
                           type: object
@@ -810,8 +815,6 @@ spec:
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys:
                         - id
-                    required:
-                    - volumes
                   template:
                     description: Customizes the pods of the nodes. Values that the operator manages are rejected.
                     type: object
@@ -1175,9 +1178,12 @@ spec:
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                   storage:
-                    description: Persistent storage for the nodes. If omitted, storage is ephemeral, which is intended for development. Cannot be added or removed after creation.
+                    description: "Required. Either the persistent volumes of each node, or {ephemeral: true}. You cannot switch between the two after creation."
                     type: object
                     properties:
+                      ephemeral:
+                        description: If true, the nodes have no volumes, and each node loses its data whenever its pod is recreated. Use it only for a throwaway cluster.
+                        type: boolean
                       metadataVolume:
                         description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. A change moves the log in a rolling restart.
                         type: integer
@@ -1192,7 +1198,7 @@ spec:
                         - Retain
                         - Delete
                       volumes:
-                        description: Data volumes of each node (JBOD). Each volume must have a unique ID.
+                        description: Data volumes of each node (JBOD), each with a unique ID. Required unless the storage is ephemeral.
                         type: array
                         items:
                           type: object
@@ -1292,8 +1298,6 @@ spec:
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys:
                         - id
-                    required:
-                    - volumes
                   template:
                     description: Customizes the pods of the nodes. Values that the operator manages are rejected.
                     type: object
@@ -1634,20 +1638,19 @@ spec:
                 type: string
                 maxLength: 512
               internalTls:
-                description: If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can connect to the internal listeners. A change restarts each node five times, and needs KRaft.
-                default: false
+                description: Required. If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can connect to the internal listeners. A change restarts each node five times, and needs KRaft.
                 type: boolean
               isolateInternalPrincipals:
                 description: If true, the nodes and the operator have principals that no OAuth token can claim. Set it on a cluster that may get an OAuth listener. Immutable.
                 type: boolean
               listeners:
-                description: Client listeners. Defaults to one internal listener named "plain" on port 9092.
+                description: Client listeners. At least one is required.
                 type: array
                 items:
                   type: object
                   properties:
                     authentication:
-                      description: Client authentication. If omitted, clients are anonymous.
+                      description: "Required. How clients authenticate. With {type: none}, they are anonymous."
                       type: object
                       properties:
                         config:
@@ -1714,13 +1717,14 @@ spec:
                           - issuer
                           - jwksUrl
                         type:
-                          description: "Authentication type: mtls, scram-sha-512, oauth or custom."
+                          description: "Authentication type: mtls, scram-sha-512, oauth, custom or none."
                           type: string
                           enum:
                           - mtls
                           - scram-sha-512
                           - oauth
                           - custom
+                          - none
                       required:
                       - type
                     external:
@@ -2003,8 +2007,7 @@ spec:
                       minimum: 9092
                       maximum: 65535
                     tls:
-                      description: If true, connections are encrypted with TLS, using certificates issued by the cluster CA.
-                      default: false
+                      description: Required. If true, connections are encrypted with TLS, using certificates issued by the cluster CA.
                       type: boolean
                     type:
                       description: "How the listener is exposed: internal, cluster-ip, nodeport, loadbalancer, ingress, route or tlsroute. The type cluster-ip suits a service mesh or your own proxy. If an exception from KC-037 allows a new type, no broker restarts until the new addresses exist."
@@ -2963,9 +2966,12 @@ spec:
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                   storage:
-                    description: Persistent storage for the nodes. If omitted, storage is ephemeral, which is intended for development. Cannot be added or removed after creation.
+                    description: "Required. Either the persistent volumes of each node, or {ephemeral: true}. You cannot switch between the two after creation."
                     type: object
                     properties:
+                      ephemeral:
+                        description: If true, the nodes have no volumes, and each node loses its data whenever its pod is recreated. Use it only for a throwaway cluster.
+                        type: boolean
                       metadataVolume:
                         description: ID of the volume that stores the KRaft metadata log in addition to partition data. Defaults to the lowest ID. A change moves the log in a rolling restart.
                         type: integer
@@ -2980,7 +2986,7 @@ spec:
                         - Retain
                         - Delete
                       volumes:
-                        description: Data volumes of each node (JBOD). Each volume must have a unique ID.
+                        description: Data volumes of each node (JBOD), each with a unique ID. Required unless the storage is ephemeral.
                         type: array
                         items:
                           type: object
@@ -3080,8 +3086,6 @@ spec:
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys:
                         - id
-                    required:
-                    - volumes
                   template:
                     description: Customizes the pods of the nodes. Values that the operator manages are rejected.
                     type: object

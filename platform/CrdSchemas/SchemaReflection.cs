@@ -40,7 +40,7 @@ internal static class SchemaReflection
             _ when type == typeof(ConfigValue) => new SchemaNode.Setting(),
             _ when type == typeof(FreeFormObject) => new SchemaNode.FreeForm(),
             _ when type == typeof(DateTimeOffset) => new SchemaNode.Time(),
-            { IsEnum: true } => new SchemaNode.Text(EnumNames(type), null, Bounds.None),
+            { IsEnum: true } => new SchemaNode.Text(EnumNames(type, property), null, Bounds.None),
             _ when TypeArgument(type, typeof(IReadOnlyDictionary<,>), 1) is { } value => new SchemaNode.Map(
                 BuildNode(value, null, parents),
                 Length(property)
@@ -137,15 +137,13 @@ internal static class SchemaReflection
             property?.GetCustomAttribute<MaxLengthAttribute>()?.Length
         );
 
-    private static ImmutableArray<string> EnumNames(Type type) =>
+    private static ImmutableArray<string> EnumNames(Type type, PropertyInfo? property) =>
         [
             .. Enum.GetValuesAsUnderlyingType(type)
                 .Cast<object>()
-                .Select(value =>
-                    JsonSerializer
-                        .SerializeToElement(Enum.ToObject(type, value), type, ResourceJson.Options)
-                        .GetString()!
-                ),
+                .Select(value => Enum.ToObject(type, value))
+                .Except(property?.GetCustomAttribute<DeniedValuesAttribute>()?.Values ?? [])
+                .Select(value => JsonSerializer.SerializeToElement(value, type, ResourceJson.Options).GetString()!),
         ];
 
     private static string? KeyOf(Type item) =>

@@ -16,6 +16,7 @@ public sealed record Hazard(RiskClass Risk, string? Cause = null)
             RiskClass.Restart => "nodes restart",
             RiskClass.Availability => "reduced availability",
             RiskClass.AccessLoss => "access loss",
+            RiskClass.OpenAccess => "open access",
             RiskClass.SkippedRecords => "skipped records",
             RiskClass.DataLoss => "data loss",
             _ => throw new UnreachableException(),

@@ -31,7 +31,7 @@ public static class LiveRatchet
         // changing its cluster would pass, because the topic itself is unchanged.
         var related = new LiveRelatedResources(live);
         var before = RuleSet
-            .Validate(input with { New = applied, Related = related, Committed = input.Related })
+            .Validate(input with { New = applied, IsLive = true, Related = related, Committed = input.Related })
             .Violations;
         var existing = before.Concat(PolicyChecks.FindExisting(applied, input, related));
         return new ValidationResult([.. Ratchet.DowngradeExisting(result.Violations, existing)]);

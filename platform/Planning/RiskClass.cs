@@ -14,6 +14,9 @@ public enum RiskClass
     /// <summary>A client loses a credential, a permission or the listener that it uses.</summary>
     AccessLoss,
 
+    /// <summary>Clients that are rejected today get in, or traffic is no longer encrypted.</summary>
+    OpenAccess,
+
     /// <summary>A consumer or a connector may skip records that Kafka keeps.</summary>
     SkippedRecords,
 

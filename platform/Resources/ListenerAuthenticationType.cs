@@ -20,4 +20,8 @@ public enum ListenerAuthenticationType
     /// <summary>Any mechanism that the listener's own settings configure. GitOpsKafka issues no credentials.</summary>
     [JsonStringEnumMemberName("custom")]
     Custom,
+
+    /// <summary>Clients are anonymous. Only a listener can have this type.</summary>
+    [JsonStringEnumMemberName("none")]
+    None,
 }

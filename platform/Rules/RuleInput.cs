@@ -34,6 +34,9 @@ public sealed record RuleInput(Resource? Old, Resource? New, IRelatedResources R
     /// </summary>
     public IRelatedResources? Committed { get; init; }
 
+    /// <summary>Whether <see cref="New"/> is the live resource, in which the ratchet searches for existing violations.</summary>
+    public bool IsLive { get; init; }
+
     /// <summary>Whether a deletion keeps the dependents, as with <c>kubectl delete --cascade=orphan</c>.</summary>
     public bool OrphansDependents { get; init; }
 

@@ -87,7 +87,14 @@ public static class RuleSet
         input is { Old: { } old, New: not null } && violations.Exists(violation => violation.Severity == Severity.Deny)
             ? Ratchet.DowngradeExisting(
                 violations,
-                FindViolations(Of(old.GetType().Name).Where(IsDenyingStateRule), input with { New = old })
+                FindViolations(
+                    Of(old.GetType().Name).Where(IsDenyingStateRule),
+                    input with
+                    {
+                        New = old,
+                        IsLive = true,
+                    }
+                )
             )
             : violations;
 

@@ -11,7 +11,7 @@ internal sealed record DemoManifests(string Namespace, string NodeSpec, string L
     /// <summary>The listener through which the demo connects to the brokers on a real cluster.</summary>
     public const string ExternalListener = "demo";
 
-    private const string PlainListener = "{name: plain, port: 9092}";
+    private const string PlainListener = "{name: plain, port: 9092, tls: false, authentication: {type: none}}";
 
     public static DemoManifests Embedded { get; } =
         new(
@@ -27,7 +27,7 @@ internal sealed record DemoManifests(string Namespace, string NodeSpec, string L
             @namespace,
             "storage: {volumes: [{id: 0, size: 1Gi}], reclaimPolicy: Delete}, resources: {requests: {cpu: "
                 + "50m, memory: 384Mi}}, jvm: {heap: 256Mi}",
-            $"[{PlainListener}, {{name: {ExternalListener}, port: 9094, type: nodeport}}]"
+            $"[{PlainListener}, {{name: {ExternalListener}, port: 9094, type: nodeport, tls: false, authentication: {{type: none}}}}]"
         );
 
     /// <summary>Builds an object that the demo sends to the API server instead of committing it.</summary>
@@ -56,6 +56,8 @@ internal sealed record DemoManifests(string Namespace, string NodeSpec, string L
             metadata: {name: orders, namespace: {{Namespace}}}
             spec:
               version: {{version}}
+              internalTls: false
+              authorization: {type: none}
               listeners: {{Listeners}}
               controllers: {replicas: 3, {{NodeSpec}}}
               brokers: {replicas: {{brokers}}, {{NodeSpec}}}

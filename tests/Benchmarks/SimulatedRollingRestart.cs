@@ -163,7 +163,8 @@ internal sealed class SimulatedRollingRestart
                 JsonElement.Parse(
                     $$"""
                     {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "metadata": {"name": "orders", "namespace": "{{Workload.Namespace}}"},
-                     "spec": {"version": "4.2.1", "image": "{{image}}", "controllers": {"replicas": 3}, "brokers": {"replicas": {{BrokerCount}} }, "rack": {}, "rolling": {"maxUnavailable": "{{_maxUnavailable}}"},
+                     "spec": {"version": "4.2.1", "image": "{{image}}", "controllers": {"replicas": 3, "storage": {"ephemeral": true} }, "brokers": {"replicas": {{BrokerCount}}, "storage": {"ephemeral": true} }, "rack": {}, "rolling": {"maxUnavailable": "{{_maxUnavailable}}"},
+                              "internalTls": false, "authorization": {"type": "none"}, "listeners": [{"name": "plain", "port": 9092, "tls": false, "authentication": {"type": "none"} }],
                               "config": {"default.replication.factor": 3, "min.insync.replicas": 2} } }
                     """
                 )

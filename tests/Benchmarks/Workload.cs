@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Benchmarks;
 
@@ -57,7 +58,9 @@ internal static class Workload
 
             """;
 
-    public static string Cluster(string name = "orders") =>
+    public static string Cluster(string name = "orders") => Nodes(name) + OpenCluster.Lines;
+
+    private static string Nodes(string name) =>
         $$"""
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaCluster
@@ -66,8 +69,8 @@ internal static class Workload
               namespace: {{Namespace}}
             spec:
               version: 4.2.1
-              controllers: {replicas: 3}
-              brokers: {replicas: 3}
+              controllers: {replicas: 3, storage: {ephemeral: true} }
+              brokers: {replicas: 3, storage: {ephemeral: true} }
               config:
                 default.replication.factor: 3
                 min.insync.replicas: 2
@@ -76,7 +79,7 @@ internal static class Workload
 
     /// <summary>Returns the cluster of the users, which has SCRAM authentication and ACLs.</summary>
     public static string UserCluster() =>
-        Cluster("accounts")
+        Nodes("accounts")
         + """
               internalTls: true
               authorization: {type: simple}

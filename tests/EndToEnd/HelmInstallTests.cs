@@ -23,6 +23,9 @@ public sealed class HelmInstallTests(ITestOutputHelper output)
         metadata: {name: shop, namespace: {{Namespace}} }
         spec:
           version: {{EmptyCluster.KafkaVersion}}
+          internalTls: false
+          authorization: {type: none}
+          listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
           brokers:
             replicas: 1
             storage: {volumes: [{id: 0, size: 1Gi}]}

@@ -26,6 +26,9 @@ public sealed class HighAvailabilityTests(ITestOutputHelper output)
         metadata: {name: orders, namespace: {{{Namespace}}}}
         spec:
           version: {{{EmptyCluster.KafkaVersion}}}
+          internalTls: false
+          authorization: {type: none}
+          listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
           controllers:
             replicas: 1
             storage: {volumes: [{id: 0, size: 1Gi}]}

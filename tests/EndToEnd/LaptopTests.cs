@@ -169,6 +169,7 @@ public sealed class LaptopTests(ITestOutputHelper output)
             metadata: {name: shop, namespace: streaming}
             spec:
               version: {{{EmptyCluster.KafkaVersion}}}
+              authorization: {type: none}
               internalTls: true
               controllers:
                 replicas: 1
@@ -179,7 +180,7 @@ public sealed class LaptopTests(ITestOutputHelper output)
                 storage: {volumes: [{id: 0, size: 1Gi}]}
                 jvm: {heap: {{{heap}}} }
               listeners:
-                - {name: plain, port: 9092}
+                - {name: plain, port: 9092, tls: false, authentication: {type: none} }
                 - {name: login, port: 9093, tls: true, authentication: {type: scram-sha-512}}
               config:
                 offsets.topic.replication.factor: 2

@@ -18,8 +18,10 @@ public sealed class QuickStartGrowthTests(ITestOutputHelper output)
     private const string Bootstrap = $"shop-bootstrap.{Namespace}.svc";
 
     private const string Grown = """
+          internalTls: false
+          authorization: {type: none}
           listeners:
-            - {name: plain, port: 9092}
+            - {name: plain, port: 9092, tls: false, authentication: {type: none} }
             - {name: tls, port: 9093, tls: true, authentication: {type: mtls}}
           config:
             auto.create.topics.enable: false

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -505,7 +506,7 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaCluster
             metadata: {name: {{{name}}}, namespace: streaming}
-            spec: { {{{extraFields}}}version: 4.2.1, controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}, brokers: {replicas: {{{brokers}}}, storage: {volumes: [{id: 0, size: 10Gi}]}} }
+            spec: { {{{extraFields}}}version: 4.2.1, {{{OpenCluster.Fields}}}, controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}, brokers: {replicas: {{{brokers}}}, storage: {volumes: [{id: 0, size: 10Gi}]}} }
 
             """;
 

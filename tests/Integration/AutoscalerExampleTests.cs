@@ -22,7 +22,13 @@ public sealed class AutoscalerExampleTests
         apiVersion: gitopskafka.io/v1alpha1
         kind: KafkaCluster
         metadata: {name: orders, namespace: streaming}
-        spec: {version: 4.3.1, controllers: {}, brokers: {}}
+        spec:
+          version: 4.3.1
+          controllers: {storage: {ephemeral: true}}
+          brokers: {storage: {ephemeral: true}}
+          internalTls: false
+          authorization: {type: none}
+          listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none}}]
         ---
         apiVersion: gitopskafka.io/v1alpha1
         kind: KafkaConnect

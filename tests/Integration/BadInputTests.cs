@@ -20,8 +20,11 @@ public abstract class BadInputTests(LivePlatform platform, ITestOutputHelper out
         metadata: {name: reports, namespace: streaming}
         spec:
           version: 4.2.1
+          internalTls: false
+          authorization: {type: none}
+          listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
           controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}
-          brokers: {replicas: 1}
+          brokers: {replicas: 1, storage: {ephemeral: true} }
           rebalance: {onScaleOut: Manual}
 
         """;

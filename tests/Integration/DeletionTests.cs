@@ -238,6 +238,9 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
             metadata: {name: {{{name}}}, namespace: streaming}
             spec:
               version: 4.2.1
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
               controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}]}}
               brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}], reclaimPolicy: Delete}}
               {{{extraSpec}}}

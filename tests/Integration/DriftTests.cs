@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -164,7 +165,7 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
         RunOnPlatformAsync(async () =>
         {
             await Platform.PushAsync(
-                Files(("market/cluster.yaml", Manifests.Cluster("market") + IngressListener("market"))),
+                Files(("market/cluster.yaml", Manifests.Cluster("market", security: IngressListener("market")))),
                 "Create market"
             );
             await WaitForReadyAsync("KafkaCluster", "market");
@@ -206,7 +207,7 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
         RunOnPlatformAsync(async () =>
         {
             await Platform.PushAsync(
-                Files(("bazaar/cluster.yaml", Manifests.Cluster("bazaar") + IngressListener("bazaar"))),
+                Files(("bazaar/cluster.yaml", Manifests.Cluster("bazaar", security: IngressListener("bazaar")))),
                 "Create bazaar"
             );
             await WaitForReadyAsync("KafkaCluster", "bazaar");
@@ -325,12 +326,14 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
             .Replace("name: orders", "name: inventory", StringComparison.Ordinal);
 
     private static string IngressListener(string cluster) =>
-        $$"""
+        OpenCluster.LinesWithoutListeners
+        + $$"""
               listeners:
                 - name: outside
                   port: 9095
                   type: ingress
                   tls: true
+                  authentication: {type: none}
                   external: {bootstrapHost: {{cluster}}.example.com, brokerHost: "{{cluster}}-{id}.example.com"}
 
             """;

@@ -56,7 +56,8 @@ public abstract class DryRunDiffTests(LivePlatform platform, ITestOutputHelper o
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"mirror","namespace":"streaming","labels":{"team":"payments"},"annotations":{"example.com/owner":"ada"}},
              "spec":{"version":"4.2.1","controllers":{"replicas":1,"storage":{"volumes":[{"id":0,"size":"1Gi"}]}},
              "brokers":{"replicas":1,"storage":{"volumes":[{"id":0,"size":"10Gi"},{"id":1,"size":"10Gi","class":"fast","selector":{"matchLabels":{"disk":"kafka"}}}],"metadataVolume":1},"resources":{"requests":{"cpu":"500m","memory":"1Gi"},"limits":{"memory":"1Gi"}},"jvm":{"heap":"512Mi"}},
-             "listeners":[{"name":"plain","port":9092},{"name":"billing","port":9093,"networkPolicyPeers":[
+             "internalTls":false,"authorization":{"type":"none"},
+             "listeners":[{"name":"plain","port":9092,"tls":false,"authentication":{"type":"none"}},{"name":"billing","port":9093,"tls":false,"authentication":{"type":"none"},"networkPolicyPeers":[
                {"namespaceSelector":{},"podSelector":{"matchLabels":{"app":"billing"},"matchExpressions":[{"key":"tier","operator":"In","values":["web","batch"]}]}},{"ipBlock":{"cidr":"10.0.0.0/8","except":["10.1.0.0/16"]}}]}],
              "config":{"num.io.threads":"8"},"rolling":{"deadlinePerNode":"5m"}}}
             """

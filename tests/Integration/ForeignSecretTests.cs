@@ -105,8 +105,10 @@ public abstract class ForeignSecretTests(LivePlatform platform, ITestOutputHelpe
             metadata: {name: {{name}}, namespace: streaming}
             spec:
               version: 4.2.1
-              controllers: {replicas: 3}
-              brokers: {replicas: 3}
+              internalTls: false
+              authorization: {type: none}
+              controllers: {replicas: 3, storage: {ephemeral: true} }
+              brokers: {replicas: 3, storage: {ephemeral: true} }
               listeners: [{name: login, port: 9093, tls: true, authentication: {type: scram-sha-512} }]
             """;
 

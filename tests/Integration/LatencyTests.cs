@@ -196,8 +196,11 @@ public abstract class LatencyTests(LivePlatform platform, ITestOutputHelper outp
             metadata: {name: {{{Name(cluster)}}}, namespace: streaming}
             spec:
               version: 4.2.1
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
               controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}
-              brokers: {replicas: {{{brokers}}}}
+              brokers: {replicas: {{{brokers}}}, storage: {ephemeral: true} }
               rebalance: {onScaleOut: Manual}
 
             """;

@@ -88,8 +88,12 @@ public abstract class MutatingAdmissionTests(LivePlatform platform, ITestOutputH
             metadata: {name: {{Name}}, namespace: streaming}
             spec:
               version: 4.2.1
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
               controllers:
                 replicas: 3
+                storage: {ephemeral: true}
                 template:
                   arbitraryUserId: true
                   securityContext: {supplementalGroups: [2000]}
@@ -98,7 +102,7 @@ public abstract class MutatingAdmissionTests(LivePlatform platform, ITestOutputH
                   serviceAccountName: {{Name}}
                   terminationGracePeriodSeconds: 120
                   topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway}]
-              brokers: {replicas: {{brokers}} }
+              brokers: {replicas: {{brokers}}, storage: {ephemeral: true} }
               rebalance: {onScaleOut: Manual}
               driftDetection:
                 ignore:

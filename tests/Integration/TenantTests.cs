@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -76,7 +77,7 @@ public abstract class TenantTests(LivePlatform platform, ITestOutputHelper outpu
         });
 
     private static string ClusterManifest(string tenant) =>
-        Manifests.Cluster(Cluster)
+        Manifests.Cluster(Cluster, security: OpenCluster.LinesWithoutListeners)
         + $$"""
               listeners:
                 - {name: login, port: 9093, tls: true, authentication: {type: scram-sha-512} }

@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -11,7 +12,13 @@ public abstract class UnsupportedFieldTests(LivePlatform platform, ITestOutputHe
     private const string Plugin = """pluginImages: [{name: opa, image: "example.com/opa:1", delivery: ImageVolume}]""";
 
     [SkippableTheory]
-    [InlineData("KafkaCluster", "plugged", "version: 4.2.1, controllers: {replicas: 3}, brokers: {replicas: 3}")]
+    [InlineData(
+        "KafkaCluster",
+        "plugged",
+        "version: 4.2.1, controllers: {replicas: 3, storage: {ephemeral: true}}, "
+            + "brokers: {replicas: 3, storage: {ephemeral: true}}, "
+            + OpenCluster.Fields
+    )]
     [InlineData("KafkaConnect", "piped", "version: 4.2.1, bootstrapServers: '127.0.0.1:9'")]
     public Task Image_volume_fails_the_change_before_any_write_until_it_is_reverted(
         string kind,

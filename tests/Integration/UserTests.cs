@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration;
@@ -135,10 +136,10 @@ public abstract class UserTests(LivePlatform platform, ITestOutputHelper output)
         });
 
     private static string ClusterManifest { get; } =
-        Manifests.Cluster("guests")
+        Manifests.Cluster("guests", security: OpenCluster.LinesWithoutListeners)
         + """
               listeners:
-                - {name: login, port: 9093, authentication: {type: scram-sha-512}}
+                - {name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}
 
             """;
 

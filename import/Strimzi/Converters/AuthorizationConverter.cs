@@ -15,10 +15,10 @@ internal sealed partial class AuthorizationConverter(Conversion conversion, Stri
 
     private InputField Authorization => kafka.Spec["kafka"]["authorization"];
 
-    public JsonObject? Convert()
+    public JsonObject Convert()
     {
         if (!Authorization.Exists)
-            return null;
+            return new JsonObject { ["type"] = "none" };
         var builder = StrimziLibraries.KeptPrincipalBuilder(conversion.Options, kafka);
         if (builder.Exists && !StrimziLibraries.NeedsOAuth(builder))
             conversion.AddStep($"Add the principal builder of {kafka} to spec.pluginImages of the new cluster.");

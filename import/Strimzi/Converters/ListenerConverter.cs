@@ -22,7 +22,7 @@ internal sealed class ListenerConverter(
             ("name", listener["name"].Copy()),
             ("port", listener["port"].Copy()),
             ("type", type),
-            ("tls", listener["tls"].Copy()),
+            ("tls", listener["tls"].Copy() ?? false),
             ("authentication", ConvertAuthentication(listener["authentication"])),
             ("external", external),
             ("networkPolicyPeers", listener["networkPolicyPeers"].Copy())
@@ -54,7 +54,7 @@ internal sealed class ListenerConverter(
     private JsonObject? ConvertAuthentication(InputField authentication)
     {
         if (!authentication.Exists)
-            return null;
+            return Json.Object(("type", "none"));
         var type = authentication["type"];
         if (type.Text is "tls" or "scram-sha-512")
             return Json.Object(("type", type.Text == "tls" ? type.As("mtls") : type.Copy()));

@@ -159,7 +159,7 @@ internal sealed class NodeConverter
     {
         var model = _namedPools
             .Select(pool => SettingsOf(pool.Source))
-            .OrderBy(pool => StorageConverter.Convert(pool.Storage) is null)
+            .OrderBy(pool => StorageConverter.IsFullyEphemeral(pool.Storage))
             .ThenByDescending(pool => pool.Replicas.Integer)
             .First();
         return new JsonObject().With(

@@ -8,12 +8,11 @@ namespace GitOpsKafka.Import.Strimzi.Converters;
 internal static class StorageConverter
 {
     /// <param name="mustRetain">Whether these are controllers whose brokers retain their volumes (KC-135).</param>
-    /// <returns>Null if there is no persistent volume.</returns>
-    public static JsonObject? Convert(InputField storage, bool mustRetain = false)
+    public static JsonObject Convert(InputField storage, bool mustRetain = false)
     {
         var volumes = VolumesOf(storage).Where(volume => !IsEphemeral(volume)).ToList();
         if (volumes.Count == 0)
-            return null;
+            return new JsonObject { ["ephemeral"] = true };
         foreach (var volume in VolumesOf(storage).Where(IsEphemeral))
             volume.Drop("a node cannot have both ephemeral and persistent volumes");
         var json = new JsonObject().With(("volumes", Json.List(volumes.Select(ConvertVolume))));
@@ -51,10 +50,12 @@ internal static class StorageConverter
     public static bool RetainsClaims(InputField storage) =>
         VolumesOf(storage).Any(volume => !IsEphemeral(volume) && !volume["deleteClaim"].IsTrue);
 
-    /// <summary>Records that nodes without <c>storage</c> represent storage that is completely ephemeral.</summary>
+    public static bool IsFullyEphemeral(InputField storage) => VolumesOf(storage).All(IsEphemeral);
+
+    /// <summary>Records that the nodes represent storage that is completely ephemeral.</summary>
     public static void CarryEphemeral(InputField storage, JsonObject nodes)
     {
-        if (!VolumesOf(storage).All(IsEphemeral))
+        if (!IsFullyEphemeral(storage))
             return;
         storage["type"].CarryTo(nodes);
         foreach (var volume in VolumesOf(storage).Take(1))

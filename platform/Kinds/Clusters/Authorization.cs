@@ -9,7 +9,10 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 public sealed record Authorization
 {
     [DefaultValue(AuthorizationType.Simple)]
-    [Description("Either simple, which uses Kafka's built-in ACLs, or custom, which uses the plugin in className.")]
+    [Description(
+        "The type simple uses Kafka's built-in ACLs, custom uses the plugin in className, and none allows all "
+            + "clients all operations."
+    )]
     public AuthorizationType Type { get; init; }
 
     [

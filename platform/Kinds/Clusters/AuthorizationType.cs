@@ -9,4 +9,7 @@ public enum AuthorizationType
 
     [JsonStringEnumMemberName("custom")]
     Custom,
+
+    [JsonStringEnumMemberName("none")]
+    None,
 }

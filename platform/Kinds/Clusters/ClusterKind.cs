@@ -141,6 +141,7 @@ public sealed class ClusterKind
                 (cluster, _) => cluster.UpgradableVersion(),
                 cluster => cluster.Spec.Config.Keys
             ),
+            .. ExplicitChoiceRules.All,
             .. QuorumRules.All,
             .. PoolRules.All,
             .. GrowthRules.All,

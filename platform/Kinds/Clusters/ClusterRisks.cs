@@ -18,6 +18,7 @@ internal static class ClusterRisks
             .Concat(
                 FindLostAccess(previous.Spec, cluster.Spec).Select(cause => new Hazard(RiskClass.AccessLoss, cause))
             )
+            .Concat(OpenChoiceRisks.Between(previous, cluster))
             .Concat(QuotaRisks.Between(previous.Spec.Quotas, cluster.Spec.Quotas))
             .Concat(FindInterruptions(previous, cluster).Select(cause => new Hazard(RiskClass.Availability, cause)));
     }

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
@@ -103,11 +104,20 @@ public sealed record KafkaClusterSpec
     )]
     public RackAwareness? Rack { get; init; }
 
-    [MaxLength(16), Description("Client listeners. Defaults to one internal listener named \"plain\" on port 9092.")]
+    [MaxLength(16), Description("Client listeners. At least one is required.")]
     public IReadOnlyList<Listener> Listeners { get; init; } = [];
 
-    [Description("Enables authorization with ACLs. If omitted, all clients are allowed all operations.")]
-    public Authorization? Authorization { get; init; }
+    [JsonPropertyName("authorization")]
+    [Description("Required. Either {type: simple} for ACLs, or {type: none} to allow all clients all operations.")]
+    public Authorization? DeclaredAuthorization { get; init; }
+
+    /// <summary>The authorizer, or null if the cluster has none. Setting null declares the type none.</summary>
+    [JsonIgnore]
+    public Authorization? Authorization
+    {
+        get => DeclaredAuthorization is { Type: not AuthorizationType.None } declared ? declared : null;
+        init => DeclaredAuthorization = value ?? new Authorization { Type = AuthorizationType.None };
+    }
 
     [MaxLength(ClientQuota.MaxCount), Description(ClientQuota.ListDescription)]
     public IReadOnlyList<ClientQuota>? Quotas { get; init; }
@@ -118,12 +128,20 @@ public sealed record KafkaClusterSpec
     [MaxLength(Policy.MaxCount), Description(Policy.ListDescription)]
     public IReadOnlyList<ClusterPolicy>? Policies { get; init; }
 
-    [DefaultValue(false)]
+    [JsonPropertyName("internalTls")]
     [Description(
-        "If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can "
+        "Required. If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can "
             + "connect to the internal listeners. A change restarts each node five times, and needs KRaft."
     )]
-    public bool InternalTls { get; init; }
+    public bool? DeclaredInternalTls { get; init; }
+
+    /// <summary>Whether the nodes use TLS among each other. False for a live cluster that omits the field.</summary>
+    [JsonIgnore]
+    public bool InternalTls
+    {
+        get => DeclaredInternalTls == true;
+        init => DeclaredInternalTls = value;
+    }
 
     [Description(
         "If true, the nodes and the operator have principals that no OAuth token can claim. Set it on a cluster "
@@ -204,11 +222,20 @@ public record NodeRole
     [Description("Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.")]
     public int Replicas { get; init; } = 3;
 
+    [JsonPropertyName("storage")]
     [Description(
-        "Persistent storage for the nodes. If omitted, storage is ephemeral, which is intended for "
-            + "development. Cannot be added or removed after creation."
+        "Required. Either the persistent volumes of each node, or {ephemeral: true}. You cannot switch between "
+            + "the two after creation."
     )]
-    public Storage? Storage { get; init; }
+    public Storage? DeclaredStorage { get; init; }
+
+    /// <summary>The persistent storage, or null if the nodes have none. Setting null declares ephemeral storage.</summary>
+    [JsonIgnore]
+    public Storage? Storage
+    {
+        get => DeclaredStorage is { Ephemeral: true, DeclaredVolumes: null } ? null : DeclaredStorage;
+        init => DeclaredStorage = value ?? new Storage { Ephemeral = true };
+    }
 
     [Description("CPU and memory requests and limits of each node.")]
     public ComputeResources? Resources { get; init; }
@@ -225,9 +252,23 @@ public record NodeRole
 
 public sealed record Storage
 {
-    [Required, MinLength(1), MaxLength(32)]
-    [Description("Data volumes of each node (JBOD). Each volume must have a unique ID.")]
-    public IReadOnlyList<Volume> Volumes { get; init; } = [];
+    [JsonPropertyName("volumes"), MinLength(1), MaxLength(32)]
+    [Description("Data volumes of each node (JBOD), each with a unique ID. Required unless the storage is ephemeral.")]
+    public IReadOnlyList<Volume>? DeclaredVolumes { get; init; }
+
+    /// <summary>The volumes of each node. Empty if the storage is ephemeral.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<Volume> Volumes
+    {
+        get => DeclaredVolumes ?? [];
+        init => DeclaredVolumes = value;
+    }
+
+    [Description(
+        "If true, the nodes have no volumes, and each node loses its data whenever its pod is recreated. "
+            + "Use it only for a throwaway cluster."
+    )]
+    public bool? Ephemeral { get; init; }
 
     [Range(0, 999)]
     [Description(

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
@@ -7,8 +8,15 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 /// <summary>A port on which the brokers accept client connections. Immutable.</summary>
 public sealed record Listener
 {
-    /// <summary>The default listener of a cluster that defines no listeners.</summary>
-    public static Listener Plain { get; } = new() { Name = "plain", Port = 9092 };
+    /// <summary>The listener of a live cluster that was created without listeners, before they were required.</summary>
+    public static Listener Plain { get; } =
+        new()
+        {
+            Name = "plain",
+            Port = 9092,
+            Tls = false,
+            Authentication = null,
+        };
 
     [
         ListKey,
@@ -33,12 +41,29 @@ public sealed record Listener
     )]
     public ListenerType Type { get; init; }
 
-    [DefaultValue(false)]
-    [Description("If true, connections are encrypted with TLS, using certificates issued by the cluster CA.")]
-    public bool Tls { get; init; }
+    [JsonPropertyName("tls")]
+    [Description("Required. If true, connections are encrypted with TLS, using certificates issued by the cluster CA.")]
+    public bool? DeclaredTls { get; init; }
 
-    [Description("Client authentication. If omitted, clients are anonymous.")]
-    public ListenerAuthentication? Authentication { get; init; }
+    /// <summary>Whether connections use TLS. False for a live listener that omits the field.</summary>
+    [JsonIgnore]
+    public bool Tls
+    {
+        get => DeclaredTls == true;
+        init => DeclaredTls = value;
+    }
+
+    [JsonPropertyName("authentication")]
+    [Description("Required. How clients authenticate. With {type: none}, they are anonymous.")]
+    public ListenerAuthentication? DeclaredAuthentication { get; init; }
+
+    /// <summary>How clients authenticate, or null if they are anonymous. Setting null declares the type none.</summary>
+    [JsonIgnore]
+    public ListenerAuthentication? Authentication
+    {
+        get => DeclaredAuthentication is { Type: not ListenerAuthenticationType.None } declared ? declared : null;
+        init => DeclaredAuthentication = value ?? new ListenerAuthentication { Type = ListenerAuthenticationType.None };
+    }
 
     [Description("Options for a listener of any type except internal.")]
     public ExternalAccess? External { get; init; }

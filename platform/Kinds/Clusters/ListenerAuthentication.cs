@@ -6,7 +6,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters;
 
 public sealed record ListenerAuthentication
 {
-    [Required, Description("Authentication type: mtls, scram-sha-512, oauth or custom.")]
+    [Required, Description("Authentication type: mtls, scram-sha-512, oauth, custom or none.")]
     public ListenerAuthenticationType Type { get; init; }
 
     [Description(

@@ -16,6 +16,7 @@ public sealed record UserAuthentication
             + "password). A listener of the cluster must support the type. For oauth, use principal instead. "
             + "Changing it requires the gitopskafka.io/allow-credential-change annotation."
     )]
+    [DeniedValues(ListenerAuthenticationType.None)]
     public ListenerAuthenticationType Type { get; init; }
 
     [Description(

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Benchmarks.Admission;
 
@@ -103,6 +104,8 @@ internal static class LargeCluster
                 ["version"] = "4.2.1",
                 ["controllers"] = NodeRole("10Gi"),
                 ["brokers"] = NodeRole("100Gi"),
+                ["internalTls"] = false,
+                ["authorization"] = OpenCluster.None(),
                 ["listeners"] = new JsonArray([.. Enumerable.Range(0, 10).Select(number => Listener(number, peers))]),
                 ["config"] = new JsonObject
                 {
@@ -134,6 +137,8 @@ internal static class LargeCluster
         {
             ["name"] = $"team{number}",
             ["port"] = 9092 + number,
+            ["tls"] = false,
+            ["authentication"] = OpenCluster.None(),
             ["networkPolicyPeers"] = new JsonArray([
                 .. Enumerable
                     .Range(0, peers)

@@ -14,8 +14,8 @@ internal static class CommitManifests
             metadata: {name: orders, namespace: {{Workload.Namespace}}}
             spec:
               version: 4.2.1
-              controllers: {replicas: 3}
-              brokers: {replicas: 3}
+              controllers: {replicas: 3, storage: {ephemeral: true} }
+              brokers: {replicas: 3, storage: {ephemeral: true} }
               internalTls: true
               authorization: {type: simple}
               listeners:

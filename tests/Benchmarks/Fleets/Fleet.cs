@@ -68,7 +68,13 @@ internal sealed class Fleet(int clusters, int topicsPerCluster) : IAsyncDisposab
               "apiVersion": "gitopskafka.io/v1alpha1",
               "kind": "KafkaCluster",
               "metadata": { "name": "orders", "namespace": "{{NamespaceOf(cluster)}}" },
-              "spec": { "version": "4.2.1", "brokers": { "replicas": {{WireResponder.Brokers}} } }
+              "spec": {
+                "version": "4.2.1",
+                "brokers": { "replicas": {{WireResponder.Brokers}}, "storage": { "ephemeral": true } },
+                "internalTls": false,
+                "authorization": { "type": "none" },
+                "listeners": [{ "name": "plain", "port": 9092, "tls": false, "authentication": { "type": "none" } }]
+              }
             }
             """;
 }

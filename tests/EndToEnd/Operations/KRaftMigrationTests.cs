@@ -19,7 +19,8 @@ public sealed class KRaftMigrationTests(OperationsPlatform platform, ITestOutput
     private const string Old = "3.9.2";
     private const string New = "4.3.1";
 
-    private const string ScramListener = "    - {name: scram, port: 9093, authentication: {type: scram-sha-512} }\n";
+    private const string ScramListener =
+        "    - {name: scram, port: 9093, tls: false, authentication: {type: scram-sha-512} }\n";
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
 

@@ -121,7 +121,9 @@ public sealed class SecurityChangeTests(RealPlatform platform, ITestOutputHelper
             manifests = Without(manifests, "controllers");
         manifests = isSecured
             ? manifests.Replace("{type: simple}", "{permissiveUntilApproved: true}")
-            : Without(manifests, "internalTls|authorization|acls");
+            : Without(manifests, "acls")
+                .Replace("internalTls: true", "internalTls: false")
+                .Replace("{type: simple}", "{type: none}");
         return manifests + Stranger;
 
         static string Without(string yaml, string fields) =>

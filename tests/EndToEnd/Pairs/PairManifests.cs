@@ -98,8 +98,8 @@ internal sealed record PairManifests(Feature Features, string Namespace, string 
             If(Feature.Pool, $"brokerPools: [{Brokers("name: fast, firstId: 100, replicas: 1")}]"),
             If(Feature.RetiredBroker, "retiredBrokers: [0]"),
             If(Feature.Racks, "rack: {topologyKey: topology.kubernetes.io/zone}"),
-            If(Feature.InternalTls, "internalTls: true"),
-            If(Feature.Authorization, "authorization: {type: simple}"),
+            Has(Feature.InternalTls) ? "internalTls: true" : "internalTls: false",
+            Has(Feature.Authorization) ? "authorization: {type: simple}" : "authorization: {type: none}",
             If(Feature.IsolatedPrincipals, "isolateInternalPrincipals: true"),
             If(Feature.DefaultQuotas, "quotas: [{user: <default>, producerByteRate: 5Mi, consumerByteRate: 5Mi}]"),
             If(Feature.Canary, "monitoring: {canary: {enabled: true}}"),
@@ -153,7 +153,9 @@ internal sealed record PairManifests(Feature Features, string Namespace, string 
     }
 
     private string Security(Feature listener) =>
-        listener == Feature.Anonymous ? "" : $"tls: true, {Authentication(listener)}";
+        listener == Feature.Anonymous
+            ? "tls: false, authentication: {type: none}"
+            : $"tls: true, {Authentication(listener)}";
 
     private string Authentication(Feature listener) =>
         listener switch

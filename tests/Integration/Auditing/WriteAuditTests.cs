@@ -48,9 +48,10 @@ public sealed class WriteAuditTests(AuditedServers servers, ITestOutputHelper ou
             var cluster = team.Manifest(
                 "KafkaCluster",
                 Name,
-                "version: 4.3.1, controllers: {replicas: 3}, brokers: {replicas: 2}, "
+                "version: 4.3.1, controllers: {replicas: 3, storage: {ephemeral: true}}, "
+                    + "brokers: {replicas: 2, storage: {ephemeral: true}}, "
                     + "internalTls: true, authorization: {type: simple}, "
-                    + "listeners: [{name: login, port: 9093, authentication: {type: scram-sha-512}}], "
+                    + "listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}], "
                     + "monitoring: {canary: {enabled: true}}"
             );
             var life = new Life(team, audit, cluster, $"name: {Name}");

@@ -7,6 +7,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Connect;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Crashes;
@@ -19,7 +20,7 @@ namespace GitOpsKafka.Tests.Integration.Crashes;
 public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelper output)
 {
     private const string ClusterSpec =
-        "version: 4.2.1, brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}";
+        "version: 4.2.1, brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}, " + OpenCluster.Fields;
 
     private static readonly TimeSpan RecoveryLimit = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan FailureLimit = TimeSpan.FromMinutes(4);

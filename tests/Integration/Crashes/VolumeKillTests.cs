@@ -81,6 +81,9 @@ public sealed class VolumeKillTests(CrashServers servers, ITestOutputHelper outp
                 metadata: {name: orders, namespace: {{environment.Name}} }
                 spec:
                   version: 4.2.1
+                  internalTls: false
+                  authorization: {type: none}
+                  listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
                   controllers:
                     replicas: 1
                     storage: {volumes: [{id: 0, size: 1Gi }]}

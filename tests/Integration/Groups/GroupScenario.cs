@@ -6,6 +6,7 @@ using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Backups;
 using GitOpsKafka.Tests.Integration.Crashes;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using Xunit.Abstractions;
 
 namespace GitOpsKafka.Tests.Integration.Groups;
@@ -81,7 +82,9 @@ internal sealed class GroupScenario(CrashEnvironment environment, SourceKafka ka
     {
         var cluster = IsExternal
             ? $"connection: {{bootstrapServers: '{broker.BootstrapServers}'}}"
-            : "version: 4.3.1, controllers: {replicas: 3}, brokers: {replicas: 1}";
+            : "version: 4.3.1, controllers: {replicas: 3, storage: {ephemeral: true}}, "
+                + "brokers: {replicas: 1, storage: {ephemeral: true}}, "
+                + OpenCluster.Fields;
         var manifests = Manifest(ClusterKind, "orders", cluster) + (spec is null ? "" : GroupManifest(spec));
         return environment.PushAsync(new Dictionary<string, string?> { ["kafka.yaml"] = manifests }, "Edit the group");
     }

@@ -72,6 +72,9 @@ public sealed class CliInstallTests(ITestOutputHelper output)
               finalizers: [{{MetadataKeys.TeardownFinalizer}}, example.com/other]
             spec:
               version: 4.3.1
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
               controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}]} }
               brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}]} }
             """;

@@ -44,8 +44,11 @@ public sealed class ProviderPolicyTests : IAsyncLifetime
         metadata: {name: orders, namespace: default}
         spec:
           version: 4.3.1
-          controllers: {replicas: 1, template: {arbitraryUserId: true}}
-          brokers: {replicas: 1, template: {arbitraryUserId: true}}
+          internalTls: false
+          authorization: {type: none}
+          listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
+          controllers: {replicas: 1, template: {arbitraryUserId: true}, storage: {ephemeral: true} }
+          brokers: {replicas: 1, template: {arbitraryUserId: true}, storage: {ephemeral: true} }
         """;
 
     private static readonly string[] IdFields = ["runAsUser", "fsGroup"];

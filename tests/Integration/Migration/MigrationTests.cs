@@ -22,8 +22,8 @@ public abstract class MigrationTests : LiveTests, IClassFixture<MigrationServers
         metadata: {name: legacy-new, namespace: streaming}
         spec:
           version: 4.3.1
-          controllers: {replicas: 3}
-          brokers: {replicas: 3}
+          controllers: {replicas: 3, storage: {ephemeral: true} }
+          brokers: {replicas: 3, storage: {ephemeral: true} }
           internalTls: true
           authorization: {type: simple}
           listeners: [{name: scram, port: 9093, tls: true, authentication: {type: scram-sha-512}}]

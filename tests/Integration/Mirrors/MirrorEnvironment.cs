@@ -25,6 +25,7 @@ using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Connect;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Workers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -136,7 +137,9 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
         await ApplyAsync(
             KafkaCluster.KindName,
             "payments",
-            $$"""{"version": "{{version}}", "controllers": {"replicas": 1}, "brokers": {"replicas": 1}, "listeners": [{"name": "plain", "port": 9092}]}"""
+            OpenCluster.Complete(
+                $$"""{"version": "{{version}}", "controllers": {"replicas": 1}, "brokers": {"replicas": 1} }"""
+            )
         );
         await _worker.CommitAsync(
             KafkaConnect.KindName,

@@ -13,6 +13,7 @@ using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Integration.Mirrors;
@@ -93,12 +94,12 @@ public sealed class MirrorSecretTests
         const string Nodes = """ "version": "4.2.1", "controllers": {"replicas": 1}, "brokers": {"replicas": 1} """;
         const string Scram = """ "authentication": {"type": "scram-sha-512"} """;
         const string Login = $$"""{"name": "login", "port": 9093, "tls": true, {{Scram}} }""";
-        await ApplyAsync(KafkaCluster.KindName, "old", $$"""{ {{Nodes}}, "listeners": [{{Login}}] }""");
         await ApplyAsync(
             KafkaCluster.KindName,
-            "new",
-            $$"""{ {{Nodes}}, "listeners": [{"name": "plain", "port": 9092}] }"""
+            "old",
+            OpenCluster.Complete($$"""{ {{Nodes}}, "listeners": [{{Login}}] }""")
         );
+        await ApplyAsync(KafkaCluster.KindName, "new", OpenCluster.Complete($$"""{ {{Nodes}} }"""));
         await ApplyAsync(KafkaUser.KindName, "reader", $$"""{"clusterRef": {{clusterOfUser}}, {{Scram}} }""");
         await ApplyAsync(KafkaConnect.KindName, "mover", """{"clusterRef": {"name": "new"}}""");
         await ApplyAsync(

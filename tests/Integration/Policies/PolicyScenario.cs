@@ -51,8 +51,8 @@ internal sealed class PolicyScenario
             new
             {
                 version = "4.2.1",
-                controllers = new { replicas = 3 },
-                brokers = new { replicas = Brokers },
+                controllers = new { replicas = 3, storage = new { ephemeral = true } },
+                brokers = new { replicas = Brokers, storage = new { ephemeral = true } },
                 rebalance = new { onScaleOut = "Manual" },
                 internalTls = true,
                 authorization = new { type = "simple" },

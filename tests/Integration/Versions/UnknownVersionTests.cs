@@ -120,7 +120,10 @@ public sealed class UnknownVersionTests(CrashServers servers, ITestOutputHelper 
             metadata: {name: orders, namespace: {{Namespace}}}
             spec:
               version: {{version}}
-              brokers: {replicas: 3}
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
+              brokers: {replicas: 3, storage: {ephemeral: true} }
               config:
                 default.replication.factor: 3
                 min.insync.replicas: 2

@@ -16,7 +16,10 @@ public sealed class EventClusterTests
         metadata: {name: orders, namespace: streaming}
         spec:
           version: 4.3.1
-          brokers: {replicas: 3}
+          internalTls: false
+          authorization: {type: none}
+          listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
+          brokers: {replicas: 3, storage: {ephemeral: true} }
         """;
 
     private const string Payments = """

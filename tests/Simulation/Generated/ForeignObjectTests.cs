@@ -46,7 +46,7 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
                     "dedicated",
                     "KafkaCluster",
                     "brokerPools",
-                    """[{"name": "large", "firstId": 100, "replicas": 1}]"""
+                    """[{"name": "large", "firstId": 100, "replicas": 1, "storage": {"ephemeral": true}}]"""
                 ),
                 With("ingress", "KafkaCluster", "listeners", RouteListeners),
             ],
@@ -128,9 +128,9 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
 
     private static string RouteListeners =>
         """
-            [{"name": "route", "port": 9094, "type": "route", "tls": true,
+            [{"name": "route", "port": 9094, "type": "route", "tls": true, "authentication": {"type": "none"},
               "external": {"bootstrapHost": "a.test", "brokerHost": "broker-{id}.a.test"}},
-             {"name": "gateway", "port": 9095, "type": "tlsroute", "tls": true,
+             {"name": "gateway", "port": 9095, "type": "tlsroute", "tls": true, "authentication": {"type": "none"},
               "external": {"bootstrapHost": "b.test", "brokerHost": "broker-{id}.b.test", "parentRefs": [{"name": "edge"}]}}]
             """;
 

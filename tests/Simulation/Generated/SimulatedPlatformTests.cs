@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
@@ -14,7 +15,8 @@ public sealed class SimulatedPlatformTests
 
     private static readonly string Cluster = Manifest(
         "KafkaCluster/streaming/orders",
-        "version: 4.2.1, controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}]}}, brokers: {replicas: 1}"
+        "version: 4.2.1, controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}]}}, "
+            + $"brokers: {{replicas: 1, storage: {{ephemeral: true}}}}, {OpenCluster.Fields}"
     );
 
     private static readonly string External = Manifest(

@@ -27,9 +27,12 @@ internal sealed class HandoverHistory(BackupPlatform platform)
     private static readonly ResourceKey Connect = ResourceKey.Of("ExternalKafkaConnect", "streaming", "legacy");
 
     private static readonly string Servers =
-        new ClusterManifest("market", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty).ToYaml()
+        new ClusterManifest("market", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty)
+        {
+            Security = "",
+        }.ToYaml()
         + """
-              listeners: [{name: login, port: 9093, authentication: {type: scram-sha-512}}]
+              listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}]
               internalTls: true
               authorization: {}
               tenants: [{namespaces: [shop, web], topicPrefixes: [shop.], userPrefixes: [shop-]}]

@@ -11,6 +11,7 @@ using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Audit;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 
@@ -136,7 +137,7 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
                 apiVersion: gitopskafka.io/v1alpha1
                 kind: KafkaCluster
                 metadata: {name: orders, namespace: streaming}
-                spec: { {{VersionOf(spec)}} {{spec.ReplaceLineEndings(" ")}} }
+                spec: {{OpenCluster.Complete($"{{ {VersionOf(spec)} {spec.ReplaceLineEndings(" ")} }}")}}
                 """
             );
 

@@ -30,9 +30,12 @@ internal sealed class SimulatedPushPlatform : IPushPlatform, IDisposable
     private static readonly ResourceKey Connect = ResourceKey.Of("ExternalKafkaConnect", Namespace, "legacy");
 
     private static readonly string Servers =
-        new ClusterManifest(Cluster.Name, 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty).ToYaml()
+        new ClusterManifest(Cluster.Name, 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty)
+        {
+            Security = "",
+        }.ToYaml()
         + """
-              listeners: [{name: login, port: 9093, authentication: {type: scram-sha-512}}]
+              listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}]
               internalTls: true
               authorization: {}
               deletionDelay: 1m

@@ -149,7 +149,7 @@ public sealed class CombinedNodeTests
         var manifests = Baselines.Get("authenticated").Manifests;
         var cluster = manifests.Get(Cluster);
         var spec = cluster["spec"]!.AsObject();
-        spec.Remove("internalTls");
+        spec["internalTls"] = false;
         spec["config"] = new JsonObject
         {
             ["offsets.topic.replication.factor"] = 1,

@@ -12,7 +12,7 @@ public sealed class RevertedRotationTests : ServiceScenario
         "version: '4.2.1', brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}, "
         + "internalTls: true, authorization: {type: simple}, "
         + "controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 10Gi}]}}, "
-        + "listeners: [{name: login, port: 9093, authentication: {type: scram-sha-512}}, "
+        + "listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}, "
         + "{name: mutual, port: 9094, tls: true, authentication: {type: mtls}}]";
 
     private static readonly ResourceKey Cluster = ResourceKey.Parse("KafkaCluster/streaming/secure");

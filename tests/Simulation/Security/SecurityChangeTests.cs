@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
@@ -122,7 +123,7 @@ public sealed class SecurityChangeTests
         Run(Secured(layout), async (platform, monitor) =>
         {
             await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
-            var open = Edit(Secured(layout), Cluster, spec => spec.Remove("authorization"));
+            var open = Edit(Secured(layout), Cluster, spec => spec["authorization"] = OpenCluster.None());
             await PushAsync(platform, Edit(open, User, spec => spec.Remove("acls")));
             await platform.WaitAsync(TimeSpan.FromMinutes(5));
             Assert.Equal(["checkout"], monitor.UsersWithAcls);
@@ -142,7 +143,7 @@ public sealed class SecurityChangeTests
             await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
             await PushAsync(
                 platform,
-                Edit(Secured(Combined), Cluster, spec => spec.Remove("authorization")).Without(User)
+                Edit(Secured(Combined), Cluster, spec => spec["authorization"] = OpenCluster.None()).Without(User)
             );
             await platform.WaitAsync(TimeSpan.FromMinutes(5));
             Assert.Equal(["checkout"], monitor.UsersWithAcls);
@@ -176,9 +177,9 @@ public sealed class SecurityChangeTests
         Run(Secured(Combined), async (platform, monitor) =>
         {
             await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Suspend, "true"));
-            var patch = new JsonObject { ["spec"] = new JsonObject { ["authorization"] = null } };
+            var patch = new JsonObject { ["spec"] = new JsonObject { ["authorization"] = OpenCluster.None() } };
             await platform.Environment.Kubernetes.PatchAsync(monitor.Live.Key, patch, "kubectl-edit", default);
-            var open = Edit(Secured(Combined), Cluster, spec => spec.Remove("authorization"));
+            var open = Edit(Secured(Combined), Cluster, spec => spec["authorization"] = OpenCluster.None());
             await PushAsync(platform, Edit(open, User, spec => spec.Remove("acls")));
             await platform.WaitAsync(TimeSpan.FromMinutes(1));
 
@@ -281,7 +282,7 @@ public sealed class SecurityChangeTests
 
     private static ManifestSet Plain(string layout) => Edit(Baselines.Get("authenticated").Manifests, Cluster, spec =>
         {
-            spec.Remove("internalTls");
+            spec["internalTls"] = false;
             spec["brokers"]!["replicas"] = 3;
             if (layout == Dedicated)
                 spec["controllers"] = spec["brokers"]!.DeepClone();
@@ -291,7 +292,7 @@ public sealed class SecurityChangeTests
         Edit(Plain(layout).With(Baselines.Get("secured").Manifests.Get(User)), Cluster, spec =>
         {
             spec["internalTls"] = true;
-            spec["authorization"] = new JsonObject { ["permissiveUntilApproved"] = isPermissive };
+            spec["authorization"] = new JsonObject { ["type"] = "simple", ["permissiveUntilApproved"] = isPermissive };
         });
 
     private static ManifestSet Edit(ManifestSet manifests, ResourceKey key, Action<JsonObject> edit)

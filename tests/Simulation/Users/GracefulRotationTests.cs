@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Users;
@@ -29,8 +30,10 @@ public sealed class GracefulRotationTests
     private static readonly ResourceKey User = ResourceKey.Of("KafkaUser", "streaming", "checkout");
 
     private static readonly string ClusterYaml =
-        new ClusterManifest("orders", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty).ToYaml()
-        + "  listeners: [{name: login, port: 9093, authentication: {type: scram-sha-512}}]\n";
+        new ClusterManifest("orders", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty)
+        {
+            Security = OpenCluster.LinesWithoutListeners,
+        }.ToYaml() + "  listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512}}]\n";
 
     private readonly BackupPlatform _platform = new();
 

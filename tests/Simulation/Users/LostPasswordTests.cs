@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Users;
@@ -103,9 +104,12 @@ public sealed class LostPasswordTests
         });
 
     private static string ManifestsWith(string authentication, string version = "4.2.1") =>
-        new ClusterManifest("orders", 0, 1, version, ImmutableSortedDictionary<string, string>.Empty).ToYaml()
+        new ClusterManifest("orders", 0, 1, version, ImmutableSortedDictionary<string, string>.Empty)
+        {
+            Security = OpenCluster.LinesWithoutListeners,
+        }.ToYaml()
         + $$"""
-              listeners: [{name: login, port: 9093, authentication: {type: scram-sha-512} }]
+              listeners: [{name: login, port: 9093, tls: false, authentication: {type: scram-sha-512} }]
             ---
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaUser

@@ -21,7 +21,7 @@ internal static class Reviews
 
     public const string Prod = """
         {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"prod","namespace":"streaming"},
-         "spec":{"version":"4.2.1","controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"10Gi"}]}},
+         "spec":{"version":"4.2.1","internalTls":false,"authorization":{"type":"none"},"listeners":[{"name":"plain","port":9092,"tls":false,"authentication":{"type":"none"} }],"controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"10Gi"}]}},
                  "brokers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"100Gi"}]}},
                  "config":{"default.replication.factor":3,"min.insync.replicas":2}}}
         """;
@@ -39,11 +39,11 @@ internal static class Reviews
           "metadata":{"annotations":{"kubectl.kubernetes.io/last-applied-configuration":"{\"apiVersion\":\"gitopskafka.io/v1alpha1\"}\n"},"creationTimestamp":"2026-11-02T08:15:00Z","finalizers":["gitopskafka.io/teardown"],
            "generation":2,"managedFields":[{"apiVersion":"gitopskafka.io/v1alpha1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{},"f:brokers":{".":{},"f:replicas":{}}}},"manager":"kubectl-client-side-apply","operation":"Update","time":"2026-11-02T08:20:00Z"}],
            "name":"prod","namespace":"streaming","resourceVersion":"4711","uid":"0b5b1a52-6f0e-4c0e-9d0b-0a3f3c1d2e4f"},
-          "spec":{"version":"4.2.1","controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"10Gi"}],"reclaimPolicy":"Retain"}},"brokers":{"replicas":4,"storage":{"volumes":[{"id":0,"size":"100Gi"}],"reclaimPolicy":"Retain"}},
+          "spec":{"version":"4.2.1","internalTls":false,"authorization":{"type":"none"},"listeners":[{"name":"plain","port":9092,"tls":false,"authentication":{"type":"none"} }],"controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"10Gi"}],"reclaimPolicy":"Retain"}},"brokers":{"replicas":4,"storage":{"volumes":[{"id":0,"size":"100Gi"}],"reclaimPolicy":"Retain"}},
            "listeners":[{"name":"plain","port":9092,"type":"internal","tls":false}],"config":{"default.replication.factor":3,"min.insync.replicas":2},"deletionProtection":false}},
          "oldObject":{"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster",
           "metadata":{"creationTimestamp":"2026-11-02T08:15:00Z","generation":1,"name":"prod","namespace":"streaming","resourceVersion":"4711","uid":"0b5b1a52-6f0e-4c0e-9d0b-0a3f3c1d2e4f"},
-          "spec":{"version":"4.2.1","controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"10Gi"}],"reclaimPolicy":"Retain"}},"brokers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"100Gi"}],"reclaimPolicy":"Retain"}},
+          "spec":{"version":"4.2.1","internalTls":false,"authorization":{"type":"none"},"listeners":[{"name":"plain","port":9092,"tls":false,"authentication":{"type":"none"} }],"controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"10Gi"}],"reclaimPolicy":"Retain"}},"brokers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"100Gi"}],"reclaimPolicy":"Retain"}},
            "listeners":[{"name":"plain","port":9092,"type":"internal","tls":false}],"config":{"default.replication.factor":3,"min.insync.replicas":2},"deletionProtection":false},
           "status":{"observedGeneration":1,"conditions":[{"type":"Ready","status":"True","reason":"Ready","message":"","lastTransitionTime":"2026-11-02T08:18:00Z"}],"replicas":3}},
          "dryRun":false,"options":{"kind":"PatchOptions","apiVersion":"meta.k8s.io/v1","fieldManager":"kubectl-client-side-apply","fieldValidation":"Strict"}}}

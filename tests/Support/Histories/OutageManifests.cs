@@ -12,7 +12,13 @@ internal static class OutageManifests
 
     /// <summary>A cluster that no outage affects. It is always in Git, so that no revision is empty.</summary>
     public static ImmutableSortedDictionary<string, string> Bystander { get; } =
-        Files([Manifest("KafkaCluster", "audit", $"version: 4.2.1, brokers: {{replicas: 1, {Storage}}}")]);
+        Files([
+            Manifest(
+                "KafkaCluster",
+                "audit",
+                $"version: 4.2.1, brokers: {{replicas: 1, {Storage}}}, {OpenCluster.Fields}"
+            ),
+        ]);
 
     /// <summary>A topic of the cluster in <see cref="Bystander"/>.</summary>
     public static KeyValuePair<string, string> BystanderTopic { get; } =
@@ -56,7 +62,7 @@ internal static class OutageManifests
             "KafkaCluster",
             "orders",
             $"version: 4.2.1, brokers: {{replicas: 1, {Storage}}}, rolling: {{deadlinePerNode: 2m}}, "
-                + $"config: {{log.retention.ms: {retentionMs}}}"
+                + $"config: {{log.retention.ms: {retentionMs}}}, {OpenCluster.Fields}"
         );
 
     private static KeyValuePair<string, string> Topic(string name, int partitions) =>

@@ -75,9 +75,12 @@ internal sealed record ClusterManifest(
     /// </summary>
     public string ExtraYaml { get; init; } = "";
 
+    /// <summary>The lines with <c>internalTls</c>, <c>authorization</c> and <c>listeners</c>.</summary>
+    public string Security { get; init; } = OpenCluster.Lines;
+
     public string ToYaml()
     {
-        var yaml = PlatformManifests.Header("KafkaCluster", Name).Append($"  version: {Version}\n");
+        var yaml = PlatformManifests.Header("KafkaCluster", Name).Append($"  version: {Version}\n{Security}");
         if (IsFinalizedManually)
             yaml.Append("  upgrade:\n    finalize: Manual\n");
         if (Controllers > 0)

@@ -60,6 +60,7 @@ internal static class BrokerAccessCases
                         Name = "edge",
                         Port = 9094,
                         Tls = true,
+                        Authentication = null,
                         Type = type,
                         External = external,
                     },

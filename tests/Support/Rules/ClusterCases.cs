@@ -323,8 +323,8 @@ internal static class ClusterCases
         ),
         Denies(
             "KC-026",
-            Create(Prod.Brokers(Prod.Spec.Brokers with { Storage = new Storage() })),
-            "spec.brokers.storage.volumes: Required value: at least one volume",
+            Create(Prod.Brokers(Prod.Spec.Brokers with { Storage = new Storage { Volumes = [] } })),
+            "spec.brokers.storage.volumes: Required value: at least one volume, or ephemeral: true",
             Create(Prod)
         ),
         Denies(

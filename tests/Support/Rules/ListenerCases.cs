@@ -27,6 +27,7 @@ internal static class ListenerCases
         Port = 9095,
         Type = ListenerType.LoadBalancer,
         Tls = true,
+        Authentication = null,
     };
 
     private static readonly ExternalAccess Hosts = new()
@@ -47,6 +48,7 @@ internal static class ListenerCases
         Port = 9096,
         Type = ListenerType.Ingress,
         Tls = true,
+        Authentication = null,
         External = Hosts,
     };
 

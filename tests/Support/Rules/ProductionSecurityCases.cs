@@ -29,13 +29,6 @@ internal static class ProductionSecurityCases
         Case(
             Open with
             {
-                Listeners = [],
-            },
-            "spec.listeners: the default listener has no TLS or authentication; declare a listener with both"
-        ),
-        Case(
-            Open with
-            {
                 Listeners = [Listener.Plain],
             },
             "spec.listeners[0].tls: records would cross the network in clear text; set it to true"

@@ -65,7 +65,7 @@ internal static class RotationCases
                 }
             ),
             "spec.authentication.rotation: cannot revoke the previous certificate, because cluster \"prod\" has no "
-                + "authorizer; set its spec.authorization",
+                + "authorizer; set its spec.authorization.type to simple",
             Create(Rotating(Checkout), SecuredCluster)
         ),
         Denies(

@@ -11,6 +11,7 @@ internal static class RuleCases
         .. GeneralCases.All,
         .. SourceCases.All,
         .. ClusterCases.All,
+        .. ExplicitChoiceCases.All,
         .. VersionCases.All,
         .. ListenerCases.All,
         .. TrustCases.All,

@@ -20,6 +20,9 @@ internal static class Samples
                 Version = "4.2.1",
                 Controllers = Nodes(3, Disk(10)),
                 Brokers = Nodes(3, Disk(100)),
+                InternalTls = false,
+                Authorization = null,
+                Listeners = [Listener.Plain],
                 Config = Config(("default.replication.factor", "3"), ("min.insync.replicas", "2")),
             },
         };

@@ -91,7 +91,7 @@ internal static class TenantCases
         Warns(
             "TN-05",
             Create(Prod with { Spec = Prod.Spec with { Tenants = [ShopTenant] } }),
-            "spec.tenants: the clients of each tenant can use every topic; set spec.authorization to isolate them",
+            "spec.tenants: the clients of each tenant can use every topic; set spec.authorization.type to simple to isolate them",
             Create(SharedCluster)
         ),
         Warns(

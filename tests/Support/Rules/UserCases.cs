@@ -68,7 +68,7 @@ internal static class UserCases
         Denies(
             "KU-02",
             Create(Checkout, Prod),
-            "spec.acls: Forbidden: cluster \"prod\" has no authorizer; set its spec.authorization or remove the ACLs",
+            "spec.acls: Forbidden: cluster \"prod\" has no authorizer; set its spec.authorization.type to simple or remove the ACLs",
             Create(With(), Prod)
         ),
         Denies(

@@ -8,8 +8,10 @@ internal static class ExpressManifests
 
     private const string OpenListeners = """
           listeners:
-            - {name: plain, port: 9092}
-            - {name: open, port: 9094, type: nodeport}
+            - {name: plain, port: 9092, tls: false, authentication: {type: none} }
+            - {name: open, port: 9094, type: nodeport, tls: false, authentication: {type: none} }
+          internalTls: false
+          authorization: {type: none}
         """;
 
     private const string ProductionFields = """
@@ -73,8 +75,10 @@ internal static class ExpressManifests
                 resources: {requests: {cpu: 50m, memory: 384Mi} }
                 jvm: {heap: 256Mi}
               listeners:
-                - {name: plain, port: 9092}
-                - {name: open, port: 9094, type: nodeport}
+                - {name: plain, port: 9092, tls: false, authentication: {type: none} }
+                - {name: open, port: 9094, type: nodeport, tls: false, authentication: {type: none} }
+              internalTls: false
+              authorization: {type: none}
               config: {default.replication.factor: 3, min.insync.replicas: 2}
             ---
             apiVersion: gitopskafka.io/v1alpha1

@@ -15,6 +15,9 @@ internal static class LibraryManifests
             metadata: {name: library, namespace: books}
             spec:
               version: 4.3.1
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
               controllers:
                 replicas: 1
                 storage: {volumes: [{id: 0, size: "{{size}}"}]}

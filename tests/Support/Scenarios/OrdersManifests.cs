@@ -10,6 +10,9 @@ internal static class OrdersManifests
         metadata: {name: orders, namespace: streaming}
         spec:
           version: 4.3.1
+          internalTls: false
+          authorization: {type: none}
+          listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
           controllers:
             replicas: 3
             storage: {volumes: [{id: 0, size: 1Gi}]}

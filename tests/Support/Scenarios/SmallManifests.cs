@@ -13,6 +13,9 @@ internal static class SmallManifests
             metadata: {name: {{{name}}}, namespace: versions}
             spec:
               version: {{{version}}}
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
               {{{quorum}}}:
                 replicas: {{{(quorum == "zookeeper" ? 3 : 1)}}}
                 storage: {volumes: [{id: 0, size: 1Gi}]}

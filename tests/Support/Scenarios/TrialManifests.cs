@@ -17,6 +17,7 @@ internal static class TrialManifests
             metadata: {name: trial, namespace: trial}
             spec:
               version: 4.3.1
+              authorization: {type: none}
               controllers:
                 replicas: 1
                 storage: {volumes: [{id: 0, size: {{{size}}}}]}
@@ -31,7 +32,7 @@ internal static class TrialManifests
               internalTls: true
               config: {default.replication.factor: 1, offsets.topic.replication.factor: 1, group.initial.rebalance.delay.ms: 0}
               listeners:
-                - {name: plain, port: 9092}
+                - {name: plain, port: 9092, tls: false, authentication: {type: none} }
             {{{listener}}}---
             {{{Topic("trial", "retention.ms: 86400000")}}}---
             apiVersion: gitopskafka.io/v1alpha1
@@ -105,6 +106,7 @@ internal static class TrialManifests
               port: 9095
               type: ingress
               tls: true
+              authentication: {type: none}
               external: {bootstrapHost: kafka.example.com, brokerHost: "kafka-{id}.example.com"}
 
         """;

@@ -10,8 +10,8 @@ public sealed class CreateCommandTests : IDisposable
         metadata: {name: shared, namespace: streaming}
         spec:
           version: 4.2.1
-          controllers: {replicas: 3}
-          brokers: {replicas: 3}
+          controllers: {replicas: 3, storage: {ephemeral: true} }
+          brokers: {replicas: 3, storage: {ephemeral: true} }
           internalTls: true
           authorization: {type: simple}
           listeners:

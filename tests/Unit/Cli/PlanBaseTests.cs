@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.TestCluster;
+using GitOpsKafka.Tests.Support;
 using LibGit2Sharp;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
@@ -21,8 +22,11 @@ public sealed class PlanBaseTests : IDisposable
         metadata: {name: main, namespace: streaming}
         spec:
           version: 4.2.1
-          controllers: {replicas: 3}
-          brokers: {replicas: 3, template: {priorityClassName: kafka}}
+          internalTls: false
+          authorization: {type: none}
+          listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
+          controllers: {replicas: 3, storage: {ephemeral: true} }
+          brokers: {replicas: 3, template: {priorityClassName: kafka}, storage: {ephemeral: true} }
           policies: [{name: guard, acknowledgeDataLoss: true}]
         """;
 
@@ -96,7 +100,7 @@ public sealed class PlanBaseTests : IDisposable
     [Fact]
     public async Task Node_that_restarts_repeatedly_counts_once()
     {
-        Edit(ClusterFile, "template:", "storage: {volumes: [{id: 0, size: 1Ti}]}, template:");
+        Edit(ClusterFile, "kafka}, storage: {ephemeral: true}", "kafka}, storage: {volumes: [{id: 0, size: 1Ti}]}");
         _harness.Commit("Add a volume");
         Edit(ClusterFile, "id: 0", "id: 1");
         Edit(ClusterFile, "4.2.1", "4.3.1");
@@ -413,7 +417,8 @@ public sealed class PlanBaseTests : IDisposable
             spec: {clusterRef: {name: main}, userRef: {name: pipes}, replicas: 2}
             """;
         var listener = "{name: scram, port: 9094, tls: true, authentication: {type: scram-sha-512}}";
-        Edit(ClusterFile, Guard, $"listeners: [{listener}]\n  {Waiver}");
+        Edit(ClusterFile, OpenCluster.Listener, listener);
+        Edit(ClusterFile, Guard, Waiver);
         Edit(ClusterFile, "PO-02", "KC-037");
         _harness.Write("kafka/connect.yaml", Connect).Commit("Add Kafka Connect");
         _harness.Write("kafka/refunds.yaml", Topic.Replace("orders", "refunds", StringComparison.Ordinal));

@@ -37,7 +37,7 @@ public sealed class ValidateCommandTests : IDisposable
         apiVersion: gitopskafka.io/v1alpha1
         kind: KafkaCluster
         metadata: {name: orders, namespace: streaming}
-        spec: {version: 4.2.1, brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 10Gi}]}}}
+        spec: {version: 4.2.1, brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 10Gi}]}}, internalTls: false, authorization: {type: none}, listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]}
 
         """;
 

@@ -18,8 +18,11 @@ internal static class PolicyManifests
             metadata: {name: orders, namespace: streaming}
             spec:
               version: 4.2.1
-              controllers: {replicas: 3}
-              brokers: {replicas: 3}
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
+              controllers: {replicas: 3, storage: {ephemeral: true} }
+              brokers: {replicas: 3, storage: {ephemeral: true} }
               tenants: [{namespaces: [shop], topicPrefixes: [shop.]}, {namespaces: [web], topicPrefixes: [web.]}]
               {{(policy is null ? "" : $"policies: [{{name: standard, {policy}}}]")}}
               {{spec}}

@@ -86,6 +86,8 @@ public sealed class AdmissionDefaultsTests
         $$$"""
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"prod","namespace":"streaming"},
              "spec":{"version":"4.2.1","controllers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"10Gi"}]}},
+                     "internalTls":false,"authorization":{"type":"none"},
+                     "listeners":[{"name":"plain","port":9092,"tls":false,"authentication":{"type":"none"}}],
                      "brokers":{"replicas":3,"storage":{"volumes":[{"id":0,"size":"100Gi"}]}}{{{config}}}}}
             """;
 

@@ -197,7 +197,7 @@ internal static class RestoreRules
         {
             yield return Finding.FieldRemark(
                 FieldPath.Spec.Field("acls"),
-                $"KafkaCluster {name} cannot store ACLs; set its spec.authorization, or remove this field"
+                $"KafkaCluster {name} cannot store ACLs; set its spec.authorization.type to simple, or remove this field"
             );
         }
     }

@@ -55,6 +55,28 @@ internal static class MissedRemovals
         return child.Deltas.All(delta => removals.Any(removal => removal.Path == delta.Path));
     }
 
-    private static JsonElement SpecOf(KafkaCluster cluster) =>
-        JsonSerializer.SerializeToElement(cluster.Spec, ResourceJson.Options);
+    /// <summary>Spells out the open choices, because writing them for a live cluster must restart no node.</summary>
+    private static JsonElement SpecOf(KafkaCluster cluster)
+    {
+        var spec = cluster.Spec;
+        var explicitSpec = spec with
+        {
+            InternalTls = spec.InternalTls,
+            Authorization = spec.Authorization,
+            Listeners =
+            [
+                .. spec
+                    .Listeners.DefaultIfEmpty(Listener.Plain)
+                    .Select(listener => listener with { Tls = listener.Tls, Authentication = listener.Authentication }),
+            ],
+            Brokers = WithExplicitStorage(spec.Brokers),
+            BrokerPools = [.. cluster.Pools().Select(WithExplicitStorage)],
+            Controllers = spec.Controllers is { } controllers ? WithExplicitStorage(controllers) : null,
+            Zookeeper = spec.Zookeeper is { } servers ? WithExplicitStorage(servers) : null,
+        };
+        return JsonSerializer.SerializeToElement(explicitSpec, ResourceJson.Options);
+    }
+
+    private static T WithExplicitStorage<T>(T role)
+        where T : NodeRole => role with { Storage = role.Storage };
 }

@@ -11,6 +11,7 @@ internal static class AuthorizationRules
     private const string NeedsInternalTls = "requires internalTls: true, so that nodes can authenticate to each other";
     private const string MustBeName = "must be a name without the prefix \"User:\" and without ';'";
     private const string CannotChange = "cannot change with ZooKeeper; migrate to KRaft first";
+    private const string HasNoAuthorizer = "self.spec.?authorization.?type.orValue('none') == 'none'";
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -24,8 +25,8 @@ internal static class AuthorizationRules
             .InPolicy(
                 new CelConstraint(
                     "spec.authorization",
-                    "!has(self.spec.authorization) || has(self.spec.listeners) && "
-                        + "self.spec.listeners.exists(listener, has(listener.authentication))",
+                    $"{HasNoAuthorizer} || has(self.spec.listeners) && "
+                        + "self.spec.listeners.exists(listener, listener.?authentication.?type.orValue('none') != 'none')",
                     FieldErrorType.Forbidden,
                     NeedsAuthentication
                 )
@@ -49,7 +50,7 @@ internal static class AuthorizationRules
             .InPolicy(
                 new CelConstraint(
                     "spec.authorization",
-                    "!has(self.spec.authorization) || self.spec.internalTls",
+                    $"{HasNoAuthorizer} || self.spec.?internalTls.orValue(false)",
                     FieldErrorType.Forbidden,
                     NeedsInternalTls
                 )
@@ -64,7 +65,7 @@ internal static class AuthorizationRules
             .InPolicy(
                 new CelConstraint(
                     "spec.internalTls",
-                    "self.spec.internalTls == oldSelf.spec.internalTls || "
+                    "self.spec.?internalTls.orValue(false) == oldSelf.spec.?internalTls.orValue(false) || "
                         + "!has(self.spec.zookeeper) && !has(oldSelf.spec.zookeeper)",
                     FieldErrorType.Forbidden,
                     CannotChange

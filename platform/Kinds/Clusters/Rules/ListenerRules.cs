@@ -73,8 +73,8 @@ internal static class ListenerRules
             .InPolicy(
                 new CelConstraint(
                     "spec.listeners",
-                    "!has(self.spec.listeners) || self.spec.listeners.all(listener, listener.tls || "
-                        + "!has(listener.authentication) || listener.authentication.type != 'mtls')",
+                    "!has(self.spec.listeners) || self.spec.listeners.all(listener, "
+                        + "listener.?tls.orValue(false) || !has(listener.authentication) || listener.authentication.type != 'mtls')",
                     FieldErrorType.Forbidden,
                     NeedsTls
                 )

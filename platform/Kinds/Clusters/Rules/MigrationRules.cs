@@ -24,7 +24,7 @@ internal static class MigrationRules
                 new CelConstraint(
                     "spec.zookeeper",
                     "has(self.spec.zookeeper) || !has(oldSelf.spec.zookeeper) || has(self.spec.controllers) && "
-                        + "has(self.spec.controllers.storage) && self.spec.version.startsWith('3.')",
+                        + $"{NodeGroup.HasVolumes("self.spec.controllers")} && self.spec.version.startsWith('3.')",
                     FieldErrorType.Forbidden,
                     NeedsControllers
                 ),

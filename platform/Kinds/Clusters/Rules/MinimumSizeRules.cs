@@ -49,7 +49,7 @@ internal static class MinimumSizeRules
         foreach (var group in NodeGroup.Of(cluster))
         {
             if (group is { Role.Storage: not null, Volumes: [] })
-                yield return Finding.Required(group.VolumesPath, "at least one volume");
+                yield return Finding.Required(group.VolumesPath, "at least one volume, or ephemeral: true");
             foreach (var (index, volume) in group.Volumes)
             {
                 if (volume.Size == Quantity.Zero)

@@ -103,6 +103,9 @@ internal sealed record NodeGroup(string Noun, NodeRole Role, FieldPath Path)
             ),
         ];
 
+    /// <summary>Returns a CEL expression for whether a group, such as <c>self.spec.brokers</c>, is persistent.</summary>
+    public static string HasVolumes(string role) => $"{role}.?storage.?volumes.hasValue()";
+
     /// <summary>Pairs the old and new groups by role and pool name.</summary>
     public static IEnumerable<(NodeGroup Old, NodeGroup New)> PairByRole(KafkaCluster old, KafkaCluster cluster) =>
         from before in Of(old)

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
 /// <summary>
-/// KC-184: the security of a production cluster. It only warns, because earlier releases accepted such manifests.
+/// KC-184: the security of a production cluster. It only warns, because the manifest has chosen each open value.
 /// </summary>
 internal static class ProductionSecurityRules
 {
@@ -31,11 +31,6 @@ internal static class ProductionSecurityRules
             yield return Finding.FieldRemark(
                 FieldPath.Spec.Field("authorization"),
                 "every client may read, write and delete every topic; set it to {type: simple}, and give users ACLs"
-            );
-        if (spec.Listeners is not { Count: > 0 })
-            yield return Finding.FieldRemark(
-                listeners,
-                "the default listener has no TLS or authentication; declare a listener with both"
             );
         foreach (var (index, listener) in (spec.Listeners ?? []).Index())
         {

@@ -113,7 +113,7 @@ internal static class QuorumRules
                 new CelConstraint(
                     "spec.controllers",
                     "!has(self.spec.controllers) || has(oldSelf.spec.controllers) || has(oldSelf.spec.zookeeper) || "
-                        + "has(self.spec.controllers.storage) && has(self.spec.brokers.storage)",
+                        + $"{NodeGroup.HasVolumes("self.spec.controllers")} && {NodeGroup.HasVolumes("self.spec.brokers")}",
                     FieldErrorType.Forbidden,
                     SplitDetail
                 ),
@@ -127,8 +127,8 @@ internal static class QuorumRules
                 ),
                 new CelConstraint(
                     "spec.controllers.replicas",
-                    $"{SameSizeExpression} || has(self.spec.controllers.storage) || self.spec.controllers.replicas >= "
-                        + $"{VoterChange.InitialVoterCount} && oldSelf.spec.controllers.replicas >= "
+                    $"{SameSizeExpression} || {NodeGroup.HasVolumes("self.spec.controllers")} || "
+                        + $"self.spec.controllers.replicas >= {VoterChange.InitialVoterCount} && oldSelf.spec.controllers.replicas >= "
                         + $"{VoterChange.InitialVoterCount}",
                     FieldErrorType.Invalid,
                     $"cannot change from %d: {MinQuorumDetail}"
@@ -140,7 +140,7 @@ internal static class QuorumRules
                     "spec.brokers.replicas",
                     "has(self.spec.controllers) || has(oldSelf.spec.controllers) || has(self.spec.zookeeper) "
                         + "|| has(oldSelf.spec.zookeeper) || self.spec.brokers.replicas == "
-                        + "oldSelf.spec.brokers.replicas || has(self.spec.brokers.storage) || "
+                        + $"oldSelf.spec.brokers.replicas || {NodeGroup.HasVolumes("self.spec.brokers")} || "
                         + $"self.spec.brokers.replicas >= {VoterChange.InitialVoterCount} && "
                         + $"oldSelf.spec.brokers.replicas >= {VoterChange.InitialVoterCount}",
                     FieldErrorType.Invalid,

@@ -38,7 +38,7 @@ internal static class StorageRules
                 NodeGroup.VoterConstraints(
                     "storage",
                     rolePath =>
-                        $"has({rolePath}.storage) || {rolePath}.replicas != 1 && (!has(self.spec.profile) || "
+                        $"{NodeGroup.HasVolumes(rolePath)} || {rolePath}.replicas != 1 && (!has(self.spec.profile) || "
                         + "self.spec.profile != 'production')",
                     FieldErrorType.Forbidden,
                     LosesMetadata
@@ -82,18 +82,18 @@ internal static class StorageRules
     private static CelConstraint StorageTypeConstraint(string rolePath) =>
         new(
             $"{rolePath}.storage",
-            $"!has(self.{rolePath}) || !has(oldSelf.{rolePath}) || has(self.{rolePath}.storage) == "
-                + $"has(oldSelf.{rolePath}.storage)",
+            $"!has(self.{rolePath}) || !has(oldSelf.{rolePath}) || "
+                + $"{NodeGroup.HasVolumes($"self.{rolePath}")} == {NodeGroup.HasVolumes($"oldSelf.{rolePath}")}",
             FieldErrorType.Forbidden,
             "cannot change from \"%s\""
         )
         {
-            Value = $"has(oldSelf.{rolePath}.storage) ? 'persistent' : 'ephemeral'",
+            Value = $"{NodeGroup.HasVolumes($"oldSelf.{rolePath}")} ? 'persistent' : 'ephemeral'",
         };
 
     private static string RetentionExpression(string rolePath) =>
-        $"!has({rolePath}.storage) || {rolePath}.storage.reclaimPolicy == 'Retain' || "
-        + "!has(self.spec.brokers.storage) || self.spec.brokers.storage.reclaimPolicy == 'Delete'";
+        $"!{NodeGroup.HasVolumes(rolePath)} || {rolePath}.storage.reclaimPolicy == 'Retain' || "
+        + $"!{NodeGroup.HasVolumes("self.spec.brokers")} || self.spec.brokers.storage.reclaimPolicy == 'Delete'";
 
     private static IEnumerable<Finding> CheckStorageTypeUnchanged(
         KafkaCluster old,

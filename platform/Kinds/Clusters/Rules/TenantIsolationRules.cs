@@ -44,7 +44,7 @@ internal static class TenantIsolationRules
         if (cluster.Spec is { Tenants.Count: > 0, Authorization: null })
             yield return Finding.FieldRemark(
                 FieldPath.Spec.Field("tenants"),
-                "the clients of each tenant can use every topic; set spec.authorization to isolate them"
+                "the clients of each tenant can use every topic; set spec.authorization.type to simple to isolate them"
             );
         if (cluster.Spec.Tenants is { Count: > 0 } && AllowsEveryone(cluster))
             yield return Finding.FieldRemark(

@@ -126,7 +126,7 @@ internal static class ZooKeeperRules
             .InPolicy(
                 new CelConstraint(
                     "spec.zookeeper.storage.volumes",
-                    "!has(self.spec.zookeeper) || !has(self.spec.zookeeper.storage) || "
+                    $"!has(self.spec.zookeeper) || !{NodeGroup.HasVolumes("self.spec.zookeeper")} || "
                         + "size(self.spec.zookeeper.storage.volumes) == 1",
                     FieldErrorType.Invalid,
                     MustBeOne

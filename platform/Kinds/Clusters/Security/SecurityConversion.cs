@@ -122,8 +122,10 @@ public sealed record SecurityConversion(SecurityRecord Record, SecurityPhase Tar
     /// <summary>The worker does not apply a manual edit of a cluster that Git manages, so its nodes lack the authorizer.</summary>
     private static bool HasManualAuthorization(KubeObject stored) =>
         stored.Label(MetadataKeys.Source) is not null
-        && FieldOwners.IsSharedBy(stored, AuthorizationPath, MetadataKeys.FieldManager)
-        && !FieldOwners.IsAppliedByUs(stored, AuthorizationPath);
+        && (IsSetManually(stored, AuthorizationPath) || IsSetManually(stored, $"{AuthorizationPath}.type"));
+
+    private static bool IsSetManually(KubeObject stored, string path) =>
+        FieldOwners.IsSharedBy(stored, path, MetadataKeys.FieldManager) && !FieldOwners.IsAppliedByUs(stored, path);
 
     /// <summary>
     /// Returns the phase from which a new conversion starts. Both the accepted spec and the configuration of the nodes

@@ -67,11 +67,15 @@ internal static class PoolRecord
         }
     }
 
-    /// <summary>The permission to edit a ConfigMap must not be enough to change a pod template.</summary>
+    /// <summary>
+    /// The permission to edit a ConfigMap must not be enough to change a pod template. Ephemeral storage is recorded as
+    /// no storage, so that declaring it for a live pool changes no object.
+    /// </summary>
     private static BrokerPoolSpec Reduce(BrokerPoolSpec pool, ResourceType type) =>
         pool with
         {
             Replicas = 0,
+            DeclaredStorage = pool.Storage is { } storage ? storage with { Ephemeral = null } : null,
             Template = type == ResourceType.StatefulSets ? pool.Template : null,
         };
 }

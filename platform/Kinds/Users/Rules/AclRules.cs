@@ -95,7 +95,7 @@ internal static class AclRules
             yield return Finding.Forbidden(
                 FieldPath.Spec.Field("acls"),
                 $"cluster {Print.Value(cluster.Metadata.Name)} has no authorizer; "
-                    + "set its spec.authorization or remove the ACLs"
+                    + "set its spec.authorization.type to simple or remove the ACLs"
             );
     }
 

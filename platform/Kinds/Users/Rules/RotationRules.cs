@@ -110,7 +110,7 @@ internal static class RotationRules
             yield return Finding.FieldRemark(
                 RotationPath,
                 $"cannot revoke the previous certificate, because cluster {Print.Value(cluster.Metadata.Name)} "
-                    + "has no authorizer; set its spec.authorization"
+                    + "has no authorizer; set its spec.authorization.type to simple"
             );
     }
 }

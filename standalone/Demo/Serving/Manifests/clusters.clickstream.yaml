@@ -14,8 +14,9 @@ spec:
     resources: {requests: {cpu: "2", memory: 8Gi}, limits: {memory: 8Gi}}
     jvm: {heap: 2Gi}
   rack: {topologyKey: topology.kubernetes.io/zone}
-  listeners:
-    - {name: plain, port: 9092}
+  internalTls: false
+  authorization: {type: none}
+  listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none}}]
   config:
     default.replication.factor: 3
     min.insync.replicas: 2

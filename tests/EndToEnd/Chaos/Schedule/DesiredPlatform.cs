@@ -104,7 +104,7 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
               selfHealing: {replaceAfter: 1m, drainAfter: 90s}
               rebalance: {automatic: {after: 1m, minInterval: 2m} }
               listeners:
-                - {name: monitor, port: 9094, type: nodeport, authentication: {type: scram-sha-512} }
+                - {name: monitor, port: 9094, type: nodeport, tls: false, authentication: {type: scram-sha-512} }
                 - {name: login, port: 9095, type: nodeport, tls: true, authentication: {type: scram-sha-512} }
               config:
                 default.replication.factor: 3

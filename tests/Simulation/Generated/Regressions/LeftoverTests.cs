@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Comparison;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
@@ -61,9 +62,13 @@ public sealed class LeftoverTests
     {
         var steps = new WrittenHistory("single-node")
             .Edit("KafkaCluster", cluster =>
-                cluster["spec"]!["listeners"] = JsonNode.Parse("""[{"name": "tls", "port": 9093, "tls": true}]""")
+                cluster["spec"]!["listeners"] = YamlFiles.Parse(
+                    "[{name: tls, port: 9093, tls: true, authentication: {type: none}}]"
+                )
             )
-            .Edit("KafkaCluster", cluster => cluster["spec"]!.AsObject().Remove("listeners"))
+            .Edit("KafkaCluster", cluster =>
+                cluster["spec"]!["listeners"] = YamlFiles.Parse($"[{OpenCluster.Listener}]")
+            )
             .Run();
 
         Assert.True(steps[1].After.Get($"{Secrets}orders-brokers-certs").Exists());

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
@@ -33,14 +34,18 @@ public sealed class RevertedDenialTests
     public void Revert_stops_a_cluster_update_that_waits_for_a_Secret()
     {
         var platform = new BackupPlatform();
-        var installed = new ClusterManifest("orders", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty);
-        const string Listener = "  listeners: [{name: secure, port: 9093, tls: true}]\n";
+        var installed = new ClusterManifest("orders", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty)
+        {
+            Security = OpenCluster.LinesWithoutListeners,
+        };
+        const string Listener = "  listeners: [{name: secure, port: 9093, tls: true, authentication: {type: none} }]\n";
         const string WaitingListener = """
               listeners:
                 - name: outside
                   port: 9094
                   type: nodeport
                   tls: true
+                  authentication: {type: none}
                   external: {certificateAndKey: {secretName: kafka-public} }
 
             """;

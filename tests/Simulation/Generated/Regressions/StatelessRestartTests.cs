@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
@@ -19,7 +20,13 @@ public sealed class StatelessRestartTests
     [Fact]
     public void Plan_shows_the_restart_of_a_registry_that_follows_a_listener()
     {
-        var listener = new JsonObject { ["name"] = "inside", ["port"] = 9095 };
+        var listener = new JsonObject
+        {
+            ["name"] = "inside",
+            ["port"] = 9095,
+            ["tls"] = false,
+            ["authentication"] = OpenCluster.None(),
+        };
 
         var steps = new WrittenHistory("registry")
             .Edit("KafkaCluster", cluster => cluster["spec"]!["listeners"] = new JsonArray(listener))

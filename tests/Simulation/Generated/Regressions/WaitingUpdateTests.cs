@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Histories;
 
 namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
@@ -9,7 +10,8 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Regressions;
 /// <summary>An update of a cluster waits for a Secret, so its manifest is not applied yet.</summary>
 public sealed class WaitingUpdateTests
 {
-    private const string Listener = "  listeners: [{name: secure, port: 9093, tls: true}]\n";
+    private const string Listener =
+        "  listeners: [{name: secure, port: 9093, tls: true, authentication: {type: none} }]\n";
 
     private const string WaitingListener = """
           listeners:
@@ -17,6 +19,7 @@ public sealed class WaitingUpdateTests
               port: 9094
               type: nodeport
               tls: true
+              authentication: {type: none}
               external: {certificateAndKey: {secretName: kafka-public} }
 
         """;
@@ -56,8 +59,10 @@ public sealed class WaitingUpdateTests
         });
 
     private static string ClusterWith(string listeners) =>
-        new ClusterManifest("orders", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty).ToYaml()
-        + listeners;
+        new ClusterManifest("orders", 0, 1, "4.2.1", ImmutableSortedDictionary<string, string>.Empty)
+        {
+            Security = OpenCluster.LinesWithoutListeners,
+        }.ToYaml() + listeners;
 
     private async Task StartUpdateAsync()
     {

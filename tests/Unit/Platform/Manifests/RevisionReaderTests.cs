@@ -194,6 +194,9 @@ public sealed class RevisionReaderTests
             metadata: {name: orders, namespace: streaming}
             spec:
               version: 4.3.1
+              internalTls: false
+              authorization: {type: none}
+              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
               profile: production
               controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}
               brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 100Gi}]}}

@@ -3,6 +3,7 @@ using CsCheck;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -151,7 +152,8 @@ public sealed class IncrementalRevisionReaderTests
         Manifest(
             "KafkaCluster",
             "orders",
-            $"version: 4.2.1, controllers: {{replicas: 3}}, brokers: {{replicas: {brokers}}}, {spec}"
+            $"version: 4.2.1, controllers: {{replicas: 3, storage: {{ephemeral: true}}}}, {OpenCluster.Fields}, "
+                + $"brokers: {{replicas: {brokers}, storage: {{ephemeral: true}}}}, {spec}"
         );
 
     private static string Topic(string name, string spec = "partitions: 3") =>

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -27,7 +29,17 @@ internal sealed partial class World
             7
         );
 
+    /// <summary>Reads a manifest. A cluster gets the open choice for each required field that it omits.</summary>
     public static DesiredResource Desired(string json)
+    {
+        var manifest = JsonNode.Parse(json)!;
+        if ((string?)manifest["kind"] != OrdersCluster.Kind || manifest["spec"] is not { } spec)
+            return AsWritten(json);
+        OpenCluster.Complete(spec);
+        return AsWritten(manifest.ToJsonString());
+    }
+
+    public static DesiredResource AsWritten(string json)
     {
         var element = JsonDocument.Parse(json).RootElement;
         return DesiredResource.FromManifest(

@@ -166,6 +166,7 @@ public sealed class FalsePositiveTests
                 Name = "nodes",
                 Port = 9093,
                 Tls = true,
+                Authentication = null,
                 Type = ListenerType.NodePort,
                 External = common with
                 {
@@ -179,6 +180,7 @@ public sealed class FalsePositiveTests
                 Name = "balanced",
                 Port = 9094,
                 Tls = true,
+                Authentication = null,
                 Type = ListenerType.LoadBalancer,
                 External = common with { Class = "metallb", SourceRanges = ["10.0.0.0/8"] },
             },
@@ -187,6 +189,7 @@ public sealed class FalsePositiveTests
                 Name = "web",
                 Port = 9095,
                 Tls = true,
+                Authentication = null,
                 Type = ListenerType.Ingress,
                 External = common with { Class = "nginx", BootstrapHost = "kafka.example.com" },
             },
@@ -195,6 +198,7 @@ public sealed class FalsePositiveTests
                 Name = "assigned",
                 Port = 9096,
                 Tls = true,
+                Authentication = null,
                 Type = ListenerType.LoadBalancer,
             },
         ];

@@ -15,8 +15,8 @@ public sealed class AdmissionPolicyTests
             + "!(!has(oldObject.spec.zookeeper) || !has(oldObject.spec.controllers))"
     )]
     [InlineData(
-        "object.spec.internalTls == oldObject.spec.internalTls || !has(object.spec.zookeeper) && "
-            + "!has(oldObject.spec.zookeeper)"
+        "object.spec.?internalTls.orValue(false) == oldObject.spec.?internalTls.orValue(false) || "
+            + "!has(object.spec.zookeeper) && !has(oldObject.spec.zookeeper)"
     )]
     [InlineData("!has(oldObject.spec.deletionProtection) || !oldObject.spec.deletionProtection")]
     public void Expression_uses_the_objects_that_the_operation_provides(string expression) =>

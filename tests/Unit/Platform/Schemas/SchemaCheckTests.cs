@@ -62,7 +62,6 @@ public sealed class SchemaCheckTests
         """{"jvm":{"heap":1.5}}""",
         """spec.brokers.jvm.heap: Invalid value: 1.5: must be a quantity such as 500m or 100Gi; quote it: "1.5" [SCHEMA-02]"""
     )]
-    [InlineData("""{"storage":{}}""", "spec.brokers.storage.volumes: Required value: set it to a list [SCHEMA-03]")]
     [InlineData(
         """{"storage":{"volumes":[]}}""",
         "spec.brokers.storage.volumes: Invalid value: 0 entries: must have at least 1 entry [SCHEMA-07]"

@@ -125,7 +125,7 @@ public sealed class HandoverTests : IDisposable
                 apiVersion: gitopskafka.io/v1alpha1
                 kind: KafkaCluster
                 metadata: {name: {{cluster}}, namespace: streaming}
-                spec: {version: 4.2.1, controllers: {replicas: 3}, brokers: {replicas: 3} }
+                spec: {version: 4.2.1, controllers: {replicas: 3, storage: {ephemeral: true} }, brokers: {replicas: 3, storage: {ephemeral: true} }, internalTls: false, authorization: {type: none}, listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }] }
                 """
             )
         );

@@ -31,12 +31,13 @@ internal static class Baselines
     private static JsonObject Expand(JsonNode resource)
     {
         var key = ((string)resource["key"]!).Split('/');
+        var spec = resource["spec"]!.DeepClone();
         return new JsonObject
         {
             ["apiVersion"] = "gitopskafka.io/v1alpha1",
             ["kind"] = key[0],
             ["metadata"] = new JsonObject { ["name"] = key[2], ["namespace"] = key[1] },
-            ["spec"] = resource["spec"]!.DeepClone(),
+            ["spec"] = key[0] == "KafkaCluster" ? OpenCluster.Complete(spec) : spec,
         };
     }
 }

@@ -14,7 +14,7 @@ internal sealed class FieldCatalog
             .. crds.Where(crd => (string?)crd["spec"]!["names"]!["kind"] != "KafkaOperation")
                 .Select(SpecOf)
                 .SelectMany(spec => spec.Descendants)
-                .Where(field => field is not { Shape: FieldShape.Object, IsRequired: true }),
+                .Where(field => field is not { Shape: FieldShape.Object, IsRequiredByCrd: true }),
         ];
     }
 

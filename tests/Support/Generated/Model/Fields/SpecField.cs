@@ -16,7 +16,7 @@ internal sealed partial class SpecField
         Parent = parent;
         Name = name;
         Schema = schema;
-        IsRequired = isRequired;
+        IsRequiredByCrd = isRequired;
         Shape = ShapeOf(schema);
         Path = parent is null ? name : $"{parent.Path}{(parent.Shape == FieldShape.ObjectList ? "[]" : "")}.{name}";
         Id = parent is null ? kind : $"{parent.Id}.{name}";
@@ -53,7 +53,10 @@ internal sealed partial class SpecField
 
     public FieldShape Shape { get; }
 
-    public bool IsRequired { get; }
+    public bool IsRequiredByCrd { get; }
+
+    /// <summary>Includes the fields that only a rule requires, so that a live resource without them stays valid.</summary>
+    public bool IsRequired => IsRequiredByCrd || Description.StartsWith("Required. ", StringComparison.Ordinal);
 
     /// <summary>The value that an absent scalar stands for, or null if there is none.</summary>
     public JsonNode? Default { get; }

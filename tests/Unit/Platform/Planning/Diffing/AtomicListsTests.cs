@@ -46,7 +46,7 @@ public sealed class AtomicListsTests
         var live = ClusterOf(
             """
             {"listeners": [
-              {"name": "clients", "port": 9092, "type": "internal", "tls": false, "authentication": {"type": "oauth"}},
+              {"name": "clients", "port": 9092, "type": "internal", "authentication": {"type": "oauth"}},
               {"name": "billing", "port": 9093, "type": "internal", "tls": false}]}
             """,
             ManagedFields(owners)

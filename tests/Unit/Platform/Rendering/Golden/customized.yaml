@@ -4,8 +4,12 @@ kind: KafkaCluster
 metadata: {name: orders, namespace: streaming}
 spec:
   version: 4.3.1
+  internalTls: false
+  authorization: {type: none}
+  listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none}}]
   brokers:
     replicas: 1
+    storage: {ephemeral: true}
     template:
       labels: {team: payments}
       annotations: {example.com/scrape: "9404"}

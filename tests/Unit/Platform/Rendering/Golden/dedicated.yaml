@@ -4,6 +4,8 @@ kind: KafkaCluster
 metadata: {name: orders, namespace: streaming}
 spec:
   version: 4.3.1
+  internalTls: false
+  authorization: {type: none}
   brokers:
     replicas: 3
     storage:
@@ -12,9 +14,11 @@ spec:
         - {id: 0, size: 100Gi}
         - {id: 1, size: 10Gi, class: "", selector: {matchLabels: {disk: kafka}}}
   listeners:
-    - {name: plain, port: 9092}
+    - {name: plain, port: 9092, tls: false, authentication: {type: none}}
     - name: billing
       port: 9093
+      tls: false
+      authentication: {type: none}
       networkPolicyPeers:
         - namespaceSelector: {matchLabels: {team: billing}}
           podSelector: {matchExpressions: [{key: app, operator: In, values: [invoices, refunds]}]}

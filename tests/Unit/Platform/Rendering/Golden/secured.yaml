@@ -15,13 +15,14 @@ spec:
   rack: {topologyKey: topology.kubernetes.io/zone}
   internalTls: true
   listeners:
-    - {name: plain, port: 9092}
+    - {name: plain, port: 9092, tls: false, authentication: {type: none}}
     - {name: tls, port: 9093, tls: true, authentication: {type: mtls}}
     - {name: node, port: 9094, type: nodeport, tls: true, authentication: {type: scram-sha-512}}
     - name: balanced
       port: 9095
       type: loadbalancer
       tls: true
+      authentication: {type: none}
       external: {class: metallb, sourceRanges: [10.0.0.0/8], annotations: {example.com/pool: public}, certificateAndKey: {secretName: kafka-public}}
     - name: web
       port: 9096

@@ -1,6 +1,7 @@
 # The repositories from which histories start. The cost of a history follows its pods, so keep them small.
 # A field is edited in the first baseline that has its kind among the subjects and accepts an edit, unless hints.yaml
 # names baselines. The other resources are parents, or dependents that an edit could harm.
+# A KafkaCluster gets the open or ephemeral choice for each required field that it omits.
 baselines:
   single-node: {subjects: [cluster, topic]}
   secured: {subjects: [secured-cluster, user], others: [topic]}

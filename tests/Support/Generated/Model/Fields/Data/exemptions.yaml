@@ -11,9 +11,9 @@
 - fields: "{RestProxy,SchemaRegistry}.authentication.type"
   rule: RP-103
   reason: Each kind supports only one of the two types.
-- fields: KafkaCluster.authorization.type
-  rule: KC-175
-  reason: The type changes only together with className.
+- fields: KafkaCluster.*.storage.ephemeral
+  rule: KC-192
+  reason: It changes only together with the volumes.
 - fields: KafkaConnector.offsets.action
   rule: CT-15
   reason: The action changes only together with the list of offsets.

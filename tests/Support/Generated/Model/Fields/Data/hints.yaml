@@ -114,6 +114,10 @@
   baselines: [dedicated]
 - fields: KafkaCluster.brokers.storage
   baselines: [dedicated]
+- fields: KafkaCluster.{brokers,brokerPools,controllers}.storage
+  values: [{ephemeral: true}, {volumes: [{id: 0, size: 10Gi}]}]
+- fields: KafkaCluster.brokerPools.storage.*
+  with: {brokerPools.storage.volumes: [{id: 0, size: 10Gi}]}
 - fields: KafkaCluster.controllers.{replicas,storage}
   baselines: [quorum]
 - fields: KafkaCluster.{controllers,zookeeper}.storage.reclaimPolicy
@@ -152,11 +156,11 @@
   values: [0]
 - fields: KafkaCluster.retiredBrokers
   values: [[0], [0, 1]]
-- fields: KafkaCluster.authorization
+- fields: KafkaCluster.authorization{,.type}
   baselines: [authenticated]
 - fields: KafkaCluster.authorization.superUsers
   baselines: [secured]
-- fields: KafkaCluster.authorization.{type,className,principalBuilderClass}
+- fields: KafkaCluster.authorization.{className,principalBuilderClass}
   baselines: [secured]
   with: {image: "registry.test/kafka:4.2.1"}
 - fields: KafkaCluster.authorization.className

@@ -3,9 +3,11 @@ kind: KafkaCluster
 metadata: {name: orders, namespace: streaming}
 spec:
   version: 4.2.1
+  authorization: {type: none}
+  listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none}}]
   internalTls: true
-  controllers: {replicas: 3}
-  brokers: {replicas: 3}
+  controllers: {replicas: 3, storage: {ephemeral: true}}
+  brokers: {replicas: 3, storage: {ephemeral: true}}
 ---
 apiVersion: gitopskafka.io/v1alpha1
 kind: SchemaRegistry

@@ -1,7 +1,7 @@
 apiVersion: gitopskafka.io/v1alpha1
 kind: KafkaCluster
 metadata: {name: orders, namespace: streaming}
-spec: {version: 4.2.1, brokers: {replicas: 1}}
+spec: {version: 4.2.1, brokers: {replicas: 1, storage: {ephemeral: true}}, internalTls: false, authorization: {type: none}, listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none}}]}
 ---
 apiVersion: gitopskafka.io/v1alpha1
 kind: KafkaBackup

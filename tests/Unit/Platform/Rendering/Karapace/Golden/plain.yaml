@@ -4,6 +4,9 @@ kind: KafkaCluster
 metadata: {name: orders, namespace: streaming}
 spec:
   version: 4.2.1
+  internalTls: false
+  authorization: {type: none}
+  listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none}}]
   controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}
   brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 100Gi}]}}
 ---

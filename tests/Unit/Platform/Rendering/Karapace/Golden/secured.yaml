@@ -4,6 +4,7 @@ kind: KafkaCluster
 metadata: {name: orders, namespace: streaming}
 spec:
   version: 4.2.1
+  internalTls: false
   controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}
   brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 100Gi}]}}
   listeners:
