@@ -1,5 +1,6 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Ui;
 
@@ -69,9 +70,9 @@ public static class Links
     public static string Group(ResourceKey cluster, string group) =>
         With(Path(Groups, cluster.Namespace, cluster.Name), ("group", group));
 
-    /// <summary>Returns the form for access to a topic.</summary>
-    public static string NewAccess(ResourceKey topic, string? name) =>
-        With(Access, ("target", topic.Namespace), ("topics", name));
+    /// <summary>Returns the form for access to a topic, on the topic's own cluster.</summary>
+    public static string NewAccess(ResourceKey topic, ResourceKey cluster, string name) =>
+        With(Access, ("target", DraftRequest.TargetOf(topic.Namespace, cluster)), ("topics", name));
 
     public static string Commit(string sha) => Path(Commits, sha);
 

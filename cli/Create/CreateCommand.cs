@@ -5,7 +5,7 @@ using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Topics.Templates;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Queries.Topics;
 
 namespace GitOpsKafka.Cli.Create;
 
@@ -81,17 +81,18 @@ internal static class CreateCommand
         command.SetAction(
             (parsed, cancellationToken) =>
             {
-                var settings = ManifestOptions.ReadPairs(parsed, config);
-                if (parsed.GetValue(retention) is { } time)
-                    settings["retention.ms"] = RequireDuration(time);
-                if (parsed.GetValue(retentionBytes) is { } bytes)
-                    settings["retention.bytes"] = RequireSize(bytes);
+                var settings = new TopicSettings();
+                settings.AddConfig(config.Name, ManifestOptions.ReadPairs(parsed, config));
+                settings.AddRetention(retention.Name, parsed.GetValue(retention));
+                settings.AddRetentionBytes(retentionBytes.Name, parsed.GetValue(retentionBytes));
+                if (settings.Errors is [var error, ..])
+                    throw new CommandException(error);
 
                 var topic = new TopicTemplate(parsed.GetRequiredValue(name))
                 {
                     Partitions = parsed.GetValue(partitions),
                     ReplicationFactor = parsed.GetValue(factor),
-                    Config = settings,
+                    Config = settings.Config,
                 };
                 var edit = new ManifestEdit(KafkaTopic.KindName, topic.Name, topic.ToManifest, (_, _) =>
                     new(topic.ToSpec(), [])
@@ -206,21 +207,6 @@ internal static class CreateCommand
             spec["acls"] = acls.Json;
         return new(spec, acls?.Notes ?? []);
     }
-
-    /// <summary>Kafka would read a number without a unit as milliseconds, and delete almost all records.</summary>
-    private static string RequireDuration(string text) =>
-        text == "-1" || (!char.IsAsciiDigit(text.LastOrDefault()) && DurationText.TryParse(text) is not null)
-            ? text
-            : throw new CommandException(
-                $"--retention {Print.Value(text)} is not a duration; use a unit, as in 7d or 12h, or -1 for no limit"
-            );
-
-    private static string RequireSize(string text) =>
-        text == "-1" || (Quantity.TryParse(text, out var size) && size.Value >= 1)
-            ? text
-            : throw new CommandException(
-                $"--retention-bytes {Print.Value(text)} is not a size; use one such as 10Gi, or -1 for no limit"
-            );
 }
 
 /// <summary>What one <c>create</c> command does to a new or to an existing manifest.</summary>

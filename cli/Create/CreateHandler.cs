@@ -11,6 +11,7 @@ using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Queries.Topics;
 using GitOpsKafka.Reconciler.Files;
 using GitOpsKafka.Reconciler.Rendering;
 
@@ -64,7 +65,9 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
         var inFile = Parse(change.Path, change.Text, edit.Kind, name, fileNamespace);
         var desired = Render(edit, change, inFile, @namespace, cancellationToken);
 
-        var undeclared = DescribeUndeclaredTopics(old as KafkaUser, desired.Value as KafkaUser, known);
+        var undeclared = desired.Value is KafkaUser user
+            ? UndeclaredTopics.Describe(old as KafkaUser, user, known.OfType<KafkaTopic>())
+            : [];
         foreach (var note in change.Notes.Concat(undeclared))
             services.Console.Note($"note: {note}");
         if (!await ValidateAsync(lookup, known, cluster, old, desired, cancellationToken))
@@ -79,22 +82,6 @@ internal sealed class CreateHandler(CliServices services, CreateRequest request)
 
     private static List<Resource> ResourcesOf(ManifestInput input) =>
         [.. input.Files.SelectMany(file => file.Resources).Select(desired => desired.Value)];
-
-    /// <summary>An ACL for a misspelled topic is valid. This is only a note, because topics can be shared.</summary>
-    private static IEnumerable<string> DescribeUndeclaredTopics(KafkaUser? old, KafkaUser? user, List<Resource> known)
-    {
-        var declared = known.OfType<KafkaTopic>().Select(topic => topic.TopicName);
-        return TopicsOf(user)
-            .Except(TopicsOf(old).Concat(declared), StringComparer.Ordinal)
-            .Select(name => $"no manifest here declares topic {name}; check its name, or run gitopskafka create topic");
-
-        static IEnumerable<string> TopicsOf(KafkaUser? user) =>
-            from acl in user?.Spec.Acls ?? []
-            where
-                acl.Resource
-                    is { Type: AclResourceType.Topic, PatternType: AclPatternType.Literal, Name: not (null or "*") }
-            select acl.Resource.Name;
-    }
 
     private static bool IsUpdateRule(string id) =>
         !RuleSet.All.Any(rule => rule.Id == id && rule.Moment == RuleMoment.State);

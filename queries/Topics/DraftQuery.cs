@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Topics.Templates;
 using GitOpsKafka.Platform.Kinds.Users;
@@ -15,7 +16,7 @@ using GitOpsKafka.Queries.Resources;
 namespace GitOpsKafka.Queries.Topics;
 
 /// <summary>A manifest that a form has generated, with the result of its validation. Immutable.</summary>
-/// <param name="Targets">The choices of the form, as <c>NAMESPACE on CLUSTER-NAMESPACE/CLUSTER</c>.</param>
+/// <param name="Targets">The choices of the form. See <see cref="DraftRequest.TargetOf"/>.</param>
 /// <param name="Yaml">Null until the form is complete.</param>
 public sealed record DraftView(ImmutableArray<string> Targets, string? Yaml)
 {
@@ -32,8 +33,20 @@ public sealed record DraftView(ImmutableArray<string> Targets, string? Yaml)
 }
 
 /// <summary>The fields that both forms have. Immutable.</summary>
-/// <param name="Target">One of <see cref="DraftView.Targets"/>, or a namespace; null for the first.</param>
-public sealed record DraftRequest(string? Target, IReadOnlyDictionary<string, string> Labels);
+/// <param name="Target">
+/// One of <see cref="DraftView.Targets"/>. A namespace or null selects a target only if exactly one matches.
+/// </param>
+public sealed record DraftRequest(string? Target, IReadOnlyDictionary<string, string> Labels)
+{
+    /// <summary>
+    /// Returns <c>NAMESPACE on CLUSTER-NAMESPACE/CLUSTER</c>. An external cluster also has its kind, because a managed
+    /// cluster can have the same name.
+    /// </summary>
+    public static string TargetOf(string @namespace, ResourceKey cluster) =>
+        cluster.Kind == KafkaCluster.KindName
+            ? $"{@namespace} on {cluster.Namespace}/{cluster.Name}"
+            : $"{@namespace} on {cluster}";
+}
 
 /// <summary>
 /// Generates manifests for the forms of the console, and validates them as the webhook would. It writes nothing.
@@ -73,7 +86,7 @@ public sealed class DraftQuery(LiveResources resources, TimeProvider time)
 
         var added = draft.Json.Deserialize<Acl[]>(ResourceJson.Options)!;
         var updated = live with { Spec = live.Spec with { Acls = [.. live.Spec.Acls, .. added] } };
-        return Validate(view, target, live, updated, draft.Notes) with
+        return Validate(viewer, view, target, live, updated, draft.Notes) with
         {
             Yaml = YamlText.Write(JsonSerializer.SerializeToElement(draft.Json)),
             AddsTo = existing.Key,
@@ -91,17 +104,27 @@ public sealed class DraftQuery(LiveResources resources, TimeProvider time)
             from name in scope.IsWhole ? tenants.Prepend(key.Namespace) : tenants
             where viewer.CanRead(kind, name)
             select (
-                Text: $"{name} on {key.Namespace}/{key.Name}",
+                Text: DraftRequest.TargetOf(name, key),
                 Target: new DraftTarget(name, key, scope.Cluster.Resource) { Labels = request.Labels }
             )
-        ).ToList();
-        var chosen = targets.Find(entry =>
+        )
+            .DistinctBy(entry => entry.Text, StringComparer.Ordinal)
+            .ToList();
+        var matching = targets.FindAll(entry =>
             request.Target is null || entry.Text == request.Target || entry.Target.Namespace == request.Target
         );
         var view = new DraftView([.. targets.Select(entry => entry.Text)], null);
-        return chosen.Target is null && request.Target is not null
-            ? (view with { Errors = ["target: you cannot use this namespace or cluster; choose another one"] }, null)
-            : (view, chosen.Target);
+        if (matching is [var only])
+            return (view, only.Target);
+        if (matching.Count == 0 && request.Target is not null)
+            return (
+                view with
+                {
+                    Errors = ["target: you cannot use this namespace or cluster; choose another one"],
+                },
+                null
+            );
+        return (view with { Notes = ["choose the namespace and the cluster, because you can use several"] }, null);
     }
 
     private DraftView Describe(Viewer viewer, DraftView view, DraftTarget target, Draft<JsonObject> draft)
@@ -121,7 +144,7 @@ public sealed class DraftQuery(LiveResources resources, TimeProvider time)
             .Where(entry => entry.Key.Namespace == target.Namespace)
             .Select(entry => ManifestOrigin.Of(entry.Live))
             .FirstOrDefault(origin => origin is not null);
-        var result = Validate(view, target, old: null, desired.Value, draft.Notes) with { Yaml = yaml };
+        var result = Validate(viewer, view, target, old: null, desired.Value, draft.Notes) with { Yaml = yaml };
         if (resources.Find(viewer, desired.Key) is not null)
             result = result with { Errors = result.Errors.Insert(0, $"{desired.Key} already exists") };
         return result.Errors.IsEmpty
@@ -133,6 +156,7 @@ public sealed class DraftQuery(LiveResources resources, TimeProvider time)
     }
 
     private DraftView Validate(
+        Viewer viewer,
         DraftView view,
         DraftTarget target,
         Resource? old,
@@ -140,6 +164,12 @@ public sealed class DraftQuery(LiveResources resources, TimeProvider time)
         ImmutableArray<string> notes
     )
     {
+        if (resource is KafkaUser user)
+        {
+            var topics = resources.List(viewer, KafkaTopic.KindName).Select(entry => entry.Resource);
+            notes = notes.AddRange(UndeclaredTopics.Describe(old as KafkaUser, user, topics.OfType<KafkaTopic>()));
+        }
+
         IRelatedResources related;
         if (resources.Observe(target.Namespace, [.. ResourceKinds.All.Select(kind => kind.Type)]) is { } observed)
             related = new LiveRelatedResources(observed);

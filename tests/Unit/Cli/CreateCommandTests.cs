@@ -105,7 +105,11 @@ public sealed class CreateCommandTests : IDisposable
     [Theory]
     [InlineData("--retention", "7", "use a unit")]
     [InlineData("--retention", "1M", "is not a duration")]
-    [InlineData("--retention-bytes", "10GB", "is not a size")]
+    [InlineData("--retention", "1w", "use a unit (d, h, m, s or ms)")]
+    [InlineData("--retention-bytes", "10GB", "is not a size; use a unit (Ki, Mi, Gi")]
+    [InlineData("--retention-bytes", "5000m", "is not a size")]
+    [InlineData("--retention-bytes", "500", "is not a size")]
+    [InlineData("--config", "retention.bytes=500m", "is not a size")]
     public async Task Retention_needs_a_known_unit(string flag, string value, string error)
     {
         var result = await CreateAsync(["topic", "shop.orders", flag, value, .. Target]);

@@ -17,18 +17,18 @@ internal sealed class DraftForm(ViewRequest request)
 
     public TopicTemplate? ReadTopic()
     {
-        var config = ReadPairs("config");
-        if (request.Query("retention") is { } retention)
-            config["retention.ms"] = retention;
-        if (request.Query("retentionBytes") is { } bytes)
-            config["retention.bytes"] = bytes;
+        var settings = new TopicSettings();
+        settings.AddConfig("config:", ReadPairs("config"));
+        settings.AddRetention("retention:", request.Query("retention"));
+        settings.AddRetentionBytes("retentionBytes:", request.Query("retentionBytes"));
+        Errors.AddRange(settings.Errors);
 
         return request.Query("name") is { } name
             ? new TopicTemplate(name)
             {
                 Partitions = ReadCount("partitions"),
                 ReplicationFactor = ReadCount("replicationFactor"),
-                Config = config,
+                Config = settings.Config,
             }
             : null;
     }

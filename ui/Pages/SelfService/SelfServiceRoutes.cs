@@ -40,7 +40,10 @@ internal static class SelfServiceRoutes
         );
     }
 
-    /// <summary>A half-typed value is an error in the form, and not a failed request.</summary>
+    /// <summary>
+    /// A half-typed value is an error in the form, and not a failed request. The form then has no manifest to copy,
+    /// because it would lack that value.
+    /// </summary>
     private static DraftView Draft(ViewRequest request, Func<DraftForm, DraftView> run)
     {
         var form = new DraftForm(request);
@@ -50,6 +53,7 @@ internal static class SelfServiceRoutes
             : view with
             {
                 Errors = [.. form.Errors, .. view.Errors],
+                Yaml = null,
                 EditorUrl = null,
             };
     }
