@@ -88,6 +88,7 @@ public static class Planner
             .Select(change => UnknownHeads.BlockRetry(change, observed))
             .Select(parents.Apply)
             .Where(change => change is not { IsOnlyMove: true, Blocked: not null })
+            .Select(WaitingChanges.Describe)
             .Select(change => DeletionDelays.MentionDeadline(change, observed))
             .Select(change => IsBlockUnreported(change, observed) ? change with { IsBlockUnreported = true } : change)
             .Select(change => includeInProgress ? WithRetryState(change, observed) : change)

@@ -11,6 +11,8 @@ namespace GitOpsKafka.Queries.Diagnosis;
 /// <summary>Derives the findings about one live resource from its metadata and its conditions. Pure.</summary>
 public static class ResourceFindings
 {
+    internal const string Suspended = nameof(Suspended);
+
     private const string Ready = "Ready";
     private const string Stalled = "Stalled";
     private const string MissedDeadline = "DeadlineExceeded";
@@ -73,6 +75,13 @@ public static class ResourceFindings
         return Suspension.IsActive(live) ? MergeIntoSuspension(findings) : findings;
     }
 
+    /// <summary>Returns the resources that a resource references, starting with its parent.</summary>
+    internal static IEnumerable<ResourceKey> ReferencesOf(KubeObject live) =>
+        ResourceKinds
+            .Get(live.Key.Type.Kind)
+            .References.Select(field => field.TargetOf(live.Key.Namespace, live.Json))
+            .OfType<ResourceKey>();
+
     /// <summary>Reports a suspension and the change that it blocks as one problem.</summary>
     /// <param name="findings">The first one is the suspension.</param>
     private static List<StatusFinding> MergeIntoSuspension(List<StatusFinding> findings)
@@ -84,7 +93,7 @@ public static class ResourceFindings
             findings[0] with
             {
                 Level = blocked.Level,
-                Message = $"a change is waiting; {findings[0].Message}",
+                Message = $"a change is waiting: {blocked.Message}",
             },
             .. findings.Skip(1).Where(finding => finding.Reason != Suspension.BlockCode),
         ];
@@ -112,15 +121,19 @@ public static class ResourceFindings
 
     private static StatusFinding DescribeSuspension(ResourceKey key, KubeObject live)
     {
-        var remedy = $"Run: {Suspension.ResumeCommand(key)}";
+        // Resuming also reverts drift that the reconciler has not reported yet.
+        const string Review =
+            "Resuming applies the waiting changes and reverts drift. Check their risks with "
+            + "'gitopskafka plan --with-kafka', and commit the values that you want to keep.";
+        var remedy = $"Then run: {Suspension.ResumeCommand(key)}";
         if (Suspension.IsInSpec(live))
-            remedy = "Set spec.suspend to false.";
+            remedy = "Then set spec.suspend to false.";
         else if (Suspension.IsAnnotatedInGit(live))
-            remedy = $"Remove the annotation {MetadataKeys.Suspend} from the manifest in Git.";
-        return new StatusFinding(key, StatusLevel.Warning, "Suspended", "no new change starts, and drift is kept")
+            remedy = $"Then remove the annotation {MetadataKeys.Suspend} from the manifest in Git.";
+        return new StatusFinding(key, StatusLevel.Warning, Suspended, "no new change starts, and drift is kept")
         {
             Since = Suspension.Since(live),
-            Remedy = remedy,
+            Remedy = $"{Review} {remedy}",
         };
     }
 

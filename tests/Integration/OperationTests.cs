@@ -71,7 +71,10 @@ public sealed class OperationTests(OldServerPlatform platform, ITestOutputHelper
         await RunAsync(1, "reconcile", Topic);
 
         var status = await RunAsync(1, "status", Topic);
-        Assert.Matches($@"Suspended in {Topic}\n.*\n  since: .*\n  remedy:  Run: gitopskafka resume", status);
+        Assert.Matches(
+            $@"Suspended in {Topic}\n.*spec.partitions.*\n  since: .*\n  remedy: .*run: gitopskafka resume",
+            status
+        );
         Assert.Equal(3, await PartitionsAsync());
         await Platform.Events.WaitForAsync<PlatformEvent.ReconciliationSuspended>(
             started => started.Resource.Name == Name,

@@ -134,7 +134,7 @@ public sealed class StatusCommandTests : IDisposable
             PartitionsCannotDecrease in KafkaTopic/streaming/orders
               message: the topic has 6 partitions
               since:   2026-03-01 12:00:00Z (3h ago)
-              remedy:  Raise spec.partitions, or delete and recreate the topic.
+              remedy:  Raise spec.partitions. Deleting and recreating the topic also works, but loses its records.
 
             DiskNearlyFull in KafkaCluster/streaming/main
               message: 91% used
@@ -184,7 +184,7 @@ public sealed class StatusCommandTests : IDisposable
     [Fact]
     public async Task Suspension_and_the_change_that_it_blocks_are_one_finding()
     {
-        var blocked = Condition("Blocked", "True", "Paused", "this resource is suspended");
+        var blocked = Condition("Blocked", "True", "Paused", "the change risks data loss; this resource is suspended");
         var live = Resource("KafkaTopic/streaming/edited", Ready, blocked);
         var json = live.ToNode();
         json["metadata"]!["annotations"]!["gitopskafka.io/suspend"] = "true";
@@ -193,7 +193,7 @@ public sealed class StatusCommandTests : IDisposable
         var result = await _cli.RunAsync("status", "topic/edited", "-o", "json");
 
         Assert.Equal(["error Suspended KafkaTopic/streaming/edited"], Findings(result));
-        Assert.Contains("a change is waiting", result.Output, StringComparison.Ordinal);
+        Assert.Contains("a change is waiting: the change risks data loss", result.Output, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -66,7 +66,7 @@ internal static class BackupReasonRows
         [
             "ForeignWrite",
             "Another client wrote to a topic while it was being restored.",
-            "Stop that client, delete the topic, and restore it again.",
+            "Stop that client, delete the topic, and restore it again. That client's records are then lost.",
         ],
         [
             "GapsDetected",
@@ -204,7 +204,7 @@ internal static class BackupReasonRows
         [
             "TargetNotEmpty",
             "A topic that the restore would write already has records or unsuitable partitions.",
-            "Restore under another name, or delete the topic.",
+            "Restore under another name, or delete the topic, which loses its records.",
         ],
         [
             "TransactionOpen",

@@ -415,7 +415,8 @@ internal static class ReasonsPage
         [
             "NameChange",
             "The change would rename the user in Kafka, which is not supported.",
-            "Set `spec.userName` to the current name, or delete and recreate the KafkaUser.",
+            "Set `spec.userName` to the current name, or delete and recreate the KafkaUser, which revokes its "
+                + "credential.",
         ],
         [
             "NoListener",
@@ -442,12 +443,13 @@ internal static class ReasonsPage
         [
             "PartitionsCannotDecrease",
             "The topic has more partitions than the manifest requests.",
-            "Raise `spec.partitions`, or delete and recreate the topic.",
+            "Raise `spec.partitions`. Deleting and recreating the topic also works, but loses its records.",
         ],
         [
             "Paused",
             "The reconciler runs with `--paused`, or the resource or its source is suspended.",
-            "Run `gitopskafka resume`, set `spec.suspend: false`, or remove the reconciler's flag `--paused`.",
+            "Review the values and the risks in the message, because resuming applies them. Then run "
+                + "`gitopskafka resume`, set `spec.suspend: false`, or remove the reconciler's flag `--paused`.",
         ],
         [
             "RulesBroken",
@@ -640,7 +642,8 @@ internal static class ReasonsPage
             "Suspended",
             "The GitSource is suspended. The reconciler still fetches commits, but no changes are applied. "
                 + "A suspended KafkaBackup, which copies nothing, has the same reason.",
-            "Run `gitopskafka resume`, or set `spec.suspend: false`.",
+            "Review the waiting changes with `gitopskafka plan --with-kafka`. Then run `gitopskafka resume`, or set "
+                + "`spec.suspend: false`.",
         ],
         [
             "TagNotFound",

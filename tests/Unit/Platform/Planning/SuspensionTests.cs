@@ -68,6 +68,51 @@ public sealed class SuspensionTests
         );
     }
 
+    [Theory]
+    [InlineData("resource")]
+    [InlineData("source")]
+    [InlineData("reconciler")]
+    public void Block_names_the_values_and_the_risk_of_the_change_that_resuming_applies(string suspended)
+    {
+        var topic = World.Topic(config: """{"retention.ms": 86400000}""");
+        var world = Platform
+            .HasInGit(Source, topic)
+            .Has(Source, suspended == "source" ? Suspend : null)
+            .Has(topic, suspended == "resource" ? Suspend : null)
+            .HasTopic("orders.v1", 6, ("retention.ms", "259200000"));
+
+        var plan = world.Plan(PlanPolicy.Default with { IsPaused = suspended == "reconciler" });
+
+        Assert.Matches(
+            @"^the change edits \S*retention.ms\S* \(259200000 → 86400000\), and risks data loss from .*3d → 1d",
+            Assert.Single(plan.Changes, change => change.Key == topic.Key).Blocked?.Explanation
+        );
+    }
+
+    [Fact]
+    public void Drift_that_is_only_reported_names_the_risk_of_reverting_it()
+    {
+        var topic = World.Topic(config: """{"retention.ms": 86400000}""");
+        var world = Platform.HasInGit(topic).Has(topic).HasTopic("orders.v1", 6, ("retention.ms", "259200000"));
+
+        var change = Assert.Single(world.Plan(PlanPolicy.Default with { RestoreDrift = false }).Changes);
+
+        Assert.Matches("applying the manifest risks data loss from .*3d → 1d", change.Blocked?.Explanation);
+    }
+
+    [Fact]
+    public void Block_omits_text_values_because_they_may_be_secrets()
+    {
+        var world = Platform
+            .HasInGit(World.Topic(config: """{"compression.type": "zstd"}"""))
+            .Has(World.Topic(config: """{"compression.type": "lz4"}"""), Suspend);
+
+        var explanation = Assert.Single(world.Plan().Changes).Blocked?.Explanation;
+
+        Assert.Contains("compression.type", explanation, StringComparison.Ordinal);
+        Assert.DoesNotMatch("zstd|lz4", explanation);
+    }
+
     [Fact]
     public void Suspended_resource_and_its_parent_are_not_pruned()
     {
