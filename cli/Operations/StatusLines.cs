@@ -33,7 +33,7 @@ internal static class StatusLines
             yield return StyledLine.Empty;
             yield return StyledLine.Of(
                 (finding.Reason, finding.Level.ToTone()),
-                ($" in {finding.Resource}", Tone.Plain)
+                ($" in {finding.Resource}{(finding.InProgress ? " (in progress)" : "")}", Tone.Plain)
             );
             yield return Field("message", finding.Message);
             if (finding.Since is { } since)

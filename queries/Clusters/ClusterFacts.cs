@@ -48,7 +48,13 @@ public sealed record ClusterFacts(
             const string Remedy =
                 "Raise size or growth.maxSize of the volume, or reduce the retention of large topics.";
             var message = facts.DescribeForecast(now)!;
-            findings.Add(new StatusFinding(key, StatusLevel.Warning, "DiskFillingUp", message) { Remedy = Remedy });
+            findings.Add(
+                new StatusFinding(key, StatusLevel.Warning, "DiskFillingUp", message)
+                {
+                    Remedy = Remedy,
+                    Type = AttentionType.Advisory,
+                }
+            );
         }
 
         return findings;
@@ -76,6 +82,7 @@ public sealed record ClusterFacts(
             $"{action.Action}, because {action.Reason}{(action.Detail is null ? "" : $"; {action.Detail}")}"
         )
         {
+            Type = AttentionType.Advisory,
             Since = action.Since,
             Remedy =
                 action.State == nameof(ActionState.Waiting)

@@ -19,18 +19,17 @@ public sealed class ClusterQuery(
     KafkaStatePoller kafka,
     ConsumerGroups groups,
     SlaQuery sla,
-    AuditIndex index
+    AuditIndex index,
+    ResourceViewQuery views
 )
 {
     private const int MaxMarks = 50;
-
-    private readonly ResourceViewQuery _views = new(resources, index);
 
     /// <param name="key">The namespace and the name select the cluster, whatever its kind.</param>
     /// <param name="range">The period of the charts.</param>
     /// <returns>Null if the cluster does not exist or the viewer may not read it.</returns>
     public ResourceView<ClusterDetails>? Run(Viewer viewer, ResourceKey key, ChartRange range) =>
-        _views.Run<Resource, ClusterDetails>(viewer, resources.ResolveCluster(viewer, key), (_, entry) =>
+        views.Run<Resource, ClusterDetails>(viewer, resources.ResolveCluster(viewer, key), (_, entry) =>
             Describe(viewer, entry, range)
         );
 

@@ -22,8 +22,8 @@ public static class MissingFindings
     /// Returns the findings about a source as the cause of a problem elsewhere. That another resource is missing is no
     /// such cause.
     /// </summary>
-    internal static List<StatusFinding> WithoutSummary(KubeObject source) =>
-        ResourceFindings.Of(source).FindAll(finding => finding.Reason != MissingResources.ConditionReason);
+    internal static List<StatusFinding> WithoutSummary(List<StatusFinding> ofSource) =>
+        ofSource.FindAll(finding => finding.Reason != MissingResources.ConditionReason);
 
     private static IEnumerable<StatusFinding> Describe(MissingResources group)
     {

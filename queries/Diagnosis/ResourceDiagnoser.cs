@@ -30,10 +30,14 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             return await DiagnoseMissingAsync(key, cancellationToken);
 
         var isSource = ResourceKinds.Get(key.Kind).Category == KindCategory.Source;
-        var findings = OwnFindingsOf(live);
+        var notes = new List<StatusFinding>();
+        var related = await ReadReferencesAsync([live], [live], notes, cancellationToken);
+        var classifier = ClassifierOf(related);
+        var findings = OwnFindingsOf(live, classifier);
         List<KubeObject> sources = isSource ? [live] : [];
         findings.AddRange(await _namespaces.ExplainAsync(sources.SelectMany(MissingFindings.Of), cancellationToken));
-        await AddReferencesAsync(live, findings, [key], cancellationToken);
+        findings.AddRange(classifier.OfReferences(live, related.ContainsKey));
+        findings.AddRange(notes);
         ResourceKey? source = null;
         await ReadRelatedAsync(key, "the source", findings, async () =>
         {
@@ -47,7 +51,7 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             }
 
             sources.Add(found);
-            findings.AddRange(MissingFindings.WithoutSummary(found));
+            findings.AddRange(MissingFindings.WithoutSummary(classifier.Of(found)));
         });
         var leases = await GetLeasesAsync(sources, sources, findings, cancellationToken);
         findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
@@ -77,7 +81,10 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             resources.AddRange(list.Items.OrderBy(live => live.Key));
         }
 
-        var findings = resources.SelectMany(OwnFindingsOf).ToList();
+        // A tenant's cluster is in another namespace. If RBAC hides it, it explains nothing, which needs no note.
+        var unready = resources.Where(live => @namespace is not null && !live.IsConditionTrue("Ready"));
+        var classifier = ClassifierOf(await ReadReferencesAsync(unready, resources, [], cancellationToken));
+        var findings = resources.SelectMany(live => OwnFindingsOf(live, classifier)).ToList();
         var sources = resources.FindAll(live => live.Key.Type.Kind == LiveResources.SourceKind);
         if (@namespace is null)
             sources.AddRange(await ListOwnRepositoriesAsync(findings, cancellationToken));
@@ -88,7 +95,8 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
         {
             // An unlisted resource can be in any namespace.
             var isSummaryRelevant = IsInScope(source.Key.Namespace) || MissingFindings.CountUnlisted(source) > 0;
-            findings.AddRange(isSummaryRelevant ? ResourceFindings.Of(source) : MissingFindings.WithoutSummary(source));
+            var ofSource = classifier.Of(source);
+            findings.AddRange(isSummaryRelevant ? ofSource : MissingFindings.WithoutSummary(ofSource));
         }
 
         // The status of a source lags behind a creation.
@@ -120,12 +128,6 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
         bool IsInScope(string name) => @namespace is null || name == @namespace;
     }
 
-    internal static StatusFinding DescribeMissingReference(ResourceKey key, KubeObject referrer) =>
-        new(key, StatusLevel.Error, "NotFound", $"{referrer.Key.Type.Kind} {referrer.Key.Name} refers to this resource")
-        {
-            Remedy = "Commit the resource, or correct the reference.",
-        };
-
     private static StatusFinding DescribeUnknownSource(ResourceKey source) =>
         new(
             source,
@@ -137,8 +139,11 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
     private static ResourceKey SourcesIn(string @namespace) =>
         ResourceKey.Of(LiveResources.SourceKind, @namespace, "*");
 
-    private List<StatusFinding> OwnFindingsOf(KubeObject live) =>
-        [.. ResourceFindings.Of(live), .. ClusterFacts.FindingsOf(live, time.GetUtcNow())];
+    private List<StatusFinding> OwnFindingsOf(KubeObject live, FindingClassifier classifier) =>
+        [.. classifier.Of(live), .. ClusterFacts.FindingsOf(live, time.GetUtcNow())];
+
+    private FindingClassifier ClassifierOf(Dictionary<ResourceKey, KubeObject?> related) =>
+        new(key => related.GetValueOrDefault(key), time.GetUtcNow());
 
     /// <summary>A resource that does not exist has no status, so only a source can have the cause.</summary>
     private async Task<ResourceDiagnosis> DiagnoseMissingAsync(ResourceKey key, CancellationToken cancellationToken)
@@ -161,37 +166,43 @@ public sealed class ResourceDiagnoser(IKubernetesApi api, TimeProvider time)
             findings.Insert(0, new StatusFinding(key, StatusLevel.Error, "NotFound", notFound) { Remedy = Remedy });
         }
 
-        findings.AddRange(sources.SelectMany(MissingFindings.WithoutSummary));
+        findings.AddRange(sources.Select(ClassifierOf([]).Of).SelectMany(MissingFindings.WithoutSummary));
         var leases = await GetLeasesAsync(sources, declaring is null ? [] : [declaring], findings, cancellationToken);
         findings.AddRange(ProcessFindings.Of(leases, sources, time.GetUtcNow()));
         var declaredBy = declaring is null ? null : ResourceKinds.ResourceOf(declaring.Key);
         return new ResourceDiagnosis(key, "not found", declaredBy, null, [.. findings]);
     }
 
-    private async Task AddReferencesAsync(
-        KubeObject live,
-        List<StatusFinding> findings,
-        HashSet<ResourceKey> visited,
+    /// <summary>Reads the resources that the referrers reference, directly or indirectly.</summary>
+    /// <param name="known">The resources that need no request.</param>
+    /// <returns>Those and the known resources. A missing one is null, and one that RBAC hides has no entry.</returns>
+    private async Task<Dictionary<ResourceKey, KubeObject?>> ReadReferencesAsync(
+        IEnumerable<KubeObject> referrers,
+        List<KubeObject> known,
+        List<StatusFinding> notes,
         CancellationToken cancellationToken
     )
     {
-        foreach (var reference in ResourceKinds.Get(live.Key.Type.Kind).References)
+        var related = known.ToDictionary(live => ResourceKinds.ResourceOf(live.Key), KubeObject? (live) => live);
+        var visited = new HashSet<ResourceKey>();
+        var pending = new Queue<KubeObject>(referrers);
+        while (pending.TryDequeue(out var referrer))
         {
-            var key = reference.TargetOf(live.Key.Namespace, live.Json);
-            if (key is null || !visited.Add(key))
-                continue;
-            await ReadRelatedAsync(key, "this resource", findings, async () =>
+            foreach (var key in ResourceFindings.ReferencesOf(referrer).Where(visited.Add))
             {
-                if (await _locator.FindAsync(key, cancellationToken) is not { Resource: var referenced })
+                if (!related.ContainsKey(key))
                 {
-                    findings.Add(DescribeMissingReference(key, live));
-                    return;
+                    await ReadRelatedAsync(key, "this resource", notes, async () =>
+                        related[key] = (await _locator.FindAsync(key, cancellationToken))?.Resource
+                    );
                 }
 
-                findings.AddRange(ResourceFindings.Of(referenced));
-                await AddReferencesAsync(referenced, findings, visited, cancellationToken);
-            });
+                if (related.GetValueOrDefault(key) is { } referenced)
+                    pending.Enqueue(referenced);
+            }
         }
+
+        return related;
     }
 
     /// <summary>Returns the repositories of the installations in any namespace.</summary>

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Queries.Diagnosis;
@@ -16,4 +17,11 @@ public sealed record StatusFinding(ResourceKey Resource, StatusLevel Level, stri
 
     /// <summary>What to do; null if no action is known.</summary>
     public string? Remedy { get; init; }
+
+    /// <summary>Whether a start or a running change explains the finding. Absent if it does not.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool InProgress => Type == AttentionType.InProgress;
+
+    /// <summary>The result of the <see cref="FindingClassifier"/>; null if the finding has another origin.</summary>
+    internal AttentionType? Type { get; init; }
 }

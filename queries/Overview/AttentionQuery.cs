@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Lists;
 
@@ -11,18 +12,22 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
     private const int PageSize = 25;
     private const int MaxRevertedChanges = 10;
     private const int MaxUndeclaredChanges = 10;
+    private const int MaxInProgress = 10;
+
+    private static readonly AttentionType[] ProblemTypes =
+    [
+        .. Enum.GetValues<AttentionType>().Where(type => type != AttentionType.InProgress),
+    ];
 
     /// <param name="type">The name of an <see cref="AttentionType"/>, in any case; null for all.</param>
     /// <exception cref="InvalidQueryException">The type is unknown.</exception>
     public AttentionView Run(Viewer viewer, ListRequest request, string? type)
     {
         var selectedType = type is null ? (AttentionType?)null : ParseType(type);
-        var (items, problems) = scanner.Scan(viewer);
-        var matching = items.FindAll(item =>
-            (selectedType is null || item.Type == selectedType)
-            && request.MatchesNamespace(item.Resource.Namespace)
-            && request.MatchesSearch(item.Resource.Name, item.Resource.Kind, item.Findings[0].Reason)
-        );
+        var (all, problems) = scanner.Scan(viewer);
+        var items = all.FindAll(item => item.Type != AttentionType.InProgress);
+        var matching = items.FindAll(item => (selectedType is null || item.Type == selectedType) && Matches(item));
+        var inProgress = all.FindAll(item => item.Type == AttentionType.InProgress && Matches(item));
         var reverted = new ChangeFilter
         {
             Cause = "drift",
@@ -40,25 +45,27 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
         };
         return new AttentionView(
             (request with { PageSize = PageSize }).PageOf(matching),
-            [
-                .. Enum.GetValues<AttentionType>()
-                    .Select(each => new AttentionCount(each, items.Count(item => item.Type == each))),
-            ],
+            [.. ProblemTypes.Select(each => new AttentionCount(each, items.Count(item => item.Type == each)))],
             [
                 .. items
                     .Select(item => item.Resource.Namespace)
                     .Distinct(StringComparer.Ordinal)
                     .Order(StringComparer.Ordinal),
             ],
+            new Slice<AttentionItem>([.. inProgress.Take(MaxInProgress)], inProgress.Count),
             audit.Changes(viewer, reverted, 0, MaxRevertedChanges),
             audit.Events(viewer, undeclared, 0, MaxUndeclaredChanges),
             problems
         );
+
+        bool Matches(AttentionItem item) =>
+            request.MatchesNamespace(item.Resource.Namespace)
+            && request.MatchesSearch(item.Resource.Name, item.Resource.Kind, item.Findings[0].Reason);
     }
 
     private static AttentionType ParseType(string text)
     {
-        var names = Enum.GetNames<AttentionType>();
+        var names = Array.ConvertAll(ProblemTypes, type => type.ToString());
         if (names.Contains(text, StringComparer.OrdinalIgnoreCase))
             return Enum.Parse<AttentionType>(text, ignoreCase: true);
         var allowed = string.Join(", ", names).ToLowerInvariant();
@@ -68,12 +75,14 @@ public sealed class AttentionQuery(AttentionScanner scanner, AuditIndex audit, T
 
 /// <summary>The page "Needs attention". Immutable.</summary>
 /// <param name="Counts">The number of resources of each type, before any filter.</param>
+/// <param name="InProgress">The resources whose state a start or a running change explains.</param>
 /// <param name="RevertedDrift">The changes that reverted drift in the last 24 hours, newest first.</param>
 /// <param name="UndeclaredChanges">The undeclared changes on external servers in that time, newest first.</param>
 public sealed record AttentionView(
     PagedList<AttentionItem> Resources,
     ImmutableArray<AttentionCount> Counts,
     ImmutableArray<string> Namespaces,
+    Slice<AttentionItem> InProgress,
     Slice<ChangeItem> RevertedDrift,
     Slice<EventItem> UndeclaredChanges,
     ImmutableArray<DataSourceProblem> Problems

@@ -14,9 +14,9 @@ using GitOpsKafka.Queries.Resources;
 namespace GitOpsKafka.Queries.Overview;
 
 /// <summary>
-/// Finds the resources that need attention. It reads their conditions and the missing resources of each source. It
-/// takes from the audit log the details of blocked creations, and whether a blocked change would revert drift.
-/// Thread-safe.
+/// Finds the resources that need attention or are in progress, as the <see cref="FindingClassifier"/> decides. It adds
+/// the missing resources of each source. It takes from the audit log the details of blocked creations, and whether a
+/// blocked change would revert drift. Thread-safe.
 /// </summary>
 public sealed partial class AttentionScanner(
     LiveResources resources,
@@ -28,12 +28,6 @@ public sealed partial class AttentionScanner(
     /// <summary>Limits the changes that one request reads from the audit log, because each must be decoded.</summary>
     internal const int MaxChanges = 200;
 
-    /// <summary>A shorter wait for a worker or a finalizer is normal.</summary>
-    internal static readonly TimeSpan NormalWait = TimeSpan.FromMinutes(5);
-
-    /// <summary>A health check has no result for a moment after a start.</summary>
-    private static readonly TimeSpan NormalUnknownHealth = TimeSpan.FromMinutes(1);
-
     private readonly ConditionalWeakTable<KubeObject, List<StatusFinding>> _findings = [];
 
     /// <returns>The items, most urgent first, and why they may be incomplete.</returns>
@@ -43,17 +37,18 @@ public sealed partial class AttentionScanner(
         var blockedChanges = ByResource(blocked);
         var pending = audit.Changes(
             viewer,
-            new ChangeFilter { States = [ChangeState.Pending], To = time.GetUtcNow() - NormalWait },
+            new ChangeFilter { States = [ChangeState.Pending], To = time.GetUtcNow() - FindingClassifier.NormalWait },
             0,
             MaxChanges
         );
         var overdueChanges = ByResource(pending);
 
+        var classifier = new FindingClassifier(key => resources.Find(viewer, key)?.Live, time.GetUtcNow());
         var items = new List<AttentionItem>();
         foreach (var entry in ResourceKinds.All.SelectMany(kind => resources.List(viewer, kind.Name)))
         {
             blockedChanges.Remove(entry.Key, out var blockedChange);
-            if (Describe(entry, blockedChange, overdueChanges.GetValueOrDefault(entry.Key)) is { } item)
+            if (Describe(entry, classifier, blockedChange, overdueChanges.GetValueOrDefault(entry.Key)) is { } item)
                 items.Add(item);
         }
 
@@ -77,58 +72,38 @@ public sealed partial class AttentionScanner(
         );
     }
 
-    private AttentionItem? Describe(ResourceEntry entry, ChangeItem? blocked, ChangeItem? overdue)
+    private AttentionItem? Describe(
+        ResourceEntry entry,
+        FindingClassifier classifier,
+        ChangeItem? blocked,
+        ChangeItem? overdue
+    )
     {
-        var all = _findings.GetValue(entry.Live, ResourceFindings.Of);
+        var own = _findings.GetValue(entry.Live, ResourceFindings.Of);
         var advice = ClusterFacts.FindingsOf(entry.Live, time.GetUtcNow());
-        if (all.Count == 0 && advice.Count == 0)
+        if (own.Count == 0 && advice.Count == 0)
             return null;
+        var dated = own.ConvertAll(finding => finding with { Since = finding.Since ?? overdue?.RequestedAt });
         // The list shows each reason of a resource once, even if several health checks report it.
-        var classified = all.DistinctBy(finding => finding.Reason, StringComparer.Ordinal)
-            .Select(finding => finding with { Since = finding.Since ?? overdue?.RequestedAt })
-            .Select(finding => (Finding: finding, Type: Classify(entry, finding, blocked)))
-            .Where(pair => pair.Type is not null)
-            .Concat(advice.Select(finding => (Finding: finding, Type: (AttentionType?)AttentionType.Advisory)))
-            .OrderBy(pair => pair.Type)
-            .ToList();
-        if (classified is not [{ Type: { } type }, ..])
-            return null;
-        return new AttentionItem(entry.Key, type, [.. classified.Select(pair => pair.Finding)])
-        {
-            BlockedChange = blocked,
-        };
+        var findings = classifier
+            .Classify(entry.Live, dated)
+            .Concat(advice)
+            .Select(finding => finding with { Type = NameBlock(finding, blocked) })
+            .OrderBy(finding => finding.Type)
+            .DistinctBy(finding => finding.Reason, StringComparer.Ordinal)
+            .ToImmutableArray();
+        return new AttentionItem(entry.Key, findings[0].Type!.Value, findings) { BlockedChange = blocked };
     }
 
-    /// <returns>Null if the finding describes normal progress.</returns>
-    private AttentionType? Classify(ResourceEntry entry, StatusFinding finding, ChangeItem? blocked)
+    /// <summary>Only the audit log has the cause of a block, and a block that no condition reports.</summary>
+    private static AttentionType? NameBlock(StatusFinding finding, ChangeItem? blocked)
     {
-        // A suspension is an error only if it blocks a change, and it then counts as that block.
-        var isSuspension = finding.Reason == "Suspended";
-        if (isSuspension && finding.Level != StatusLevel.Error)
-            return AttentionType.Suspended;
-        // Each step of a rolling restart takes replicas offline.
-        if (finding.Reason == "UnderReplicated" && entry.State.Name == "reconciling")
-            return null;
         var isReasonOfBlock = blocked?.Remark?.EndsWith($"[{finding.Reason}]", StringComparison.Ordinal) == true;
-        if (finding.Condition == ReportedBlock.ConditionType || isReasonOfBlock || isSuspension)
-        {
-            var isDrift = finding.Reason == "DriftReportOnly" || blocked is { Cause: "drift" };
-            return isDrift ? AttentionType.Drifted : AttentionType.Blocked;
-        }
-
-        if (finding.Level == StatusLevel.Error)
-        {
-            var isHealthCheck = finding.Condition?.EndsWith("Healthy", StringComparison.Ordinal) == true;
-            return isHealthCheck ? AttentionType.Unhealthy : AttentionType.Failed;
-        }
-
-        var isUnknownHealth = finding.Condition?.EndsWith("Healthy", StringComparison.Ordinal) == true;
-        if (isUnknownHealth || (finding.Condition == "Ready" && entry.State.Name == "unknown"))
-            return time.GetUtcNow() - finding.Since > NormalUnknownHealth ? AttentionType.Unhealthy : null;
-
-        // A change in progress has a deadline, after which it becomes an error.
-        var isInProgress = finding.Condition is not null;
-        return !isInProgress && time.GetUtcNow() - finding.Since > NormalWait ? AttentionType.Waiting : null;
+        var isBlock =
+            finding.Type == AttentionType.Blocked || (finding.Type == AttentionType.Failed && isReasonOfBlock);
+        if (!isBlock)
+            return finding.Type;
+        return blocked is { Cause: "drift" } ? AttentionType.Drifted : AttentionType.Blocked;
     }
 
     /// <param name="blockedChanges">The changes that the result describes are removed from it.</param>

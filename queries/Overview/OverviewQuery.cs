@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
 using GitOpsKafka.Queries.Clusters;
+using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Lists;
 using GitOpsKafka.Queries.Resources;
@@ -23,7 +24,8 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
 
     public OverviewView Run(Viewer viewer, int clusterPage, int sourcePage)
     {
-        var (attention, problems) = scanner.Scan(viewer);
+        var (items, problems) = scanner.Scan(viewer);
+        var attention = items.FindAll(item => item.Type != AttentionType.InProgress);
         var attentionByResource = attention.ToDictionary(item => item.Resource);
         var clusters = PageOf(resources.ListClusters(viewer), clusterPage);
         var sources = PageOf(resources.List(viewer, GitSource.KindName), sourcePage);
@@ -48,6 +50,7 @@ public sealed class OverviewQuery(LiveResources resources, AttentionScanner scan
             problems
         )
         {
+            InProgress = items.Count - attention.Count,
             GrantedClusters = resources.ScopesOf(viewer).Count(scope => !scope.IsWhole),
         };
 

@@ -22,6 +22,9 @@ public sealed record OverviewView(
     ImmutableArray<DataSourceProblem> Problems
 )
 {
+    /// <summary>The number of resources whose state a start or a running change explains.</summary>
+    public int InProgress { get; init; }
+
     /// <summary>The number of further clusters, of which the viewer sees only the part of a tenant.</summary>
     public int GrantedClusters { get; init; }
 }

@@ -8,7 +8,7 @@ using GitOpsKafka.Queries.History;
 namespace GitOpsKafka.Queries.Resources;
 
 /// <summary>Describes one resource of any kind, from the caches and the audit index. Thread-safe.</summary>
-public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
+public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index, TimeProvider time)
 {
     /// <summary>Describes a resource with the columns of <c>kubectl get</c>.</summary>
     /// <returns>Null if the kind is unknown, the resource does not exist, or the viewer may not read it.</returns>
@@ -40,20 +40,17 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
         return new ResourceView<TDetails>(key, problem, Summarize(viewer, entry), details);
     }
 
-    private static IEnumerable<ResourceKey> ReferencesOf(ResourceEntry entry) =>
-        ResourceKinds
-            .Get(entry.Key.Kind)
-            .References.Select(field => field.TargetOf(entry.Key.Namespace, entry.Live.Json))
-            .OfType<ResourceKey>();
-
     private ResourceSummary Summarize(Viewer viewer, ResourceEntry entry)
     {
         var source = FindSource(viewer, entry);
         var origin = ManifestOrigin.Of(entry.Live);
-        var findings = ResourceFindings.Of(entry.Live);
-        AddReferenceFindings(viewer, entry, findings, [entry.Key]);
+        var classifier = new FindingClassifier(key => resources.Find(viewer, key)?.Live, time.GetUtcNow());
+        var findings = classifier.Of(entry.Live);
+        findings.AddRange(
+            classifier.OfReferences(entry.Live, key => resources.IsComplete(viewer, key.Kind, key.Namespace))
+        );
         if (source is not null && source.Key != entry.Key)
-            findings.AddRange(MissingFindings.WithoutSummary(source.Live));
+            findings.AddRange(MissingFindings.WithoutSummary(classifier.Of(source.Live)));
         return new ResourceSummary(
             entry.State,
             [.. findings],
@@ -69,7 +66,7 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
             FileUrl = origin?.ViewUrl(entry.Live.Annotation(MetadataKeys.Commit) ?? origin.Branch),
             EditUrl = origin?.EditUrl(),
             CreatedAt = entry.CreatedAt,
-            References = [.. ReferencesOf(entry)],
+            References = [.. ResourceFindings.ReferencesOf(entry.Live)],
             Children = [.. CountChildren(viewer, entry.Key).Where(kind => kind.Count > 0)],
         };
     }
@@ -78,27 +75,6 @@ public sealed class ResourceViewQuery(LiveResources resources, AuditIndex index)
         resources
             .List(viewer, LiveResources.SourceKind)
             .FirstOrDefault(source => MetadataKeys.SourceLabelOf(source.Key) == entry.SourceLabel);
-
-    private void AddReferenceFindings(
-        Viewer viewer,
-        ResourceEntry entry,
-        List<StatusFinding> findings,
-        HashSet<ResourceKey> visited
-    )
-    {
-        foreach (var key in ReferencesOf(entry).Where(visited.Add))
-        {
-            if (resources.Find(viewer, key) is { } referenced)
-            {
-                findings.AddRange(ResourceFindings.Of(referenced.Live));
-                AddReferenceFindings(viewer, referenced, findings, visited);
-            }
-            else if (resources.IsComplete(viewer, key.Kind, key.Namespace))
-            {
-                findings.Add(ResourceDiagnoser.DescribeMissingReference(key, entry.Live));
-            }
-        }
-    }
 
     private IEnumerable<KindCount> CountChildren(Viewer viewer, ResourceKey parent) =>
         from kind in ResourceKinds.All

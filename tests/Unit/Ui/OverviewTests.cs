@@ -8,6 +8,7 @@ using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Access;
+using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Overview;
 using GitOpsKafka.Tests.Support.Events;
@@ -61,7 +62,7 @@ public sealed class OverviewTests : IAsyncLifetime
         await ApplyAsync(HistoryLog.Invoices);
 
         var early = await ProblemsAsync();
-        _host.Time.Advance(AttentionScanner.NormalWait + TimeSpan.FromSeconds(1));
+        _host.Time.Advance(FindingClassifier.NormalWait + TimeSpan.FromSeconds(1));
 
         Assert.Empty(early);
         Assert.Equal([$"waiting {HistoryLog.Invoices}"], await ProblemsAsync());
