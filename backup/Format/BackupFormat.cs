@@ -82,6 +82,12 @@ internal sealed record BackupFormat
         return format with { Checksum = format.ComputeChecksum() };
     }
 
+    public BackupFormat WithOwner(string owner)
+    {
+        var format = this with { Owner = owner };
+        return format with { Checksum = format.ComputeChecksum() };
+    }
+
     /// <exception cref="BackupException">The key is not that of the backup.</exception>
     public void CheckKey(EncryptionKey? key, string location)
     {

@@ -36,9 +36,10 @@ internal sealed class CoordinatorJob : IJob, IDisposable
             _monitor,
             time
         );
+        var takeover = new BackupTakeover(settings, context.Kafka, time);
         _loop = new CaptureLoop(
             settings,
-            cancellationToken => context.Storage.OpenOrCreateAsync(settings.Owner, cancellationToken),
+            cancellationToken => context.Storage.OpenOrCreateAsync(takeover, cancellationToken),
             rounds,
             _monitor,
             time

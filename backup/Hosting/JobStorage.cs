@@ -1,3 +1,4 @@
+using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Restore.Journal;
 using GitOpsKafka.Backup.Storage;
@@ -23,12 +24,9 @@ internal sealed class JobStorage(BackupJob job, TimeProvider time) : IDisposable
     public Task<BackupRepository> OpenForRestoreAsync(CancellationToken cancellationToken) =>
         RestoreStore.OpenAsync(GetStore(), GetJournal(), EncryptionKey.Load(job.EncryptionKeyFile), cancellationToken);
 
-    /// <summary>Opens the backup of an owner for writing, and creates it if the location has none.</summary>
-    public Task<BackupRepository> OpenOrCreateAsync(string owner, CancellationToken cancellationToken)
-    {
-        var key = EncryptionKey.Load(job.EncryptionKeyFile);
-        return BackupRepository.OpenOrCreateAsync(GetStore(), owner, key, time, cancellationToken);
-    }
+    /// <summary>Opens the backup of the job for writing, and creates it if the location has none.</summary>
+    public Task<BackupRepository> OpenOrCreateAsync(BackupTakeover takeover, CancellationToken cancellationToken) =>
+        takeover.OpenOrCreateAsync(GetStore(), EncryptionKey.Load(job.EncryptionKeyFile), cancellationToken);
 
     public void Dispose()
     {

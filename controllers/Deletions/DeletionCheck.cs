@@ -51,7 +51,7 @@ internal sealed class DeletionCheck(
         if (await PlanAsync(run, cancellationToken) is { } result)
             return result;
         var hasStarted = run.Live.IsTerminating && !ConfirmedDeletions.IsAwaited(run.Live);
-        if (hasStarted || KeptObjects.IsKept(run.Change))
+        if (hasStarted || (KeptObjects.IsKept(run.Change) && !ClusterReleases.IsRelease(run.Change)))
             return null;
 
         // Only the manifest removes the mark, so the resource has returned to Git.
@@ -97,8 +97,7 @@ internal sealed class DeletionCheck(
         var handover = ConfirmedDeletions.IsAwaited(live)
             ? Handovers.Of(change, ConfirmedDeletions.Successor)
             : Handovers.Of(change);
-        if (handover.Id == request.ChangeId)
-            change = handover;
+        change = Array.Find([handover, ClusterReleases.Of(change)], other => other.Id == request.ChangeId) ?? change;
         if (change.Id != request.ChangeId)
             return new StepResult.Done(new Outcome.Unchanged());
         if (change.Blocked is { } blocked)

@@ -121,7 +121,13 @@ internal sealed class DeletionGate(
     /// <summary>The finalizer of the user has made the other checks before it stored the record.</summary>
     private static void RequirePostponedRemoval(KafkaOperation record, Destruction target)
     {
-        if (target != new Destruction(DestructibleType.Credential, record.Spec.Target, record.Parent))
+        var isRetainedSecret =
+            record.Status.ReadState<PostponedRemoval>()?.Secret is { } secret
+            && target == new Destruction(DestructibleType.Credential, secret);
+        if (
+            !isRetainedSecret
+            && target != new Destruction(DestructibleType.Credential, record.Spec.Target, record.Parent)
+        )
             throw new DeletionDeniedException($"{target}", $"{record.Key} does not request it");
     }
 

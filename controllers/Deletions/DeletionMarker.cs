@@ -12,20 +12,27 @@ internal sealed class DeletionMarker(IKubernetesApi kubernetes, ILogger<Deletion
 {
     private static readonly ApplyOptions Options = new(MetadataKeys.DeletionManager);
 
-    /// <summary>Marks the resource of a deletion that has passed its check, unless it keeps its object.</summary>
+    /// <summary>Marks the resource of a deletion that has passed its check, unless no finalizer needs the mark.</summary>
     /// <returns>The result of the step if the resource has changed since the check; otherwise null.</returns>
     public async Task<StepResult?> MarkAsync(DeleteRun run, CancellationToken cancellationToken)
     {
-        if (run.IsObjectDeleted || run.IsMarkRejected || KeptObjects.IsKept(run.Change))
+        var isRelease = ClusterReleases.IsRelease(run.Change);
+        if (run.IsObjectDeleted || run.IsMarkRejected || (KeptObjects.IsKept(run.Change) && !isRelease))
             return null;
         run.IsMarked |= ConfirmedDeletions.IsMarked(run.Live);
-        if (!ConfirmedDeletions.NeedsMark(run.Live))
+        // A later commit can turn a deletion into a release, or the reverse.
+        var hasOtherMark =
+            !run.Live.IsTerminating
+            && ConfirmedDeletions.IsMarked(run.Live)
+            && ConfirmedDeletions.IsReleased(run.Live) != isRelease;
+        if (!ConfirmedDeletions.NeedsMark(run.Live) && !hasOtherMark)
             return null;
 
+        var mark = isRelease ? ConfirmedDeletions.ReleaseMark : ConfirmedDeletions.Mark;
         var metadata = new JsonObject
         {
             ["resourceVersion"] = run.Live.ResourceVersion,
-            ["annotations"] = new JsonObject { [MetadataKeys.DesiredHash] = ConfirmedDeletions.Mark },
+            ["annotations"] = new JsonObject { [MetadataKeys.DesiredHash] = mark },
         };
         try
         {

@@ -82,7 +82,7 @@ internal sealed class DependentDeleter(UncachedObserver observer, ObjectWriter w
 
     /// <summary>
     /// If the parent does not exist, there is nothing to delete, because nothing is created before its parent exists.
-    /// If the parent is being torn down, it may not respond, and its contents are deleted with it.
+    /// If the parent is being torn down, it may not respond, and its contents follow its volumes.
     /// </summary>
     private async Task<bool> TryCallAsync(
         DeleteRun run,

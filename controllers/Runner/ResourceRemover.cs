@@ -52,7 +52,7 @@ internal abstract class ResourceRemover(
             )
                 return true;
         }
-        else
+        else if (!ConfirmedDeletions.IsReleased(live))
         {
             try
             {

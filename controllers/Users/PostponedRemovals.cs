@@ -1,11 +1,13 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Operations;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -17,8 +19,9 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>
-/// Removes the users that were deleted while their cluster was gone. The retained volumes of that cluster still have
-/// their passwords and ACLs, so a record waits for the cluster to return. Thread-safe.
+/// Removes the users that were released with their cluster, or deleted while it was gone. The retained volumes of that
+/// cluster still have their passwords and ACLs, so a record waits for the cluster to return. A user that returns too
+/// keeps its credential. Thread-safe.
 /// </summary>
 internal sealed class PostponedRemovals(
     IKubernetesApi kubernetes,
@@ -26,16 +29,25 @@ internal sealed class PostponedRemovals(
     WatchCaches caches,
     OperationStore store,
     UserWriter users,
+    UserHistories histories,
     ILogger<PostponedRemovals> logger
 ) : OperationHandler
 {
+    /// <summary>
+    /// A cluster is deleted after its dependents. If it still runs this long after a release, a later commit has
+    /// probably restored it without the user.
+    /// </summary>
+    private static readonly TimeSpan DeletionTimeout = TimeSpan.FromMinutes(10);
+
     public override string Type => "user-removal";
 
     public override bool OutlivesResource => true;
 
     public override bool IsRequested(KafkaOperation record, KubeObject live) => false;
 
-    /// <summary>Records the removal of each name of a user, unless no volume outlives its cluster.</summary>
+    /// <summary>
+    /// Records the removal of each name of a user and retains its Secret, unless no volume outlives its cluster.
+    /// </summary>
     public async Task RecordAsync(
         KubeObject user,
         ResourceKey cluster,
@@ -49,6 +61,16 @@ internal sealed class PostponedRemovals(
             || !await RetainsAccessAsync(cluster, cancellationToken)
         )
             return;
+        var server = await observer.GetLiveAsync(cluster, cancellationToken);
+        var retainsVolumes = server is null || ResourceKinds.Get(cluster.Kind).Deletion.RetainsAccess(server);
+        var removal = new PostponedRemoval(keepsPassword)
+        {
+            UserName = user.Status.UserName,
+            HadCertificate = user.WasIssuedCertificate,
+            Secret = retainsVolumes ? user.Status.Secret : null,
+            ClusterUid = server?.Uid,
+            Deadline = server is null ? null : store.Now + DeletionTimeout,
+        };
         foreach (var name in names)
         {
             var record = Create(user, cluster, name);
@@ -56,7 +78,7 @@ internal sealed class PostponedRemovals(
             {
                 if (await kubernetes.GetAsync(record.Key, cancellationToken) is null)
                     await new TrackedOperation(store, record).SaveAsync(
-                        record.Status.WithState(new Removal(keepsPassword)),
+                        record.Status.WithState(removal),
                         cancellationToken
                     );
             }
@@ -64,8 +86,19 @@ internal sealed class PostponedRemovals(
             {
                 // A terminating namespace accepts no record, and Kubernetes deletes its PVCs.
                 logger.UserLeftInKafka(record.Resource, $"its removal cannot be recorded: {rejection.Message}");
+                return;
             }
         }
+
+        if (
+            await FindSecretAsync(user.Key.Namespace, removal, cancellationToken) is { } secret
+            && secret.IsOwnedBy(user.Uid)
+        )
+            await kubernetes.ApplyAsync(
+                RetainedSecrets.Retain(secret, user.Key.Name),
+                ObjectWriter.Options,
+                cancellationToken
+            );
     }
 
     public override async Task AdvanceAsync(
@@ -75,22 +108,28 @@ internal sealed class PostponedRemovals(
     )
     {
         var (cluster, name) = (operation.Record.Parent, operation.Record.Spec.Target);
+        var removal = operation.Status.ReadState<PostponedRemoval>() ?? new PostponedRemoval(KeepsPassword: false);
         if (cached.Find(ResourceKinds.ObjectOf(cluster)) is not { IsTerminating: false } server)
         {
             if (!await RetainsAccessAsync(cluster, cancellationToken))
-                await operation.FinishAsync(OperationPhase.Withdrawn, $"{cluster} has no PVCs", cancellationToken);
+                await FinishAsync(OperationPhase.Withdrawn, $"{cluster} has no PVCs");
             return;
         }
 
-        // A successor replaces the password and the ACLs, but only once it has adopted the user.
-        var successors = FindSuccessors(cluster, name, cached).ToList();
-        if (successors.Exists(user => user.Status.UserName is not null))
+        // A successor replaces the password and the ACLs, but only once it has adopted the user. Until then, its status
+        // does not list the further names that it finds in the retained Secret.
+        var successors = FindUsers(cluster, cached)
+            .Where(user => user.UserName == removal.UserName || Manages(user))
+            .ToList();
+        if (successors.Exists(user => user.Status?.UserName is not null && Manages(user)))
         {
-            await operation.FinishAsync(OperationPhase.Withdrawn, "the user is declared again", cancellationToken);
+            await FinishAsync(OperationPhase.Withdrawn, "the user is declared again");
             return;
         }
 
-        if (successors.Count > 0 || operation.Record.MissingApproval is not null)
+        if (successors.Exists(user => user.Status?.UserName is null) || operation.Record.MissingApproval is not null)
+            return;
+        if (server.Uid == removal.ClusterUid && store.Now < removal.Deadline)
             return;
         var facts = new GateFacts { SuspendedResource = Suspension.IsAnnotated(server) ? cluster : null };
         if (operation.Decide(EffectClass.Revocation, facts) is not null)
@@ -98,26 +137,89 @@ internal sealed class PostponedRemovals(
 
         try
         {
-            using var writes = WriteScope.BeginOperation(operation.Record);
-            var keepsPassword = operation.Status.ReadState<Removal>()?.KeepsPassword == true;
-            await users.RemoveAsync(cluster, name, declared: null, keepsPassword, cancellationToken);
-            await operation.FinishAsync(OperationPhase.Succeeded, message: null, cancellationToken);
+            using (WriteScope.BeginOperation(operation.Record))
+                await users.RemoveAsync(cluster, name, declared: null, removal.KeepsPassword, cancellationToken);
+            if (successors.Count == 0 && !removal.KeepsPassword)
+                await RecordRevocationAsync(operation.Record, removal, cancellationToken);
+            await FinishAsync(OperationPhase.Succeeded, message: null);
         }
         catch (ServerApiException failure)
         {
             await operation.ReportAsync(failure.Reason ?? "KafkaUnreachable", failure.Message, cancellationToken);
         }
+
+        bool Manages(KafkaUser user) => RotationNames.Managed(user, user.Status?.Credentials).Contains(name);
+
+        async Task FinishAsync(OperationPhase result, string? message)
+        {
+            // A resource that has returned may not have written its Secret yet.
+            if (
+                !FindUsers(cluster, cached)
+                    .Any(user => user.Key == operation.Record.Resource && StoresCredentialIn(user, removal.Secret))
+            )
+                await DeleteSecretAsync(operation.Record, removal, cancellationToken);
+            await operation.FinishAsync(result, message, cancellationToken);
+        }
     }
 
-    private static IEnumerable<KubeObject> FindSuccessors(ResourceKey cluster, string name, ObservedState cached) =>
+    private static bool StoresCredentialIn(KafkaUser user, string? secret) =>
+        user.Spec.Authentication is not null && UserSecrets.KeyOf(user).Name == secret;
+
+    private static IEnumerable<KafkaUser> FindUsers(ResourceKey cluster, ObservedState cached) =>
         cached
             .OfType(ResourceKinds.Users)
-            .Values.Where(live =>
-                !live.IsTerminating
-                && Declarations.ReadServerObject(live) is KafkaUser user
-                && user.ClusterKey == cluster
-                && RotationNames.Managed(user, user.Status?.Credentials).Contains(name)
-            );
+            .Values.Where(live => !live.IsTerminating)
+            .Select(Declarations.ReadServerObject)
+            .OfType<KafkaUser>()
+            .Where(user => user.ClusterKey == cluster);
+
+    /// <summary>The CA has stayed, so a later user with the same name must not give the old credential its access.</summary>
+    private async Task RecordRevocationAsync(
+        KafkaOperation record,
+        PostponedRemoval removal,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = new KafkaUser
+        {
+            Kind = KafkaUser.KindName,
+            Metadata = new() { Name = record.Resource.Name, Namespace = record.Resource.Namespace },
+            Spec = new()
+            {
+                ClusterRef = new() { Name = record.Parent.Name, Namespace = record.Parent.Namespace },
+                UserName = removal.UserName ?? record.Spec.Target,
+            },
+        };
+        if (removal.HadCertificate || (await histories.ReadAsync(user, cancellationToken)).HasFormerCertificate)
+            await histories.RevokeNamesAsync(user, [record.Spec.Target], cancellationToken);
+        if (removal.Secret is not null)
+            await histories.UpdateAsync(user, history => history.WithoutGenerated(), cancellationToken);
+    }
+
+    /// <summary>Deletes the retained Secret, unless its resource has returned and owns it again.</summary>
+    private async Task DeleteSecretAsync(
+        KafkaOperation record,
+        PostponedRemoval removal,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            await FindSecretAsync(record.Resource.Namespace, removal, cancellationToken) is not { } secret
+            || RetainedSecrets.FormerOwnerOf(secret) != record.Resource.Name
+        )
+            return;
+        using var writes = WriteScope.BeginOperation(record);
+        await kubernetes.DeleteAsync(secret.Key, secret.Uid, cancellationToken);
+    }
+
+    private async Task<KubeObject?> FindSecretAsync(
+        string @namespace,
+        PostponedRemoval removal,
+        CancellationToken cancellationToken
+    ) =>
+        removal.Secret is { } name
+            ? await kubernetes.GetAsync(new ObjectKey(ResourceType.Secrets, @namespace, name), cancellationToken)
+            : null;
 
     private async Task<bool> RetainsAccessAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
@@ -145,17 +247,17 @@ internal sealed class PostponedRemovals(
                 Resource = $"{ResourceKinds.ResourceOf(user.Key)}",
                 Parent = $"{cluster}",
                 Cause = "automatic",
-                RequestedBy = "its resource was deleted while the cluster was gone",
+                RequestedBy = ConfirmedDeletions.IsReleased(user)
+                    ? "its resource was removed together with the cluster"
+                    : "its resource was deleted while the cluster was gone",
             },
             Status = new KafkaOperationStatus
             {
                 ApprovalReason = ConfirmedDeletions.IsAwaited(user) ? "Git may still have contained the user" : null,
                 Reason = "ClusterNotFound",
                 Message =
-                    $"the retained PVCs of {cluster} still grant the user access; the worker removes the user when "
-                    + "the cluster returns, unless you delete those PVCs",
+                    $"the retained PVCs of {cluster} still grant the user access; the worker removes the user if "
+                    + "the cluster runs without its KafkaUser, unless you delete those PVCs",
             },
         };
-
-    private sealed record Removal(bool KeepsPassword);
 }

@@ -16,7 +16,8 @@ using Microsoft.Extensions.Logging;
 namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>
-/// Removes the user of a terminating KafkaUser from Kafka. Its Secret is deleted with the resource. Thread-safe.
+/// Removes the user of a terminating KafkaUser from Kafka. Its Secret is deleted with the resource, unless
+/// <see cref="PostponedRemovals"/> retains it. Thread-safe.
 /// </summary>
 internal sealed class UserRemover(
     IKubernetesApi kubernetes,
@@ -106,11 +107,13 @@ internal sealed class UserRemover(
             return;
 
         // Without the cluster, the grant of a tenant is unknown, but the status shows that the user was its own.
-        if (
-            await tenants.GetClusterAsync(cluster, cancellationToken) is { } server
-            && (!server.IsTerminating || await tenants.FindReasonToKeepAsync(live, cancellationToken) is not null)
-        )
-            return;
+        if (await tenants.GetClusterAsync(cluster, cancellationToken) is { } server)
+        {
+            var isClusterRemoved = server.IsTerminating || ConfirmedDeletions.IsReleased(live);
+            if (!isClusterRemoved || await tenants.FindReasonToKeepAsync(live, cancellationToken) is not null)
+                return;
+        }
+
         var names = RotationNames.Recorded(userName, CredentialsStatus.Read(live)).Union([userName]);
         await postponed.RecordAsync(live, cluster, names, PrincipalOf(live) is not null, cancellationToken);
     }

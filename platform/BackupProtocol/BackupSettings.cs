@@ -3,7 +3,10 @@ namespace GitOpsKafka.Platform.BackupProtocol;
 /// <summary>What a continuous backup copies, and how. Immutable.</summary>
 public sealed record BackupSettings
 {
-    /// <summary>Identifies the only writer of the storage location. Another owner is rejected.</summary>
+    /// <summary>
+    /// Identifies the only writer of the storage location. Another owner is rejected, unless it is the same KafkaBackup
+    /// of a recreated cluster that has the same topics.
+    /// </summary>
     public required string Owner { get; init; }
 
     public NameSelection Topics { get; init; } = new();

@@ -26,8 +26,9 @@ public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, b
     public bool DeletesGeneratedSecrets { get; init; }
 
     /// <summary>
-    /// Returns whether the passwords and ACLs in a live server outlive its deletion. The deletion then waits until its
-    /// deleted users are removed, even if the server does not respond. Default false.
+    /// Returns whether the passwords and ACLs in a live server outlive its deletion. Its CAs and the Secrets of its
+    /// released users then stay too. The deletion waits until any other deleted user is removed, even if the server
+    /// does not respond. Default false.
     /// </summary>
     public Predicate<KubeObject> RetainsAccess { get; init; } = _ => false;
 

@@ -18,10 +18,15 @@ public static class ConfirmedDeletions
     /// </summary>
     public const string Mark = "deleting";
 
+    /// <summary>The <see cref="Mark"/> of a release, whose finalizer must leave the server unchanged.</summary>
+    public const string ReleaseMark = "releasing";
+
     /// <summary>How a message names the successor of a resource that Git still contains.</summary>
     public const string Successor = "a manifest in Git";
 
-    public static bool IsMarked(KubeObject live) => live.Annotation(MetadataKeys.DesiredHash) == Mark;
+    public static bool IsMarked(KubeObject live) => live.Annotation(MetadataKeys.DesiredHash) is Mark or ReleaseMark;
+
+    public static bool IsReleased(KubeObject live) => live.Annotation(MetadataKeys.DesiredHash) == ReleaseMark;
 
     /// <summary>Returns whether a worker must mark the resource before it deletes its object in the server.</summary>
     public static bool NeedsMark(KubeObject live) => live.IsTerminating ? IsAwaited(live) : LacksMark(live);

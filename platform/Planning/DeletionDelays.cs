@@ -134,7 +134,7 @@ public static class DeletionDelays
     {
         if (
             ResourceKinds.Get(deletion.Key.Kind).Deletion.Destroys is not { CanBeDelayed: true } type
-            || deletion.Effects.Any(effect => effect is IRetainEffect)
+            || (deletion.Effects.Any(effect => effect is IRetainEffect) && !ClusterReleases.IsRelease(deletion))
         )
             return deletion;
 

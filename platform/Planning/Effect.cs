@@ -78,6 +78,9 @@ public abstract record Effect
         /// <summary>Whether another resource takes over the topic, user, subject or connector.</summary>
         public bool IsHandover { get; init; }
 
+        /// <summary>Whether the cluster is removed too. See <see cref="ClusterReleases"/>.</summary>
+        public bool IsRelease { get; init; }
+
         public override string Describe() => $"leave Kafka unchanged, because {Reason}";
 
         public override RiskClass Risk => RiskClass.Safe;

@@ -39,7 +39,7 @@ public static class ForeignObjects
         // The patch that detaches a pod names the new owner, and has no labels.
         if (hasLabel && (label is not null || claimants.Count == 0 || live.Key.Type == ResourceType.Pods))
             return false;
-        return desired is null || !IsRestored(live, desired, claimants);
+        return desired is null ? RetainedSecrets.FormerOwnerOf(live) is null : !IsRestored(live, desired, claimants);
     }
 
     /// <summary>Returns the message for a foreign object, with the remedy.</summary>
@@ -67,12 +67,19 @@ public static class ForeignObjects
         && owner.Kind == claimant.Kind
         && (owner.Name == claimant.Name || (!owner.IsController && !claimant.IsController));
 
-    /// <summary>Kubernetes sets the owner of a pod, and that of a PVC under a retention policy.</summary>
-    private static bool IsExpectedOwner(OwnerReference owner, KubeObject live) =>
-        live.Key.Type == ResourceType.Pods
-            ? !owner.IsController || owner.IsOfType(ResourceType.StatefulSets)
-            : live.Key.Type == ResourceType.PersistentVolumeClaims
-                && (owner.IsOfType(ResourceType.StatefulSets) || owner.IsOfType(ResourceType.Pods));
+    /// <summary>
+    /// Kubernetes sets the owner of a pod, and that of a PVC under a retention policy. The CAs of a deleted cluster
+    /// belong to its retained PVCs.
+    /// </summary>
+    private static bool IsExpectedOwner(OwnerReference owner, KubeObject live)
+    {
+        if (live.Key.Type == ResourceType.Pods)
+            return !owner.IsController || owner.IsOfType(ResourceType.StatefulSets);
+        if (live.Key.Type == ResourceType.Secrets)
+            return owner.IsOfType(ResourceType.PersistentVolumeClaims);
+        return live.Key.Type == ResourceType.PersistentVolumeClaims
+            && (owner.IsOfType(ResourceType.StatefulSets) || owner.IsOfType(ResourceType.Pods));
+    }
 
     /// <summary>A restore from a backup, or a deletion with <c>--cascade=orphan</c>, removes the owner.</summary>
     private static bool IsRestored(KubeObject live, KubeObject desired, List<OwnerReference> claimants)

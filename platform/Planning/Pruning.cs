@@ -83,6 +83,7 @@ internal static class Pruning
             .Select(key => PlanOne(key, revision.Commit, observed))
             .OfType<Change>()
             .Select(deletion => handovers.Apply(KeptObjects.Apply(deletion, observed)))
+            .Select(deletion => ClusterReleases.Apply(deletion, removed, revision, observed))
             .ToList();
         // A handover deletes nothing but the resource, so a move of any size is within the limits. A deletion with a
         // deadline has passed them, and must not add up with those of later commits.

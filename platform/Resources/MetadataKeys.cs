@@ -50,6 +50,9 @@ public static class MetadataKeys
     /// <summary>The field manager of the request to grow volumes.</summary>
     public const string GrowthManager = "gitopskafka-growth";
 
+    /// <summary>The field manager of the fields that let the volumes and Secrets of a cluster outlive it.</summary>
+    public const string RetentionManager = "gitopskafka-retention";
+
     /// <summary>The field manager of the certificate annotations on pods.</summary>
     public const string CertificateManager = "gitopskafka-certificates";
 
@@ -126,6 +129,7 @@ public static class MetadataKeys
         ReplaceManager,
         RemountManager,
         GrowthManager,
+        RetentionManager,
         CertificateManager,
         LoggingManager,
         QuotaManager,
@@ -264,6 +268,9 @@ public static class MetadataKeys
 
     /// <summary>The annotation on a user's Secret with the start of that grace period.</summary>
     public const string RotatedAt = Prefix + "rotated-at";
+
+    /// <summary>The annotation on a Secret that has outlived its user. Its value is the name of that resource.</summary>
+    public const string RetainedFor = Prefix + "retained-for";
 
     /// <summary>The annotation on a user's Secret with the revision of its newest password.</summary>
     public const string PasswordRevision = Prefix + "password-revision";

@@ -20,6 +20,7 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
     private readonly Hold? _hold = attempt.Change.Hold;
     private readonly bool _hasFixedId = attempt.Change.HasFixedId;
     private readonly bool _isHandover = Handovers.IsHandover(attempt.Change);
+    private readonly bool _leavesWithCluster = ClusterReleases.IsRelease(attempt.Change);
     private readonly bool _isReleased = attempt.Change.Desired?.IsReleased == true;
 
     /// <summary>The commit that was active at the time of the publication.</summary>
@@ -125,8 +126,9 @@ internal sealed class OpenChange(ChangeAttempt attempt, KubeObject? live, long p
             && IsUnmanaged == change.IsUnmanaged
             && _isReleased == (change.Desired?.IsReleased == true)
             && _hold == change.Hold
-            // A worker distinguishes a handover from a deletion by the id.
+            // A worker distinguishes a handover and a release from a deletion by the id.
             && _isHandover == Handovers.IsHandover(change)
+            && _leavesWithCluster == ClusterReleases.IsRelease(change)
             && (_uid is null || _uid == current?.Uid);
     }
 

@@ -83,6 +83,9 @@ public sealed class SimulatedKafkaCluster
 
     internal SimulatedReplication Replication { get; }
 
+    /// <summary>Whether the topics and users outlive the KafkaCluster, as on retained volumes. Default false.</summary>
+    public bool RetainsData { get; set; }
+
     /// <summary>Simulates producers that write to a topic at a constant rate, whenever that topic exists.</summary>
     /// <param name="recordsPerSecond">The rate of the least busy partition.</param>
     /// <param name="since">When the producers started, which may be before the topic was created.</param>
@@ -109,7 +112,7 @@ public sealed class SimulatedKafkaCluster
     }
 
     /// <summary>Applies a change of the KafkaCluster.</summary>
-    /// <param name="cluster">The resource; null if it was deleted, which discards the cluster's data.</param>
+    /// <param name="cluster">The resource; null if it was deleted. See <see cref="RetainsData"/>.</param>
     internal void Configure(KubeObject? cluster)
     {
         lock (Gate)
@@ -136,11 +139,15 @@ public sealed class SimulatedKafkaCluster
                 );
             if (cluster is not null)
                 return;
-            Topics.Clear();
+            if (!RetainsData)
+            {
+                Topics.Clear();
+                Quotas.Reset();
+                Users.Reset();
+            }
+
             Brokers.ResetRegistrations();
             Features.Reset();
-            Quotas.Reset();
-            Users.Reset();
             Quorum.Reset();
             Migration.Reset();
         }

@@ -27,6 +27,7 @@ public sealed class PodGateTests
         "MirrorSecretWriter deletes",
         "NodeReplacementStep deletes",
         "OperationLoop deletes",
+        "PostponedRemovals deletes",
         "PredecessorSecrets deletes",
         "RemovedBrokerCleaner deletes",
         "TeardownLoop deletes",

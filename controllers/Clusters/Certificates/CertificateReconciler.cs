@@ -145,6 +145,7 @@ internal sealed class CertificateReconciler(
         var adopted = new AdoptedSecretReleaser(kubernetes, cluster, live.Uid);
         var secrets = await ReadOwnSecretsAsync(cluster, desired, live.Uid, cancellationToken);
         secrets = await adopted.DisownAsync(secrets, cancellationToken);
+        secrets = await new CaRetainer(kubernetes, cluster, live.Uid).AdoptAsync(secrets, cancellationToken);
         for (var steps = 0; ; steps++)
         {
             var state = CertificateState.Of(desired, secrets, served, time.GetUtcNow()) with { StartTimes = started };

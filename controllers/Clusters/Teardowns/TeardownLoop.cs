@@ -52,6 +52,10 @@ internal sealed class TeardownLoop(IKubernetesApi kubernetes, ClusterReader obse
 
         if (teardown.Stage == TeardownStage.Done)
         {
+            if (ClusterKind.Instance.Deletion.RetainsAccess(cluster))
+                await new CaRetainer(kubernetes, ReadableClusters.Read(cluster), cluster.Uid).RetainAsync(
+                    cancellationToken
+                );
             // Nodes that were orphaned keep running, and still need their certificates.
             if (!HasPods(cluster, observed))
                 await new AdoptedSecretReleaser(kubernetes, ReadableClusters.Read(cluster), cluster.Uid).WithdrawAsync(

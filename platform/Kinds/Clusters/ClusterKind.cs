@@ -76,7 +76,7 @@ public sealed class ClusterKind
             PlansUnmanagedDeletion = true,
             ForegroundWarning =
                 "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "
-                + "them in order; use --cascade=background (Argo CD: PrunePropagationPolicy=background)",
+                + "them in order or retain the CAs; use --cascade=background (Argo CD: PrunePropagationPolicy=background)",
         };
 
     internal override Change RefinePreview(Change change, Plan plan, ObservedState observed) =>

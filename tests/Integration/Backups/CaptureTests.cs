@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Confluent.Kafka;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup;
+using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Backup.Retention;
@@ -9,6 +10,7 @@ using GitOpsKafka.Kafka.Records;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Integration.Backups;
 
@@ -388,6 +390,45 @@ public sealed class CaptureTests(SharedCaptureBrokers brokers) : IDisposable
 
         Assert.Equal(BackupReasons.StorageNotOwned, failure.Reason);
         Assert.Equal(["a"], await _folder.ReadValuesAsync(await second.RunRoundAsync(), "twice.orders"));
+    }
+
+    [SkippableFact]
+    public async Task Recreated_cluster_continues_the_backup_only_with_the_same_topics()
+    {
+        var kafka = (await brokers.GetAsync()).Kafka;
+        await kafka.CreateTopicAsync("returned.orders");
+        await kafka.ProduceAsync("returned.orders", 0, "a");
+        var settings = SteppedBackup.Selecting("returned.") with { Owner = "streaming/orders/first" };
+        using (var first = new SteppedBackup(kafka, _folder, settings))
+            await first.RunRoundAsync();
+        var later = new FakeTimeProvider(TimeProvider.System.GetUtcNow().AddHours(1));
+
+        await AssertNotOwnedAsync("streaming/orders/second", TimeProvider.System);
+        await AssertNotOwnedAsync("streaming/payments/second", later);
+        await OpenAsync("streaming/orders/second", later);
+
+        await kafka.ProduceAsync("returned.orders", 0, "b");
+        using var second = new SteppedBackup(kafka, _folder, settings with { Owner = "streaming/orders/second" });
+        var checkpoint = await second.RunRoundAsync();
+        Assert.Equal(2, checkpoint.Sequence);
+        Assert.Equal(["a", "b"], await _folder.ReadValuesAsync(checkpoint, "returned.orders"));
+
+        await kafka.DeleteTopicAsync("returned.orders");
+        await kafka.CreateTopicAsync("returned.orders");
+        await AssertNotOwnedAsync("streaming/orders/empty", later);
+
+        Task OpenAsync(string owner, TimeProvider time) =>
+            new BackupTakeover(settings with { Owner = owner }, kafka.Client, time).OpenOrCreateAsync(
+                _folder.Store,
+                key: null,
+                default
+            );
+
+        async Task AssertNotOwnedAsync(string owner, TimeProvider time)
+        {
+            var failure = await Assert.ThrowsAsync<BackupException>(() => OpenAsync(owner, time));
+            Assert.Equal(BackupReasons.StorageNotOwned, failure.Reason);
+        }
     }
 
     private async Task<int> CountPacksAsync() => await _folder.Store.ListAsync(ObjectKeys.Packs, default).CountAsync();

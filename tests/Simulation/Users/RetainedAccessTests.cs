@@ -1,4 +1,5 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 using GitOpsKafka.Tests.Support.Generated.Model;
@@ -21,10 +22,17 @@ public sealed class RetainedAccessTests
     {
         var others = Baselines.Get("source").Manifests;
         var written = new WrittenHistory("secured");
-        var history = written
+        var user = written.Manifests.Keys.Single(key => key.Kind == "KafkaUser");
+        written
             .Commit(written.Manifests.Without(written.Manifests.Keys.Single(key => key.Kind == "KafkaTopic")))
             .Edit(Cluster.Kind, cluster => cluster["spec"]!["brokers"]!["storage"]!["reclaimPolicy"] = policy)
-            .Cause(new Incident.MachineLost(Cluster.Namespace, "orders-brokers-0"))
+            .Cause(new Incident.MachineLost(Cluster.Namespace, "orders-brokers-0"));
+        var withoutUser = written.Manifests.Without(user);
+        var history = written
+            .Commit(withoutUser)
+            // A user that is already terminating is revoked, instead of being released with its cluster.
+            .Cause(new Incident.ResourceDeleted(user))
+            .Commit(withoutUser)
             .Commit(others)
             .Build();
 
@@ -101,9 +109,11 @@ public sealed class RetainedAccessTests
     {
         await platform.PushAsync(new HistoryStep("remove all", Baselines.Get("source").Manifests.ToFiles()));
         await platform.WaitAsync(TimeSpan.FromMinutes(3));
-        await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Cascade, "true"));
-        await platform.CauseAsync(new Incident.ResourceDeleted(Cluster));
-        await platform.CauseAsync(new Incident.PodReplaced(Cluster.Namespace, "orders-brokers-0"));
+
+        // The deletion of the lost machine's Node removes its pod, and keeps the PVC.
+        var kubernetes = platform.Environment.Kubernetes;
+        foreach (var pod in kubernetes.Store.List(ResourceType.Pods, Cluster.Namespace).Items)
+            kubernetes.Writer.Remove(pod.Key, pod.Uid);
         await platform.WaitAsync(TimeSpan.FromMinutes(10));
     }
 }

@@ -203,6 +203,11 @@ internal static class AnnotationsPage
         ["gitopskafka.io/replace-reason", "KafkaCluster", "Why self-healing has requested a replacement."],
         ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
+        [
+            "gitopskafka.io/retained-for",
+            "Secret of a KafkaUser",
+            "The KafkaUser that was removed with its cluster, and that gets this credential again if it returns.",
+        ],
         ["gitopskafka.io/rotated-at", "Secret of a KafkaUser", "The start of that grace period."],
         ["gitopskafka.io/password-revision", "Secret of a KafkaUser", "The revision of its newest password."],
         ["gitopskafka.io/listener-revisions", "Secret of a KafkaUser", "How often each listener has changed."],
@@ -276,7 +281,8 @@ internal static class AnnotationsPage
             "gitopskafka.io/desired-hash",
             "Resource",
             "The hash of the last applied manifest. It distinguishes a new commit from drift. The value is `deleting`"
-                + " once a worker has started to delete what the resource manages.",
+                + " once a worker has started to delete what the resource manages, and `releasing` if the"
+                + " resource is removed with its cluster.",
         ],
         [
             "gitopskafka.io/host-addresses",
@@ -380,7 +386,7 @@ internal static class AnnotationsPage
             "gitopskafka-blocks",
             "The condition `Blocked` and the fields `status.removal` and `status.unacknowledgedSince`.",
         ],
-        ["gitopskafka-deletion", "The value `deleting` of `gitopskafka.io/desired-hash`."],
+        ["gitopskafka-deletion", "The values `deleting` and `releasing` of `gitopskafka.io/desired-hash`."],
         ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
         ["gitopskafka-growth", "The annotations that request the growth of volumes."],
         ["gitopskafka-remount", "The annotations that request a new pod for a failed volume."],
@@ -392,6 +398,7 @@ internal static class AnnotationsPage
             "gitopskafka-certificates",
             "The annotation `gitopskafka.io/restart-for` on pods that must restart to load their certificates.",
         ],
+        ["gitopskafka-retention", "The owners of the CA Secrets of a cluster that was deleted or has returned."],
         ["gitopskafka-logging", "The annotation `gitopskafka.io/log-levels`."],
         ["gitopskafka-machines", "The annotation `gitopskafka.io/stranded`."],
         ["gitopskafka-quotas", "The annotation `gitopskafka.io/quotas`."],

@@ -189,7 +189,7 @@ internal static class BackupReasonRows
         [
             "StorageNotOwned",
             "The storage location belongs to another backup, or another writer uses it.",
-            "Choose an empty prefix or folder.",
+            "Choose an empty prefix or folder. The backup of a cluster that has returned on its volumes continues at the time in the message.",
         ],
         [
             "StorageUnavailable",

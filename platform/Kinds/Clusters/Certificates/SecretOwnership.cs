@@ -19,6 +19,9 @@ public sealed class SecretOwnership(KafkaCluster cluster, string uid)
     public IEnumerable<ObjectKey> Keys =>
         KeysOf(_identity.Roles.Select(role => role.Name).Append(CertificateSecrets.OperatorGroupName(_identity.Name)));
 
+    /// <summary>The Secrets with the CAs and their keys, which cannot be generated again.</summary>
+    public IEnumerable<ObjectKey> CaKeys => KeysOf([]);
+
     /// <summary>Returns a Secret that the cluster needs and must not even read, or null if there is none.</summary>
     public KubeObject? FindForeign(DesiredCertificates desired, IReadOnlyDictionary<ObjectKey, KubeObject> secrets) =>
         KeysOf(desired.AllGroups.Select(nodes => nodes.StatefulSet))

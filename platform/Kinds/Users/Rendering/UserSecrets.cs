@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
@@ -35,7 +36,8 @@ public static class UserSecrets
     /// recreated.
     /// </summary>
     public static bool IsOwnedBy(KafkaUser user, KubeObject secret) =>
-        OwnersOf(secret).Any(owner => owner.Name == user.Metadata.Name);
+        OwnersOf(secret).Any(owner => owner.Name == user.Metadata.Name)
+        || RetainedSecrets.FormerOwnerOf(secret) == user.Metadata.Name;
 
     /// <summary>Returns whether a user neither stores its credential in a Secret nor reads its password there.</summary>
     public static bool IsUnused(KafkaUser user, string name) =>
@@ -75,6 +77,7 @@ public static class UserSecrets
         var annotations = new Dictionary<string, string>(user.Spec.Secret.Annotations, StringComparer.Ordinal);
         if (rotation is not null)
             annotations[MetadataKeys.Rotate] = rotation;
+        annotations.Remove(MetadataKeys.RetainedFor);
         annotations.Remove(MetadataKeys.PasswordRevision);
         var revision = credential is UserCredential.WithPassword password
             ? PasswordRevisions.OrDeclared(password.Revision, user.Spec.Authentication)

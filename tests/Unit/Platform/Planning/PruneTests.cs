@@ -211,6 +211,27 @@ public sealed class PruneTests
         Assert.All(changes, change => Assert.Null(change.Blocked));
     }
 
+    [Fact]
+    public void Plan_releases_the_topics_users_and_subjects_of_a_removed_cluster()
+    {
+        var world = OtherPlatform.Has(World.Cluster()).Has(World.Registry()).HasTopic("orders.v1", 6);
+        DesiredResource[] dependents = [World.Topic(), World.User(), World.Subject()];
+
+        var changes = dependents.Aggregate(world, (next, resource) => next.Has(resource)).Plan().Changes;
+
+        Assert.All(dependents, resource =>
+        {
+            var change = changes.Single(change => change.Key == resource.Key);
+            Assert.Collection(
+                change.Effects.Select(effect => effect.Describe()),
+                kept => Assert.Contains("released together with its cluster", kept, StringComparison.Ordinal),
+                deleted => Assert.Equal($"delete {resource.Key}", deleted)
+            );
+            Assert.Equal(RiskClass.Safe, change.Risk);
+        });
+        Assert.Equal(RiskClass.DataLoss, changes.Single(change => change.Key == World.OrdersCluster).Risk);
+    }
+
     /// <summary>Deleting the cluster would destroy the records of the protected topic.</summary>
     [Fact]
     public void Plan_blocks_the_deletion_of_a_cluster_with_a_protected_topic() =>

@@ -27,6 +27,34 @@ internal static class Leftovers
     }
 
     /// <summary>
+    /// Returns whether a Secret has the CA of a cluster that is declared or has PVCs, or the credential of a user whose
+    /// removal waits for such a cluster.
+    /// </summary>
+    public static bool IsRetainedSecret(string secret, StepRecord step)
+    {
+        if (secret.Split('-') is [.., "ca"] or [.., "ca", "key"])
+            return WriteMatching
+                .OwnersInKubernetes(step.After, secret)
+                .Any(cluster => step.Active.Contains(cluster) || HasVolumes($"{cluster}"));
+        var user = step.After.Get(secret).Text("metadata", "annotations", "gitopskafka.io/retained-for");
+        return step
+            .After.Under("kubernetes/KafkaOperation/")
+            .Select(record => record.Value)
+            .Any(record =>
+                record.Text("spec", "type") == "user-removal"
+                && record.Text("status", "phase") == "Waiting"
+                && record.Text("spec", "resource") == $"KafkaUser/{ObjectName.Parse(secret).Scope}/{user}"
+                && HasVolumes(record.Text("spec", "parent"))
+            );
+
+        bool HasVolumes(string? cluster) =>
+            step
+                .After.Under("kubernetes/PersistentVolumeClaim/")
+                .SelectMany(claim => WriteMatching.OwnersInKubernetes(step.After, claim.Key))
+                .Any(owner => $"{owner}" == cluster);
+    }
+
+    /// <summary>
     /// Returns whether a topic, group or connector still exists although a commit removed its ready resource from an
     /// external server that allowed it. A principal keeps a foreign password, and a subject stays by default.
     /// </summary>

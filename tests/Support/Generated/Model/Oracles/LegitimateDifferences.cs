@@ -316,12 +316,9 @@ internal static partial class LegitimateDifferences
                         )
                     ),
         },
-        new("Secret", "", "A CA cannot be generated again, so it stays with its cluster, as a PVC does.")
+        new("Secret", "", "A credential cannot be generated again, so it stays with its cluster or with its PVCs.")
         {
-            When = (difference, step) =>
-                difference.Left is null
-                && difference.Name.Split('-') is [.., "ca"] or [.., "ca", "key"]
-                && WriteMatching.OwnersInKubernetes(step.After, difference.Name).Any(step.Active.Contains),
+            When = (difference, step) => difference.Left is null && Leftovers.IsRetainedSecret(difference.Name, step),
         },
         new("Pod", @"metadata\.generateName", "Only a StatefulSet sets it, and a detached or adopted pod keeps it."),
         new("Pod", @"metadata\.ownerReferences\[.*", "A pod that was detached keeps its cluster as a second owner.")

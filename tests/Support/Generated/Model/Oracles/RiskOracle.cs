@@ -42,6 +42,9 @@ internal static partial class RiskOracle
         if (WriteMatching.OutstandingFor(step, name).Any())
             return true;
         var causes = owners.Concat(owners.SelectMany(step.Active.ReferencesOf)).ToHashSet();
+        // A released object is lost only with its server, so the deletion of that server must name the risk.
+        var parents = owners.Select(ResourceSet.Of(step.Before).ParentOf).OfType<ResourceKey>();
+        causes.UnionWith(parents.Where(parent => !step.After.Get(ObjectName.Of(parent)).Exists()));
         if (preview.Unchecked.Any(line => owners.Any(owner => DeclaresUnchecked(line, owner))))
             return true;
         // A group belongs to no resource, and a mirrored topic follows its source.
