@@ -324,6 +324,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - ""
+  resources:
+  - persistentvolumeclaims
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - authorization.k8s.io
   resources:
   - localsubjectaccessreviews
@@ -1366,4 +1373,27 @@ webhooks:
     - kafkaoperations
     scope: Namespaced
   sideEffects: NoneOnDryRun
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: gitopskafka-webhook
+      namespace: gitopskafka
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: namespaces.gitopskafka.io
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - v1
+    operations:
+    - DELETE
+    resources:
+    - namespaces
+    scope: Cluster
+  sideEffects: None
   timeoutSeconds: 5

@@ -15,7 +15,7 @@ internal static class RuleCatalog
     private const string SeeManifestLimits = "See 'gitopskafka docs limits.md#manifests'.";
 
     public static ImmutableArray<RuleInfo> All { get; } =
-    [.. RuleSet.All, .. Yaml(), .. Schema(), .. Git(), .. Certificates(), Scale(), WorkerMetadata()];
+    [.. RuleSet.All, .. Yaml(), .. Schema(), .. Git(), .. Certificates(), Scale(), WorkerMetadata(), Namespaces()];
 
     private static RuleInfo[] Yaml() =>
         [
@@ -298,6 +298,13 @@ internal static class RuleCatalog
             "GEN-147",
             "Only workers and administrators write the annotations, labels, field managers and records of workers",
             "They record what was checked and applied, so the webhook does not accept them from other users."
+        );
+
+    private static RuleInfo Namespaces() =>
+        Error(
+            "GEN-187",
+            "A namespace with retained Kafka volumes cannot be deleted",
+            "Kubernetes deletes the PVCs of a namespace regardless of the reclaim policy and deletion protection."
         );
 
     private static RuleInfo Scale() =>

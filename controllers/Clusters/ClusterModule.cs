@@ -109,5 +109,6 @@ internal static class ClusterModule
             .AddLoop<ReplacementThrottleLoop>()
             .AddLoop<PodSupervisionLoop>()
             .AddLoop<RestoredClaimLoop>()
+            .AddLoop<VolumeRetentionLoop>()
             .AddLoop<NodeFactsLoop>();
 }

@@ -68,7 +68,8 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [get, list]
-  # Before the worker replaces a Kafka node, it sets the reclaim policy of the node's volumes to Retain.
+  # The worker sets the reclaim policy Retain on the volumes that a cluster retains, and on those of a node that it
+  # replaces.
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [get, patch]

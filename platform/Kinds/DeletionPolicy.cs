@@ -32,6 +32,9 @@ public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, b
     /// </summary>
     public Predicate<KubeObject> RetainsAccess { get; init; } = _ => false;
 
+    /// <summary>Returns the PVCs that a live server does not retain. Default none.</summary>
+    public Func<KubeObject, ObservedState, IEnumerable<KubeObject>> FindDisposableClaims { get; init; } = (_, _) => [];
+
     /// <summary>
     /// Whether a deletion with kubectl is planned as a change, so that the audit log records it. Default false.
     /// </summary>

@@ -57,8 +57,24 @@ public sealed class NamespaceLossTests(ITestOutputHelper output)
             await WaitForStatusAsync(cluster, 0, "nothing needs attention");
             Assert.Empty(await prometheus.QueryAsync(Alerts));
 
+            string[] deletion = ["delete", "namespace", Namespace, "--wait=false"];
+            var denied = await cluster.Nodes.Kubectl.RunAsync(None, deletion);
+            Assert.Contains("GEN-187", denied.Error, StringComparison.Ordinal);
+
+            await cluster.KubectlAsync(
+                "-n",
+                Namespace,
+                "delete",
+                "pvc",
+                "-l",
+                "gitopskafka.io/cluster",
+                "--wait=false"
+            );
+            await cluster.WaitUntilAsync(
+                async () => (await cluster.Nodes.Kubectl.RunAsync(None, deletion)).ExitCode == 0,
+                "the webhook to allow the deletion of the namespace"
+            );
             var deletedAt = Stopwatch.GetTimestamp();
-            await cluster.KubectlAsync("delete", "namespace", Namespace, "--wait=false");
             await WaitForStatusAsync(
                 cluster,
                 1,

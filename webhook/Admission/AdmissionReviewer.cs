@@ -140,7 +140,9 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
             {
                 CachedObject = Observe()?.Find(new ObjectKey(kind.Type, request.Namespace, request.Name)),
             };
-        var decision = new AdmissionValidator(getRelated(), preview, time, requester).Decide(request);
+        var decision = NamespaceDeletions.IsRequestedBy(request)
+            ? NamespaceDeletions.Decide(request, Observe())
+            : new AdmissionValidator(getRelated(), preview, time, requester).Decide(request);
         var summary = new ReviewSummary(
             request.Operation,
             KindLabel(request),

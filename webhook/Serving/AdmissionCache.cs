@@ -25,8 +25,8 @@ internal sealed class AdmissionCache(WatchCaches caches)
 
     /// <summary>
     /// Returns the watches that the webhook needs: the GitOpsKafka kinds, the objects that show which nodes restart,
-    /// and the StorageClasses, which show which volumes can expand. More watches would only cost permissions and
-    /// memory.
+    /// the PVCs, which protect their namespaces, and the StorageClasses, which show which volumes can expand. More
+    /// watches would only cost permissions and memory.
     /// </summary>
     /// <param name="namespace">The namespaces to watch, separated by commas, or null for all namespaces.</param>
     public static IEnumerable<WatchScope> Scopes(string? @namespace) =>
@@ -34,6 +34,7 @@ internal sealed class AdmissionCache(WatchCaches caches)
             .. ResourceKinds.All.Select(kind => new WatchScope(kind.Type, @namespace)),
             new WatchScope(ResourceType.StatefulSets, @namespace, MetadataKeys.Cluster),
             new WatchScope(ResourceType.Pods, @namespace, MetadataKeys.Cluster),
+            new WatchScope(ResourceType.PersistentVolumeClaims, @namespace, MetadataKeys.Cluster),
             // StorageClasses are cluster-scoped, so a webhook that is limited to namespaces may not read them.
             .. @namespace is null ? new[] { new WatchScope(ResourceType.StorageClasses) } : [],
         ];

@@ -36,6 +36,12 @@ webhooks:
     failurePolicy: {{ .Values.webhook.failurePolicy }}
     sideEffects: NoneOnDryRun
     rules: {{- include "gitopskafka.rules.validating" . | fromYamlArray | toYaml | nindent 6 }}
+  {{- /* An outage of the webhook must not block the deletion of unrelated namespaces. */}}
+  - name: namespaces.gitopskafka.io
+    {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
+    failurePolicy: Ignore
+    sideEffects: None
+    rules: [{apiGroups: [""], apiVersions: [v1], resources: [namespaces], operations: [DELETE], scope: Cluster}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

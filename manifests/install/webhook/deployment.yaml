@@ -25,6 +25,10 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, watch]
+  # A namespace that has retained PVCs cannot be deleted.
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [list, watch]
   # Only an identity with the permissions of a worker may write the annotations of a worker.
   - apiGroups: [authorization.k8s.io]
     resources: [localsubjectaccessreviews]

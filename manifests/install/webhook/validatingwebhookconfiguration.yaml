@@ -46,3 +46,23 @@ webhooks:
     # The webhook writes its results to the audit log, except for dry runs.
     sideEffects: NoneOnDryRun
     timeoutSeconds: 5
+  # Denies the deletion of a namespace that has retained Kafka volumes. It is called for every namespace, so an outage of
+  # the webhook is ignored. The PersistentVolumes then remain, because they have the reclaim policy Retain.
+  - name: namespaces.gitopskafka.io
+    admissionReviewVersions: [v1]
+    clientConfig:
+      service:
+        namespace: gitopskafka
+        name: gitopskafka-webhook
+        path: /validate
+        port: 443
+    rules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        resources: [namespaces]
+        operations: [DELETE]
+        scope: Cluster
+    failurePolicy: Ignore
+    matchPolicy: Equivalent
+    sideEffects: None
+    timeoutSeconds: 5

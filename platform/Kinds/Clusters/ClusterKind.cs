@@ -73,6 +73,10 @@ public sealed class ClusterKind
             RetainsAccess = live =>
                 ResourceJson.TryRead<KafkaCluster>(live.Json) is { } cluster
                 && NodeGroup.Voters(cluster).Role.Storage is { ReclaimPolicy: ReclaimPolicy.Retain },
+            FindDisposableClaims = (live, observed) =>
+                from volume in RetainedVolumes.PoliciesOf(live, observed)
+                where volume.Policy == ReclaimPolicy.Delete
+                select volume.Claim,
             PlansUnmanagedDeletion = true,
             ForegroundWarning =
                 "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "

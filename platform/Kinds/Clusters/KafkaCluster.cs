@@ -278,7 +278,10 @@ public sealed record Storage
     public int? MetadataVolume { get; init; }
 
     [DefaultValue(ReclaimPolicy.Retain)]
-    [Description("Whether the PVCs are retained or deleted when a node or a volume is permanently removed.")]
+    [Description(
+        "Whether the PVCs are retained or deleted when the cluster, a node or a volume is removed. With Retain, "
+            + "their PersistentVolumes get the same policy, and the webhook denies the deletion of their namespace."
+    )]
     public ReclaimPolicy ReclaimPolicy { get; init; } = ReclaimPolicy.Retain;
 }
 

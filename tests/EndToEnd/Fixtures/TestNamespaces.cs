@@ -54,11 +54,48 @@ internal sealed class TestNamespaces(NodeCluster cluster)
                     "--timeout=240s"
                 )
             ).EnsureSuccess();
+        await ReleaseVolumesAsync(cluster, [Installation.Namespace, .. _created]);
         (
             await cluster.Kubectl.RunAsync(
                 None,
                 ["delete", "namespace", Installation.Namespace, .. _created, "--ignore-not-found", "--timeout=240s"]
             )
         ).EnsureSuccess();
+    }
+
+    /// <summary>Lets Kubernetes delete namespaces together with the volumes that their clusters have retained.</summary>
+    public static async Task ReleaseVolumesAsync(NodeCluster cluster, IReadOnlyCollection<string> namespaces)
+    {
+        const string Columns = "--output=jsonpath={range .items[*]}{.spec.volumeName}{\" \"}{end}";
+        const string Policy = """{"spec": {"persistentVolumeReclaimPolicy": "Delete"}}""";
+        foreach (var name in namespaces)
+        {
+            string[] claims = ["pvc", $"--namespace={name}", "--selector=gitopskafka.io/cluster"];
+            var volumes = await cluster.Kubectl.GetAsync(None, ["get", .. claims, Columns]);
+            await cluster.Kubectl.GetAsync(None, ["delete", .. claims, "--wait=false"]);
+            foreach (var volume in volumes.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            {
+                // A volume that was not retained may already be gone.
+                var patch = await cluster.Kubectl.RunAsync(None, "patch", "pv", volume, "--type=merge", "-p", Policy);
+                if (!patch.Error.Contains("NotFound", StringComparison.Ordinal))
+                    patch.EnsureSuccess();
+            }
+
+            await Eventually.TrueAsync(
+                async () =>
+                    (
+                        await cluster.Kubectl.RunAsync(
+                            None,
+                            "delete",
+                            "namespace",
+                            name,
+                            "--ignore-not-found",
+                            "--dry-run=server",
+                            "--wait=false"
+                        )
+                    ).ExitCode == 0,
+                $"the webhook to allow the deletion of namespace {name}"
+            );
+        }
     }
 }

@@ -216,6 +216,8 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             .. ClusterNames.SelectMany(name =>
                 new[] { $"--Kafka:Bootstrap:KafkaCluster/streaming/{name}", Kafka.BootstrapServers }
             ),
+            "--Kafka:Bootstrap:KafkaCluster/depot/crates",
+            Kafka.BootstrapServers,
             .. ExtraArguments,
         ];
         Collector = isModern ? null : await OtlpReceiver.StartAsync();

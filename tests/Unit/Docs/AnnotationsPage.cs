@@ -204,6 +204,11 @@ internal static class AnnotationsPage
         ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         [
+            "gitopskafka.io/former-reclaim-policy",
+            "PersistentVolume",
+            "The policy that the volume gets again if its cluster stops retaining it.",
+        ],
+        [
             "gitopskafka.io/retained-for",
             "Secret of a KafkaUser",
             "The KafkaUser that was removed with its cluster, and that gets this credential again if it returns.",
@@ -398,7 +403,10 @@ internal static class AnnotationsPage
             "gitopskafka-certificates",
             "The annotation `gitopskafka.io/restart-for` on pods that must restart to load their certificates.",
         ],
-        ["gitopskafka-retention", "The owners of the CA Secrets of a cluster that was deleted or has returned."],
+        [
+            "gitopskafka-retention",
+            "The reclaim policy of a cluster's PersistentVolumes, and the owners of its CA Secrets after it was deleted.",
+        ],
         ["gitopskafka-logging", "The annotation `gitopskafka.io/log-levels`."],
         ["gitopskafka-machines", "The annotation `gitopskafka.io/stranded`."],
         ["gitopskafka-quotas", "The annotation `gitopskafka.io/quotas`."],

@@ -937,6 +937,11 @@ internal static class ReasonsPage
             "None.",
         ],
         [
+            "VolumeNotRetained",
+            "The worker may not set the reclaim policy of a PersistentVolume, so the volume may not outlive its namespace.",
+            "Set the policy to `Retain` yourself, or use a StorageClass with that policy.",
+        ],
+        [
             "UndeclaredChangesUnknown",
             "A scan for [undeclared changes](../guides/external-clusters.md#undeclared-changes) failed, or its "
                 + "baseline was damaged.",

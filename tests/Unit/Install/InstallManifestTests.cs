@@ -104,8 +104,11 @@ public sealed partial class InstallManifestTests
 
         Assert.Equal(
             ResourceKinds.All.Select(kind => kind.Type.Plural).Concat(scales).Append("kafkaoperations").Order(),
-            Assert.Single(configuration.Webhooks).Rules.SelectMany(rule => rule.Resources).Order()
+            configuration.Webhooks[0].Rules.SelectMany(rule => rule.Resources).Order()
         );
+        var namespaces = Assert.Single(configuration.Webhooks.Skip(1));
+        Assert.Equal(["namespaces"], Assert.Single(namespaces.Rules).Resources);
+        Assert.Equal("Ignore", namespaces.FailurePolicy);
     }
 
     [Fact]

@@ -225,7 +225,7 @@ spec:
                           minimum: 0
                           maximum: 999
                         reclaimPolicy:
-                          description: Whether the PVCs are retained or deleted when a node or a volume is permanently removed.
+                          description: Whether the PVCs are retained or deleted when the cluster, a node or a volume is removed. With Retain, their PersistentVolumes get the same policy, and the webhook denies the deletion of their namespace.
                           default: Retain
                           type: string
                           enum:
@@ -708,7 +708,7 @@ spec:
                         minimum: 0
                         maximum: 999
                       reclaimPolicy:
-                        description: Whether the PVCs are retained or deleted when a node or a volume is permanently removed.
+                        description: Whether the PVCs are retained or deleted when the cluster, a node or a volume is removed. With Retain, their PersistentVolumes get the same policy, and the webhook denies the deletion of their namespace.
                         default: Retain
                         type: string
                         enum:
@@ -1191,7 +1191,7 @@ spec:
                         minimum: 0
                         maximum: 999
                       reclaimPolicy:
-                        description: Whether the PVCs are retained or deleted when a node or a volume is permanently removed.
+                        description: Whether the PVCs are retained or deleted when the cluster, a node or a volume is removed. With Retain, their PersistentVolumes get the same policy, and the webhook denies the deletion of their namespace.
                         default: Retain
                         type: string
                         enum:
@@ -2979,7 +2979,7 @@ spec:
                         minimum: 0
                         maximum: 999
                       reclaimPolicy:
-                        description: Whether the PVCs are retained or deleted when a node or a volume is permanently removed.
+                        description: Whether the PVCs are retained or deleted when the cluster, a node or a volume is removed. With Retain, their PersistentVolumes get the same policy, and the webhook denies the deletion of their namespace.
                         default: Retain
                         type: string
                         enum:

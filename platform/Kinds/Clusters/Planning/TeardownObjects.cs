@@ -61,6 +61,14 @@ internal sealed class TeardownObjects(KubeObject live, ObservedState observed)
         );
     }
 
+    /// <inheritdoc cref="Volumes.RetainedVolumes.PoliciesOf"/>
+    public IEnumerable<(KubeObject Claim, ReclaimPolicy Policy)> FindPolicies() =>
+        from pvc in FindByRoleLabel(ResourceType.PersistentVolumeClaims, _ => true).Where(IsNotTerminating)
+        where pvc.Key.Name.Split('-', 3) is ["data", _, var pod] && IsMember(pvc, pod)
+        let storage = Identity.Roles.FirstOrDefault(role => BelongsTo(pvc, role))?.Spec.Storage
+        where storage is not null
+        select (pvc, storage.ReclaimPolicy);
+
     /// <summary>
     /// The labeled StatefulSets that the cluster does not own. Their PVCs are kept, because their current owner needs
     /// them.

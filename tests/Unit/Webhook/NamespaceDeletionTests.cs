@@ -1,0 +1,107 @@
+using System.Buffers;
+using System.Collections.Immutable;
+using System.Text;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Tests.Support.Admission;
+using GitOpsKafka.Webhook.Admission;
+using GitOpsKafka.Webhook.Serving;
+using Microsoft.Extensions.Time.Testing;
+
+namespace GitOpsKafka.Tests.Unit.Webhook;
+
+public sealed class NamespaceDeletionTests
+{
+    [Theory]
+    [InlineData("Retain", false, false)]
+    [InlineData("Delete", true, false)]
+    [InlineData("Delete", false, true)]
+    public void Namespace_is_deleted_only_if_its_cluster_neither_retains_nor_protects_its_volumes(
+        string policy,
+        bool isProtected,
+        bool isAllowed
+    )
+    {
+        var cluster = JsonNode.Parse(Reviews.Prod)!;
+        cluster["spec"]!["brokers"]!["storage"]!["reclaimPolicy"] = policy;
+        cluster["spec"]!["deletionProtection"] = isProtected;
+
+        var response = Delete("streaming", Observe(KubeObject.Of(ResourceKinds.Clusters, cluster), Claim()));
+
+        Assert.Equal(isAllowed, response.IsAllowed());
+    }
+
+    [Fact]
+    public void Volumes_of_a_deleted_cluster_protect_only_their_own_namespace()
+    {
+        var observed = Observe(Claim());
+
+        Assert.EndsWith(
+            "has 1 retained PVC with Kafka data, such as data-0-prod-brokers-0; to delete that data, first run: "
+                + "kubectl -n streaming delete pvc -l gitopskafka.io/cluster --wait=false [GEN-187]",
+            Delete("streaming", observed).Message(),
+            StringComparison.Ordinal
+        );
+        Assert.True(Delete("shop", observed).IsAllowed());
+    }
+
+    [Fact]
+    public void Deleted_PVC_does_not_protect_its_namespace() =>
+        Assert.True(Delete("streaming", Observe(Claim(deletedAt: "2027-01-01T00:00:00Z"))).IsAllowed());
+
+    [Fact]
+    public void Stale_caches_allow_the_deletion_with_a_warning()
+    {
+        var response = Delete("streaming", observed: null);
+
+        Assert.True(response.IsAllowed());
+        Assert.Contains("did not check", Assert.Single(response.Warnings()), StringComparison.Ordinal);
+    }
+
+    private static KubeObject Claim(string? deletedAt = null)
+    {
+        var json = JsonNode.Parse(
+            """
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim",
+             "metadata": {"name": "data-0-prod-brokers-0", "namespace": "streaming",
+               "labels": {"gitopskafka.io/cluster": "prod", "gitopskafka.io/role": "broker"}}}
+            """
+        )!;
+        if (deletedAt is not null)
+            json["metadata"]!["deletionTimestamp"] = deletedAt;
+        return KubeObject.Of(ResourceType.PersistentVolumeClaims, json);
+    }
+
+    private static ObservedState Observe(params KubeObject[] objects) =>
+        new(
+            AdmissionCache
+                .Scopes(null)
+                .ToImmutableDictionary(
+                    scope => scope.Type,
+                    scope => objects.Where(live => live.Key.Type == scope.Type).ToImmutableDictionary(live => live.Key)
+                )
+        );
+
+    private static ReviewResponse Delete(string name, ObservedState? observed)
+    {
+        var review = $$$"""
+            {"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1",
+             "request": {"uid": "{{{Reviews.Uid}}}", "kind": {"group": "", "version": "v1", "kind": "Namespace"},
+               "name": "{{{name}}}", "operation": "DELETE", "userInfo": {"username": "ada", "groups": ["system:masters"]},
+               "oldObject": {"metadata": {"name": "{{{name}}}"} } } }
+            """;
+        var reviewer = new AdmissionReviewer(
+            () => NoRelatedResources.Instance,
+            UpdatePreview.None,
+            new FakeTimeProvider()
+        )
+        {
+            Observe = () => observed,
+        };
+        return reviewer.Review(new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(review)));
+    }
+}
