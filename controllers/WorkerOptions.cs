@@ -24,7 +24,8 @@ public sealed class WorkerOptions
     public TimeSpan DependencyTimeout { get; set; } = DefaultDependencyTimeout;
 
     /// <summary>
-    /// How long the deletion of a topic or a backup waits for a final checkpoint before it proceeds without one.
+    /// How long a final checkpoint may take. A topic then reports the failure and keeps waiting, and the deletion of a
+    /// backup proceeds.
     /// </summary>
     /// <value>Default 2 minutes, 1 second to 1 hour.</value>
     [DurationRange("1s", "1h")]

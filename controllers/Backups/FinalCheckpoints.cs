@@ -16,8 +16,8 @@ namespace GitOpsKafka.Controllers.Backups;
 
 /// <summary>
 /// Delays a deletion until each backup that it affects has taken one more checkpoint, so that a restore loses nothing
-/// that was written before the deletion was requested. A backup that fails to do so delays the deletion for a limited
-/// time, and the outcome of the change reports the failure. Thread-safe.
+/// that was written before the deletion was requested. If that fails, a topic waits until the backup recovers or
+/// excludes it. The deletion of a backup loses no record, so it proceeds and reports the failure. Thread-safe.
 /// </summary>
 internal sealed class FinalCheckpoints(
     WatchCaches caches,
@@ -72,14 +72,19 @@ internal sealed class FinalCheckpoints(
         CancellationToken cancellationToken
     )
     {
+        StepResult? failure = null;
         foreach (var backup in preparation.Pending.ToList())
         {
-            if (await TryFinishAsync(run, preparation, backup, cancellationToken) is not { } result)
+            var (result, wait) = await TryFinishAsync(run, preparation, backup, cancellationToken);
+            failure ??= wait;
+            if (result is null)
                 continue;
             run.CompletedSteps.Add(result);
             preparation.Pending.Remove(backup);
         }
 
+        if (failure is not null)
+            return failure;
         if (preparation.Pending.Count == 0)
             return null;
         var message = $"waiting for a final checkpoint of {string.Join(" and ", preparation.Pending)}";
@@ -90,8 +95,10 @@ internal sealed class FinalCheckpoints(
         };
     }
 
-    /// <returns>The result as a step of the outcome; null while the checkpoint is still awaited.</returns>
-    private async Task<string?> TryFinishAsync(
+    /// <returns>
+    /// The result as a step of the outcome, or the wait after a failure. Both are null while the checkpoint is awaited.
+    /// </returns>
+    private async Task<(string? Result, StepResult? Wait)> TryFinishAsync(
         DeleteRun run,
         DeletePreparation preparation,
         ResourceKey key,
@@ -100,19 +107,31 @@ internal sealed class FinalCheckpoints(
     {
         var live = await kubernetes.GetAsync(ResourceKinds.ObjectOf(key), cancellationToken);
         if (live is null || live.IsTerminating || ResourceJson.TryRead<KafkaBackup>(live.Json) is not { } backup)
-            return $"no final checkpoint of {key}, because it was deleted; the outcome of its deletion has its last one";
+            return (
+                $"no final checkpoint of {key}, because it was deleted; the outcome of its deletion has its last one",
+                null
+            );
         if (backup.Spec.Suspend)
-            return await ReportFailureAsync(run, live, backup, "it is suspended", cancellationToken);
+            return await ProceedAsync("it is suspended");
 
         // A later attempt of the same change needs a later checkpoint, so the request includes the start of this one.
         var request = $"{run.Request.ChangeId}-{preparation.StartedAt.ToUnixTimeMilliseconds()}";
-        var sync = new SyncRequest { CheckpointRequest = request, CheckpointTopics = TopicsOf(run) };
+        var topic =
+            run.Request.Resource.Kind == KafkaTopic.KindName ? ResourceJson.Read<KafkaTopic>(run.Live.Json) : null;
+        var sync = new SyncRequest
+        {
+            CheckpointRequest = request,
+            CheckpointTopics = topic is null ? null : [topic.TopicName],
+        };
         string problem;
         try
         {
             var report = await pods.SyncAsync(live, sync, cancellationToken);
             if (report.Backup is { Recent: [.., var last] } state && state.CompletedRequests.Contains(request))
-                return $"{new TakeFinalCheckpoint(key).Describe()}: {BackupCoverage.Describe(last.Sequence, last.Time)}";
+                return (
+                    $"{new TakeFinalCheckpoint(key).Describe()}: {BackupCoverage.Describe(last.Sequence, last.Time)}",
+                    null
+                );
             problem = report.Fault?.Message ?? "the checkpoint was still in progress";
         }
         catch (ServerApiException unreachable)
@@ -120,18 +139,24 @@ internal sealed class FinalCheckpoints(
             problem = unreachable.Message;
         }
 
+        // A later attempt keeps reporting the failure, on which the way out depends.
         var timeout = options.Value.FinalCheckpointTimeout;
-        if (time.GetUtcNow() - preparation.StartedAt < timeout)
-            return null;
-        var cause = $"it timed out after {(long)timeout.TotalSeconds} s ({problem})";
-        return await ReportFailureAsync(run, live, backup, cause, cancellationToken);
-    }
+        if (time.GetUtcNow() - preparation.StartedAt < timeout && !BackupCoverage.HasFailedCheckpoint(run.Live))
+            return (null, null);
+        if (topic is null)
+            return await ProceedAsync($"it timed out after {(long)timeout.TotalSeconds} s ({problem})");
+        if (BackupCoverage.Excludes(backup, topic.TopicName))
+            return await ProceedAsync("it excludes the topic");
+        if (await kubernetes.GetAsync(ResourceKinds.ObjectOf(topic.ClusterKey), cancellationToken) is null)
+            return await ProceedAsync($"{topic.ClusterKey} no longer exists");
+        var message =
+            $"topic {topic.TopicName} is not deleted until {key} has taken a final checkpoint ({problem}); repair the "
+            + "backup, or add the topic to its spec.topics.exclude to delete the records without that checkpoint";
+        return (null, new StepResult.Requeue(BackupCoverage.FinalCheckpointFailed, message));
 
-    /// <returns>Null if the deletion affects all topics of the backup.</returns>
-    private static string[]? TopicsOf(DeleteRun run) =>
-        run.Request.Resource.Kind == KafkaTopic.KindName
-            ? [ResourceJson.Read<KafkaTopic>(run.Live.Json).TopicName]
-            : null;
+        async Task<(string?, StepResult?)> ProceedAsync(string cause) =>
+            (await ReportFailureAsync(run, live, backup, cause, cancellationToken), null);
+    }
 
     /// <summary>Records a warning on the backup, because the resource that is being deleted will soon be gone.</summary>
     /// <returns>The failure as a step of the outcome.</returns>
@@ -149,7 +174,7 @@ internal sealed class FinalCheckpoints(
         var failure = $"no final checkpoint of {backup.Key}, because {cause}; {loss}";
         await events.RecordAsync(
             live,
-            "FinalCheckpointFailed",
+            BackupCoverage.FinalCheckpointFailed,
             $"{run.Request.Resource} is deleted with {failure}",
             isWarning: true,
             cancellationToken

@@ -17,6 +17,16 @@ namespace GitOpsKafka.Platform.Kinds.Backups;
 /// </summary>
 public static class BackupCoverage
 {
+    /// <summary>The reason of a topic whose deletion waits for a final checkpoint that has timed out.</summary>
+    public const string FinalCheckpointFailed = nameof(FinalCheckpointFailed);
+
+    public static bool HasFailedCheckpoint(KubeObject topic) =>
+        topic.FindTrueCondition("Reconciling")?.Reason == FinalCheckpointFailed;
+
+    /// <summary>Returns whether a backup gives up a topic explicitly, and not only by omitting it.</summary>
+    public static bool Excludes(KafkaBackup backup, string topic) =>
+        backup.Spec.Suspend || backup.Spec.Topics.Exclude.Any(pattern => NamePattern.Matches(pattern, topic));
+
     /// <summary>
     /// Returns the live backups that select a topic, sorted by key. Empty if backups were not observed.
     /// </summary>
@@ -35,8 +45,8 @@ public static class BackupCoverage
 
     /// <summary>
     /// Blocks a change that stops the backup of a topic while the same plan deletes that topic. The change could
-    /// otherwise come first, and the deletion would lose the final checkpoint that the plan promises. The deletion of
-    /// the backup takes its own checkpoint, so it waits only for a topic that is deleted later.
+    /// otherwise come first, and the deletion would lose the final checkpoint that the plan promises. After that
+    /// checkpoint has failed, a change that excludes the topic is the way out.
     /// </summary>
     internal static Change BlockIfCheckpointIsPending(
         Change change,
@@ -53,10 +63,12 @@ public static class BackupCoverage
             let isDelayed = DeletionDelays.IsWaiting(deletion, observed)
             let isImminent = deletion.Blocked is null or { Code: OrderingBlocks.DependentDeletionPending }
                 || UnknownHeads.IsCauseOf(deletion.Blocked)
-            where isDelayed || (isImminent && backup is not null)
+            where isDelayed || isImminent
             where deletion.Effects.Contains(checkpoint)
             from effect in deletion.Effects.OfType<TopicEffect.DeleteTopic>()
             where backup is null || !Covers(backup, effect.Topic, observed)
+            let hasFailed = HasFailedCheckpoint(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!)
+            where !(hasFailed && backup is not null && Excludes(backup, effect.Topic))
             select (effect.Topic, IsDelayed: isDelayed)
         ).FirstOrDefault();
         if (uncovered.Topic is null)

@@ -149,34 +149,76 @@ public sealed class UndoTests
             Assert.Equal(isDelayed, await FindTopicAsync() is not null);
         });
 
-    [Theory]
-    [InlineData(false, "it timed out after 120 s (the bucket is full)")]
-    [InlineData(true, "it is suspended")]
-    public void Broken_backup_delays_a_deletion_for_a_limited_time_and_is_reported(bool isSuspended, string cause) =>
+    [Fact]
+    public void Failed_checkpoint_keeps_the_topic_until_the_backup_recovers() =>
         _platform.Run(async () =>
         {
-            _platform.BackupPod.TakeCheckpoint();
-            await _platform.CommitAsync("topic.yaml", TopicYaml);
-            _platform.BackupPod.Update(report =>
-                report with
-                {
-                    Fault = new JobFault(BackupReasons.StorageFull, "the bucket is full"),
-                }
-            );
-            if (isSuspended)
-                await _platform.CommitAsync("backup.yaml", BackupYaml + "  suspend: true\n");
+            await BreakBackupAsync();
 
             await _platform.CommitAsync("topic.yaml", null);
-            Assert.Equal(isSuspended, await FindTopicAsync() is null);
-            await _platform.WaitAsync(seconds: 70);
+            await _platform.WaitAsync(minutes: 30);
+
+            Assert.NotNull(await FindTopicAsync());
+            Assert.Matches(
+                "^False FinalCheckpointFailed: .*the bucket is full.*topics.exclude",
+                await ReadyAsync(Topic)
+            );
+
+            _platform.BackupPod.Update(report => report with { Fault = null });
+            await _platform.WaitAsync(minutes: 6);
+
+            Assert.Null(await FindTopicAsync());
+            Assert.StartsWith($"take a final checkpoint of {BackupKey}", LastOutcome(Topic).Effects[0]);
+        });
+
+    [Theory]
+    [InlineData("  topics: {exclude: [orders.v1]}\n", true)]
+    [InlineData("  suspend: true\n", true)]
+    [InlineData("  topics: {include: [payments.v1]}\n", false)]
+    [InlineData(null, false)]
+    public void Only_an_explicit_change_of_the_backup_gives_up_a_failed_checkpoint(string? spec, bool isDeleted) =>
+        _platform.Run(async () =>
+        {
+            await BreakBackupAsync();
+
+            _platform.PushAs("ann", "topic.yaml", null);
+            await _platform.CommitAsync("backup.yaml", spec is null ? null : BackupYaml + spec);
+            Assert.NotNull(await FindTopicAsync());
+            await _platform.WaitAsync(minutes: 15);
+
+            Assert.Equal(isDeleted, await FindTopicAsync() is null);
+            Assert.NotNull(await _platform.FindAsync(BackupKey));
+        });
+
+    [Fact]
+    public void Suspended_backup_does_not_delay_a_deletion_and_is_reported() =>
+        _platform.Run(async () =>
+        {
+            await BreakBackupAsync();
+            await _platform.CommitAsync("backup.yaml", BackupYaml + "  suspend: true\n");
+
+            await _platform.CommitAsync("topic.yaml", null);
 
             Assert.Null(await FindTopicAsync());
             Assert.StartsWith(
-                $"no final checkpoint of KafkaBackup/streaming/orders, because {cause}; records after checkpoint 1 at",
+                $"no final checkpoint of {BackupKey}, because it is suspended; records after checkpoint 1 at",
                 LastOutcome(Topic).Effects[0]
             );
             var events = _platform.Environment.Kubernetes.Store.List(ResourceType.Events, null).Items;
             Assert.Single(events, item => item.At("reason")?.GetString() == "FinalCheckpointFailed");
+        });
+
+    [Fact]
+    public void Backup_that_is_removed_with_its_topic_is_deleted_after_that_topic() =>
+        _platform.Run(async () =>
+        {
+            await _platform.CommitAsync("topic.yaml", TopicYaml);
+
+            _platform.PushAs("ann", "topic.yaml", null);
+            await _platform.CommitAsync("backup.yaml", null);
+
+            Assert.StartsWith($"take a final checkpoint of {BackupKey}", LastOutcome(Topic).Effects[0]);
+            Assert.Null(await _platform.FindAsync(BackupKey));
         });
 
     [Fact]
@@ -219,6 +261,14 @@ public sealed class UndoTests
 
     private static ImmutableSortedDictionary<string, T> Config<T>(T retentionMs) =>
         ImmutableSortedDictionary.Create<string, T>(StringComparer.Ordinal).Add("retention.ms", retentionMs);
+
+    private async Task BreakBackupAsync()
+    {
+        _platform.BackupPod.TakeCheckpoint();
+        await _platform.CommitAsync("topic.yaml", TopicYaml);
+        var fault = new JobFault(BackupReasons.StorageFull, "the bucket is full");
+        _platform.BackupPod.Update(report => report with { Fault = fault });
+    }
 
     /// <summary>Does what the pod of a restore does first: it creates the topic with retention disabled.</summary>
     private Task StartRestoringAsync()

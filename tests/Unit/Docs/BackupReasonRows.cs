@@ -55,12 +55,13 @@ internal static class BackupReasonRows
         ],
         [
             "FinalCheckpointFailed",
-            "A topic or a backup was deleted without a final checkpoint, so its latest records may be lost.",
-            "Fix the cause that the message names before you delete more topics.",
+            "The deletion of a topic waits, because its backup has not taken a final checkpoint in time. As an event of a "
+                + "KafkaBackup, it reports a deletion that proceeded without that checkpoint.",
+            "Repair the backup, or add the topic to its `spec.topics.exclude`.",
         ],
         [
             "FinalCheckpointPending",
-            "A change of a KafkaBackup is blocked until a topic that it would stop copying has been deleted.",
+            "A change or the deletion of a KafkaBackup is blocked until a topic that it would stop copying has been deleted.",
             "None.",
         ],
         [
