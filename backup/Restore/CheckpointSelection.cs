@@ -39,10 +39,13 @@ internal sealed class CheckpointSelection(
             !name.Contains('*', StringComparison.Ordinal) && !available.ContainsKey(name)
         );
         var selected = available
-            .Where(topic => settings.Topics.Matches(topic.Key))
+            .Where(topic => settings.Topics.Matches(topic.Key) && !IsOmitted(topic.Key, topic.Value))
             .ToDictionary(StringComparer.Ordinal);
         if (missing is null && selected.Count > 0)
             return selected;
+
+        if (missing is null && DescribeOmitted() is { } omitted)
+            throw RestoreErrors.Invalid($"The backup in {location} has no current topic to restore. {omitted}");
 
         var problem = missing is null ? "no topic that matches the selection" : $"no topic {missing}";
         var place = settings.Point == new RestorePoint() ? "" : $" at checkpoint {candidates[^1].Sequence}";
@@ -67,6 +70,8 @@ internal sealed class CheckpointSelection(
 
         if (settings.Point != new RestorePoint())
             yield break;
+        if (DescribeOmitted() is { } omitted)
+            yield return omitted;
         foreach (var topic in topics)
         {
             if (!topic.IsSchemaTopic && topic.Checkpoint.Sequence < _complete[^1].Sequence)
@@ -94,6 +99,30 @@ internal sealed class CheckpointSelection(
         var earlier = _spans[topic.Name]
             .Where(span => span.Id != topic.State.Id && span.Last < topic.Checkpoint.Sequence);
         return earlier.Select(span => LastIn(_complete, span)).MaxBy(checkpoint => checkpoint?.Sequence);
+    }
+
+    /// <summary>
+    /// A topic that the last checkpoint lacks was probably deleted on purpose, so it needs its exact name or a point.
+    /// </summary>
+    /// <param name="sequence">The last complete checkpoint that has the topic.</param>
+    private bool IsOmitted(string name, long sequence) =>
+        settings.Point == new RestorePoint()
+        && sequence < _complete[^1].Sequence
+        && !settings.Topics.Include.Contains(name, StringComparer.Ordinal);
+
+    /// <returns>Null if no selected topic is omitted.</returns>
+    private string? DescribeOmitted()
+    {
+        var names = listing
+            .LastCompleteByTopic()
+            .Where(topic => settings.Topics.Matches(topic.Key) && IsOmitted(topic.Key, topic.Value.Sequence))
+            .Select(topic => topic.Key)
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        return names.Count == 0
+            ? null
+            : "These topics were deleted or deselected before the last checkpoint, so they are not restored: "
+                + $"{RestoreErrors.List(names)}. To restore one, include its exact name, or choose a point.";
     }
 
     private static CheckpointInfo? LastIn(List<CheckpointInfo> checkpoints, TopicSpan span)

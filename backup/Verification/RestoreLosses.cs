@@ -15,12 +15,20 @@ internal static class RestoreLosses
         CancellationToken cancellationToken
     )
     {
-        var all = new RestoreSettings { Id = "" };
+        var listing = await reader.ListAsync(cancellationToken);
+        var deleted = listing
+            .LastCompleteByTopic()
+            .Where(topic => topic.Value.Sequence < listing.LastComplete?.Sequence)
+            .Select(topic => topic.Key);
+        var all = new RestoreSettings
+        {
+            Id = "",
+            Topics = new NameSelection { Include = ["*", .. deleted] },
+        };
         if (await TryFindAsync(reader, all, damageOf, cancellationToken) is { } ranges)
             return MissingRange.Join(ranges);
 
         // A restore without a point is rejected if a partial topic hides a deleted one, or if two names collide.
-        var listing = await reader.ListAsync(cancellationToken);
         var byCheckpoint = listing.LastCompleteByTopic().ToLookup(topic => topic.Value.Sequence, topic => topic.Key);
         if (byCheckpoint.Count == 0 || listing.Lost.Count > 0)
             return null;

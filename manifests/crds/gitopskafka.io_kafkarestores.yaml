@@ -364,7 +364,7 @@ spec:
                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                 x-kubernetes-int-or-string: true
               point:
-                description: The checkpoint to restore. Set at most one field. If omitted, each topic is restored from the last checkpoint that contains it. Immutable.
+                description: The checkpoint to restore. Set at most one field. If omitted, the last checkpoint is restored. A topic that was deleted before it is restored only if topics.include has its exact name. Immutable.
                 type: object
                 properties:
                   checkpoint:

@@ -1,8 +1,8 @@
 namespace GitOpsKafka.Platform.BackupProtocol;
 
 /// <summary>
-/// Selects a complete checkpoint. At most one property is set. With none, each topic is restored from the last
-/// checkpoint that contains it. Immutable.
+/// Selects a complete checkpoint. At most one property is set. With none, the last checkpoint is restored,
+/// and a deleted topic only if the selection has its exact name. Immutable.
 /// </summary>
 public sealed record RestorePoint
 {

@@ -53,7 +53,8 @@ public sealed record KafkaRestoreSpec : BackupPods
 
     [Description(
         "The checkpoint to restore. Set at most one field. "
-            + "If omitted, each topic is restored from the last checkpoint that contains it. Immutable."
+            + "If omitted, the last checkpoint is restored. A topic that was deleted before it is restored only if "
+            + "topics.include has its exact name. Immutable."
     )]
     public RestorePointSelector? Point { get; init; }
 

@@ -10,11 +10,25 @@ namespace GitOpsKafka.Tests.Unit.Backups.Restore;
 public sealed class RestorePlannerTests
 {
     private static readonly RestoreSettings Everything = new() { Id = "undo" };
+    private static readonly RestoreSettings Both = Everything with { Topics = new() { Include = ["*", "payments"] } };
 
     [Fact]
-    public async Task Without_a_point_each_topic_has_its_last_complete_checkpoint()
+    public async Task Without_a_point_a_deleted_topic_stays_deleted()
     {
         var plan = await PlanAsync(await CreateHistoryAsync(), Everything);
+
+        Assert.Equal(["orders 3: 6"], Describe(plan));
+        Assert.Contains("not restored: payments. To restore one, include", Assert.Single(plan.Warnings));
+    }
+
+    [Fact]
+    public Task Pattern_that_matches_only_deleted_topics_asks_for_their_names() =>
+        AssertInvalidAsync(Everything with { Topics = new() { Include = ["pay*"] } }, "not restored: payments.");
+
+    [Fact]
+    public async Task Without_a_point_a_named_topic_has_its_last_complete_checkpoint()
+    {
+        var plan = await PlanAsync(await CreateHistoryAsync(), Both);
 
         Assert.Equal(["orders 3: 6", "payments 2: 4"], Describe(plan));
         Assert.Equal(3, plan.Checkpoint.Sequence);
@@ -73,12 +87,12 @@ public sealed class RestorePlannerTests
     [InlineData("*r*", "*", "several asterisks")]
     [InlineData("ordres", "restored", "matches none of the selected topics, which are orders, payments")]
     public async Task Invalid_rename_is_rejected(string from, string to, string message) =>
-        await AssertInvalidAsync(Everything with { Rename = [new() { From = from, To = to }] }, message);
+        await AssertInvalidAsync(Both with { Rename = [new() { From = from, To = to }] }, message);
 
     [Fact]
     public async Task Names_that_differ_only_in_dots_and_underscores_collide() =>
         await AssertInvalidAsync(
-            Everything with
+            Both with
             {
                 Rename = [new() { From = "orders", To = "shop.v1" }, new() { From = "payments", To = "shop_v1" }],
             },
@@ -247,7 +261,7 @@ public sealed class RestorePlannerTests
             ["copy.orders"],
             await TargetsAsync(orders with { Topics = orders.Topics with { Exclude = ["_*"] } })
         );
-        Assert.Equal(["orders", "payments"], await TargetsAsync(Everything with { Schemas = false }));
+        Assert.Equal(["orders", "payments"], await TargetsAsync(Both with { Schemas = false }));
         Assert.Equal(
             ["_old", "orders"],
             await TargetsAsync(orders with { Rename = [new() { From = "_schemas", To = "_old" }] })
