@@ -17,7 +17,13 @@ public static class ProcessEntry
     /// The exit code: 0 after a graceful shutdown, 1 if the process cannot run, and 2 if the configuration is invalid.
     /// All configuration errors are written to standard error.
     /// </returns>
-    public static async Task<int> RunAsync(SwitchTable switches, string[] args, Func<WebApplication> createApplication)
+    /// <param name="mapRoutes">Maps the routes that need valid options; null if there are none.</param>
+    public static async Task<int> RunAsync(
+        SwitchTable switches,
+        string[] args,
+        Func<WebApplication> createApplication,
+        Action<WebApplication>? mapRoutes = null
+    )
     {
         if (SwitchTable.IsHelpRequested(args))
             return PrintAndReturn(Console.Out, switches.Help, exitCode: 0);
@@ -26,9 +32,8 @@ public static class ProcessEntry
         try
         {
             var application = createApplication();
-            // Validate all options before any service is created. Otherwise the first service would report only its own
-            // errors.
-            application.Services.GetService<IStartupValidator>()?.Validate();
+            await application.Services.ValidateOptionsAsync(CancellationToken.None);
+            mapRoutes?.Invoke(application);
             foreach (var ignored in FindIgnoredSettings(application, switches))
                 application.Logger.SettingIgnored(ignored.Key, ignored.Reason);
             await application.RunAsync();
@@ -51,6 +56,12 @@ public static class ProcessEntry
             return PrintAndReturn(Console.Error, failure.Message, exitCode: 1);
         }
     }
+
+    /// <summary>
+    /// Validates all options. Call it before any service is created, which would report only its own errors.
+    /// </summary>
+    public static Task ValidateOptionsAsync(this IServiceProvider services, CancellationToken cancellationToken) =>
+        services.GetService<IAsyncStartupValidator>()?.ValidateAsync(cancellationToken) ?? Task.CompletedTask;
 
     /// <summary>Returns the keys that are set but have no effect in an application with these components.</summary>
     internal static IEnumerable<IgnoredSetting> FindIgnoredSettings(

@@ -104,13 +104,19 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
     {
         foreach (var ignored in FindIgnoredSettings(_host))
             services.Console.Warn(ignored.ToString());
-        _host.Services.GetRequiredService<IStartupValidator>().Validate();
+        await _host.Services.ValidateOptionsAsync(cancellationToken);
         // This process would connect to the real servers that the demo's resources name.
         var kubernetes = _host.Services.GetRequiredService<KubernetesHttpApi>();
         DemoClient.RequireRealCluster(kubernetes, "has its own reconciler and worker");
 
         // The webhook starts first and stops last, so that it validates every write of the worker.
-        await (_webhook?.StartAsync(cancellationToken) ?? Task.CompletedTask);
+        if (_webhook is not null)
+        {
+            await _webhook.Services.ValidateOptionsAsync(cancellationToken);
+            _webhook.MapWebhook();
+            await _webhook.StartAsync(cancellationToken);
+        }
+
         await _host.StartAsync(cancellationToken);
     }
 

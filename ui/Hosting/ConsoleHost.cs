@@ -19,7 +19,7 @@ using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Ui.Hosting;
 
-/// <summary>Builds the console process that runs in the cluster.</summary>
+/// <summary>Builds the console process that runs in the cluster, without its routes.</summary>
 internal static class ConsoleHost
 {
     /// <param name="configure">Lets tests customize the builder before the application is built.</param>
@@ -30,11 +30,7 @@ internal static class ConsoleHost
         builder.Configuration.AddProcessSettings(args, ConsoleSwitches.Table);
         builder.AddConsoleProcess();
         configure?.Invoke(builder);
-        var application = builder.Build();
-        // The routes need the kubeconfig. Invalid options are reported first.
-        application.Services.GetRequiredService<IStartupValidator>().Validate();
-        application.MapConsoleProcess();
-        return application;
+        return builder.Build();
     }
 
     public static void AddConsoleProcess(this WebApplicationBuilder builder)

@@ -1,6 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
 using Microsoft.Extensions.Configuration.Memory;
-using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Webhook.Serving;
 
@@ -36,10 +35,6 @@ internal static class WebhookHost
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
         builder.AddWebhook();
         configure?.Invoke(builder);
-        var application = builder.Build();
-        // The endpoints need the kubeconfig. Invalid options are reported first.
-        application.Services.GetService<IStartupValidator>()?.Validate();
-        application.MapWebhook();
-        return application;
+        return builder.Build();
     }
 }

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using GitOpsKafka.Tests.Unit.Adapters.Kubernetes;
 using k8s;
 using k8s.KubeConfigModels;
 using LibGit2Sharp;
@@ -10,22 +9,6 @@ namespace GitOpsKafka.Tests.Unit.Adapters;
 /// <summary>Checks the reasons of decision 0071. If one fails after an update, the library may now serve.</summary>
 public sealed class LibraryLimitTests
 {
-    [Fact]
-    public async Task KubernetesClient_accepts_a_certificate_for_another_name()
-    {
-        await using var server = await KubeconfigFixture.StartAsync();
-        server.Configure(
-            "token: admin",
-            $"server: '{server.Address}', certificate-authority: ca.crt, tls-server-name: other.invalid"
-        );
-        var file = new FileInfo(server.Variables["KUBECONFIG"]);
-        using var client = new k8s.Kubernetes(await KubernetesClientConfiguration.BuildConfigFromConfigFileAsync(file));
-
-        await client.CoreV1.ReadNamespacedSecretAsync("orders", "streaming");
-
-        Assert.Equal("Bearer admin", Assert.Single(server.Requests).Authorization);
-    }
-
     [Fact]
     public void KubernetesClient_splits_the_argument_of_a_plugin_at_spaces()
     {

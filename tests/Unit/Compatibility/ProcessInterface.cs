@@ -100,6 +100,7 @@ internal static class ProcessInterface
         builder.Services.AddSingleton<IKubernetesApi>(new SimulatedKubernetes(TimeProvider.System, new Random(1)));
         await using var application = builder.Build();
         mapRoutes(application);
+        await application.Services.ValidateOptionsAsync(CancellationToken.None);
         CreateServices(builder.Services, application.Services);
 
         var program = switches.Program;
@@ -130,7 +131,6 @@ internal static class ProcessInterface
             && name.StartsWith("GitOpsKafka", StringComparison.Ordinal)
         );
         Assert.All(productServices, service => Assert.NotEmpty(services.GetServices(service.ServiceType)));
-        services.GetService<IStartupValidator>()?.Validate();
 
         // The reconciler creates these metrics only when it starts.
         if (services.GetService<TrackedSources>() is { } sources)

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
@@ -10,6 +11,7 @@ using GitOpsKafka.Simulation.Kubernetes;
 using GitOpsKafka.Tests.Support.Admission;
 using GitOpsKafka.Tests.Support.Workers;
 using GitOpsKafka.Tests.Unit.Webhook.Certificates;
+using GitOpsKafka.Webhook;
 using GitOpsKafka.Webhook.Auditing;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.AspNetCore.Builder;
@@ -98,6 +100,8 @@ internal sealed class WebhookServer : IAsyncDisposable
                 )
             );
         });
+        await application.Services.ValidateOptionsAsync(CancellationToken.None);
+        application.MapWebhook();
         await application.StartAsync();
         await application.Services.GetRequiredService<WatchCaches>().WaitForSyncAsync(CancellationToken.None);
         var audit = application.Services.GetRequiredService<AuditWebhookLoop>();

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Clusters;
 using GitOpsKafka.Controllers.Clusters.Health;
@@ -211,7 +212,7 @@ public sealed class HealthLoopTests
     [InlineData("MaxDiskUsage", "0")]
     [InlineData("MaxDiskUsage", "1.1")]
     [InlineData("MaxVoterLag", "02:00:00")]
-    public void Out_of_range_options_are_rejected_at_startup(string name, string value)
+    public async Task Out_of_range_options_are_rejected_at_startup(string name, string value)
     {
         var configuration = new ConfigurationBuilder()
             .AddInMemoryCollection([new($"HealthChecks:{name}", value)])
@@ -220,8 +221,8 @@ public sealed class HealthLoopTests
             .AddHealthChecking(configuration.GetSection(HealthOptions.Section))
             .BuildServiceProvider();
 
-        var exception = Assert.Throws<OptionsValidationException>(() =>
-            services.GetRequiredService<IStartupValidator>().Validate()
+        var exception = await Assert.ThrowsAsync<OptionsValidationException>(() =>
+            services.ValidateOptionsAsync(CancellationToken.None)
         );
 
         Assert.Contains(name, Assert.Single(exception.Failures), StringComparison.Ordinal);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Simulation.Kafka;
@@ -116,6 +117,8 @@ internal sealed class HostedConsole : IAsyncDisposable
                 .AddSingleton<IAccessReviewer>(Rbac);
             AddMore?.Invoke(builder.Services);
         });
+        await application.Services.ValidateOptionsAsync(CancellationToken.None);
+        application.MapConsoleProcess();
         MapMore?.Invoke(application);
         _replicas.Add(new ConsoleReplica(application, port, healthPort));
         await application.StartAsync(CancellationToken.None);

@@ -304,9 +304,13 @@ public sealed class LoginTests
     }
 
     [Fact]
-    public void Process_does_not_start_without_OIDC()
+    public async Task Process_does_not_start_without_OIDC()
     {
-        var failure = Assert.Throws<AggregateException>(() => ConsoleHost.Create([]));
+        await using var application = ConsoleHost.Create([]);
+
+        var failure = await Assert.ThrowsAsync<AggregateException>(() =>
+            application.Services.ValidateOptionsAsync(CancellationToken.None)
+        );
 
         foreach (var flag in new[] { "--oidc-issuer-url", "--oidc-client-id", "--session-key-file", "--url" })
             Assert.Contains($"Set {flag}", failure.Message, StringComparison.Ordinal);
