@@ -6,5 +6,10 @@ namespace GitOpsKafka.Ui;
 internal static class Program
 {
     internal static Task<int> Main(string[] args) =>
-        ProcessEntry.RunAsync(ConsoleSwitches.Table, args, () => ConsoleHost.Create(args));
+        ProcessEntry.RunAsync(
+            ConsoleSwitches.Table,
+            args,
+            () => ConsoleHost.Create(args),
+            ConsoleHost.MapConsoleProcess
+        );
 }

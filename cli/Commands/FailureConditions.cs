@@ -1,6 +1,7 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Cli.Commands;
@@ -8,7 +9,10 @@ namespace GitOpsKafka.Cli.Commands;
 /// <summary>The values of <c>plan --fail-on</c>. Pure.</summary>
 internal static class FailureConditions
 {
-    /// <summary>Drift that is only reported is blocked too, but it would fail every pull request.</summary>
+    /// <summary>
+    /// Drift that is only reported is blocked too, but it would fail every pull request. A removal cannot be approved
+    /// before its push.
+    /// </summary>
     private static readonly (string Name, Func<Plan, PlanNotices, bool> IsMet)[] All =
     [
         ("denied", (_, notices) => notices.Denials.Count + notices.Rejections.Count > 0),
@@ -16,9 +20,11 @@ internal static class FailureConditions
             plan.Changes.Any(change =>
                 change is { Blocked: { } block, IsScheduled: false, Cause: not Cause.FromDrift }
                 && !OrderingBlocks.Contain(block)
+                && (change.Operation, block.Code) != (ChangeOperation.Delete, NeededApproval.Code)
             )
         ),
         ("data-loss", (plan, notices) => notices.MayLoseData || HasRisk(plan, RiskClass.DataLoss)),
+        ("durability", (plan, _) => HasRisk(plan, RiskClass.Durability)),
         ("skipped-records", (plan, _) => HasRisk(plan, RiskClass.SkippedRecords)),
         ("open-access", (plan, _) => HasRisk(plan, RiskClass.OpenAccess)),
         ("access-loss", (plan, _) => HasRisk(plan, RiskClass.AccessLoss)),

@@ -49,17 +49,13 @@ internal sealed class ReleasedLosses(AssumedPlanner planner, PlanBase applied, R
     /// <summary>No history clears these edits, because Git shows neither an adoption nor another source.</summary>
     private IEnumerable<Loss> FindLoosenedGuards()
     {
-        var deletions = planned.AcknowledgedDeletions.Except(applied.Revision.AcknowledgedDeletions);
-        foreach (var key in deletions.Except(applied.Revision.Resources.Keys).Order())
-            yield return new Loss(key, $"the annotation {MetadataKeys.Delete} {Release}");
-
         foreach (var (key, desired) in planned.Resources)
         {
             var old = applied.Revision.Resources.GetValueOrDefault(key);
             if (old?.Hash == desired.Hash)
                 continue;
-            if (HasNewAcknowledgement(desired, old))
-                yield return new Loss(key, $"the new value of {MetadataKeys.AcknowledgeDataLoss} {Release}");
+            if (HasNewApproval(desired, old))
+                yield return new Loss(key, $"the new value of {MetadataKeys.Approve} {Release}");
             if (old is null)
                 continue;
             if (PolicyStrictness.FindWeakened(old.Value, desired.Value).FirstOrDefault() is { } policy)
@@ -131,19 +127,9 @@ internal sealed class ReleasedLosses(AssumedPlanner planner, PlanBase applied, R
                 .Any(known => known.Rule == exception.Rule && string.CompareOrdinal(known.Until, exception.Until) >= 0);
     }
 
-    /// <summary>A renamed manifest keeps the value of an earlier change, which allows nothing.</summary>
-    private bool HasNewAcknowledgement(DesiredResource desired, DesiredResource? old)
-    {
-        if (Acknowledgements.Of(desired.Value) is not { Length: > 0 } value)
-            return false;
-        // The value for an adoption names a spec, so an edit of the spec can also make it valid.
-        var wasValid = old is not null && Acknowledgements.AllowsAdoption(value, old, live: null);
-        if (!wasValid && Acknowledgements.AllowsAdoption(value, desired, live: null))
-            return true;
-        return old is null
-            ? applied.Revision.Resources.Values.All(other => Acknowledgements.Of(other.Value) != value)
-            : value != Acknowledgements.Of(old.Value);
-    }
+    private static bool HasNewApproval(DesiredResource desired, DesiredResource? old) =>
+        desired.Manifest.Annotation(MetadataKeys.Approve) is { } value
+        && value != old?.Manifest.Annotation(MetadataKeys.Approve);
 
     private static IReadOnlyList<RuleException> ExceptionsOf(DesiredResource desired) =>
         (ResourceKinds.Of(desired.Value) as IProfiledKind)?.ExceptionsOf(desired.Value) ?? [];

@@ -1,16 +1,26 @@
 using System.CommandLine;
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Cli.Commands;
 using GitOpsKafka.Cli.Observed;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Cli.Operations;
 
 /// <summary><c>gitopskafka operations approve</c> and <c>cancel</c>, which are the same for every type.</summary>
 internal static class DecisionCommands
 {
+    private const int MinShaLength = 7;
+
     private static readonly HelpSections ApproveHelp = new(
         """
-        # Approve the attempt that you have reviewed
+        # Approve the deletion of a topic that a commit has removed
+        gitopskafka operations approve kafkatopic/orders.v1 -n streaming
+
+        # Approve everything that one commit waits for
+        gitopskafka operations approve --commit 3c955758
+
+        # Approve the attempt of an operation that you have reviewed
         gitopskafka operations approve group-reset-4f2a91c07be3d5a86c10 -n streaming --attempt 1
         """,
         """
@@ -39,33 +49,73 @@ internal static class DecisionCommands
             Description = "Approve only this attempt. An edit of the request starts another one.",
             HelpName = "NUMBER",
         };
-        return Configure(
-            new DocumentedCommand("approve", "Approve a waiting operation.", ApproveHelp) { attempt },
-            services,
-            (handler, parsed, cancellationToken) => handler.ApproveAsync(parsed.GetValue(attempt), cancellationToken)
-        );
+        var commit = new Option<string?>("--commit")
+        {
+            Description = "Approve all changes of this commit that wait, in all namespaces unless -n is set.",
+            HelpName = "SHA",
+        };
+        var now = new Option<bool>("--now") { Description = "Also skip the deletion delay." };
+        var name = new Argument<string?>("NAME")
+        {
+            Description = "The operation, as NAME or NAMESPACE/NAME, or its resource, as KIND/NAME.",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
+        var command = new DocumentedCommand("approve", "Approve a waiting operation.", ApproveHelp)
+        {
+            name,
+            commit,
+            now,
+            attempt,
+        };
+        return Configure(command, services, ApproveAsync);
+
+        Task<int> ApproveAsync(ParseResult parsed, Scope scope, CancellationToken cancellationToken)
+        {
+            var approver = new ResourceApprover(services, scope.Access.Api, parsed.GetValue(now), scope.Format);
+            return (parsed.GetValue(name), parsed.GetValue(commit)) switch
+            {
+                (null, { Length: >= MinShaLength } sha) => approver.ApproveCommitAsync(
+                    sha,
+                    scope.Flag,
+                    cancellationToken
+                ),
+                (null, not null) => throw new CommandException(
+                    $"--commit needs at least {MinShaLength} digits of a SHA"
+                ),
+                ({ } text, null) when FindResource(text, scope) is { } key => approver.ApproveAsync(
+                    key,
+                    reviewed: null,
+                    cancellationToken
+                ),
+                ({ } text, null) => HandlerOf(text, scope, services)
+                    .ApproveAsync(parsed.GetValue(attempt), approver, cancellationToken),
+                _ => throw new CommandException("specify either an operation, a resource or --commit"),
+            };
+        }
     }
 
-    public static Command CreateCancel(CliServices services) =>
-        Configure(
-            new DocumentedCommand("cancel", "Cancel a waiting or running operation.", CancelHelp),
+    public static Command CreateCancel(CliServices services)
+    {
+        var name = new Argument<string>("NAME") { Description = "The operation, as NAME or NAMESPACE/NAME." };
+        return Configure(
+            new DocumentedCommand("cancel", "Cancel a waiting or running operation.", CancelHelp) { name },
             services,
-            (handler, _, cancellationToken) => handler.CancelAsync(cancellationToken)
+            (parsed, scope, cancellationToken) =>
+                HandlerOf(parsed.GetRequiredValue(name), scope, services).CancelAsync(cancellationToken)
         );
+    }
 
     private static DocumentedCommand Configure(
         DocumentedCommand command,
         CliServices services,
-        Func<DecisionHandler, ParseResult, CancellationToken, Task<int>> decide
+        Func<ParseResult, Scope, CancellationToken, Task<int>> decide
     )
     {
-        var name = new Argument<string>("NAME") { Description = "The operation, as NAME or NAMESPACE/NAME." };
         var namespaceOption = CommonOptions.Namespace(
             "The namespace of the operation. Defaults to the namespace of the current context."
         );
         var output = CommonOptions.Output("text", "json", "yaml");
         var kubernetes = new KubernetesOptions();
-        command.Add(name);
         command.Add(namespaceOption);
         command.Add(output);
         kubernetes.AddTo(command);
@@ -74,13 +124,24 @@ internal static class DecisionCommands
             {
                 using var access = services.Kubernetes(kubernetes.Read(parsed, services));
                 var flag = ResourceArguments.CheckNamespace(parsed.GetValue(namespaceOption));
-                var key = KeyOf(parsed.GetRequiredValue(name), flag, access);
-                var handler = new DecisionHandler(services, access.Api, key, parsed.GetRequiredValue(output));
-                return await decide(handler, parsed, cancellationToken);
+                return await decide(
+                    parsed,
+                    new Scope(access, flag, parsed.GetRequiredValue(output)),
+                    cancellationToken
+                );
             }
         );
         return command;
     }
+
+    private static DecisionHandler HandlerOf(string text, Scope scope, CliServices services) =>
+        new(services, scope.Access.Api, KeyOf(text, scope.Flag, scope.Access), scope.Format);
+
+    /// <returns>Null unless the text starts with a kind and a slash.</returns>
+    private static ResourceKey? FindResource(string text, Scope scope) =>
+        text.Split('/') is [var kind, _, ..] && KindNames.Find(kind) is not null
+            ? ResourceArguments.Parse(text, name: null, scope.Flag, scope.Access)
+            : null;
 
     private static ObjectKey KeyOf(string text, string? flag, KubernetesAccess access)
     {
@@ -93,4 +154,7 @@ internal static class DecisionCommands
             throw new CommandException($"{text} is not in namespace {flag}; remove --namespace");
         return new ObjectKey(ResourceType.KafkaOperations, @namespace, parts[^1]);
     }
+
+    /// <param name="Flag">The value of <c>--namespace</c>; null if it is not set.</param>
+    private sealed record Scope(KubernetesAccess Access, string? Flag, string Format);
 }

@@ -1,8 +1,10 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Output;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Operations;
@@ -17,16 +19,25 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
 {
     private const string NotFound = "was not found; list the operations with 'gitopskafka operations -A'";
 
-    public async Task<int> ApproveAsync(int? reviewed, CancellationToken cancellationToken)
+    public async Task<int> ApproveAsync(int? reviewed, ResourceApprover resources, CancellationToken cancellationToken)
     {
         if (await api.GetAsync(key, cancellationToken) is not { } live)
             return Fail(NotFound);
 
         var operation = Parse(live);
+        if (!operation.IsFinished && OperationType.Of(operation) is ApprovalOperation)
+            return await resources.ApproveAsync(operation.Resource, operation.Spec.Target, cancellationToken);
+        if (!operation.IsFinished && OperationType.Of(operation) is DelayedDeletionOperation)
+            return await resources.ApproveAsync(operation.Resource, reviewed: null, cancellationToken);
+
         var attempt = reviewed ?? operation.Status.Attempt;
         if (FindObstacle(operation, attempt) is null && operation.NeedsApproval)
         {
-            var patch = PatchOf(live, KafkaOperation.ApproveAnnotation, $"{attempt}");
+            var approval = new Approval(
+                KafkaOperation.ResultOf(attempt),
+                services.Time.GetUtcNow() + ResourceApprover.Validity
+            );
+            var patch = PatchOf(live, MetadataKeys.Approve, approval.ToString());
             operation = Parse(await api.ApplyAsync(patch, new(MetadataKeys.ApproveManager), cancellationToken));
         }
 

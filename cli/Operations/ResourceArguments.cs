@@ -60,17 +60,21 @@ internal sealed class ResourceArguments
 
     /// <returns>Null if the command line names no resource.</returns>
     /// <exception cref="CommandException">The kind is unknown, or the arguments are malformed.</exception>
-    public ResourceKey? Read(ParseResult parsed, KubernetesAccess access)
+    public ResourceKey? Read(ParseResult parsed, KubernetesAccess access) =>
+        parsed.GetValue(_resource) is { } resource
+            ? Parse(resource, parsed.GetValue(_name), ReadNamespace(parsed), access)
+            : null;
+
+    /// <param name="flag">The value of <c>--namespace</c>; null if it is not set.</param>
+    /// <inheritdoc cref="Read" path="/exception"/>
+    public static ResourceKey Parse(string resource, string? name, string? flag, KubernetesAccess access)
     {
-        if (parsed.GetValue(_resource) is not { } resource)
-            return null;
-        var text = parsed.GetValue(_name) is { } separateName ? $"{resource} {separateName}" : resource;
-        var flag = ReadNamespace(parsed);
-        var key = (resource.Split('/'), parsed.GetValue(_name)) switch
+        var text = name is null ? resource : $"{resource} {name}";
+        var key = (resource.Split('/'), name) switch
         {
-            ([var kind], { } name) => KeyOf(kind, flag ?? access.Namespace, name),
-            ([var kind, var name], null) => KeyOf(kind, flag ?? access.Namespace, name),
-            ([var kind, var @namespace, var name], null) => KeyOf(kind, @namespace, name),
+            ([var kind], not null) => KeyOf(kind, flag ?? access.Namespace, name),
+            ([var kind, var last], null) => KeyOf(kind, flag ?? access.Namespace, last),
+            ([var kind, var @namespace, var last], null) => KeyOf(kind, @namespace, last),
             _ => null,
         };
         if (key is null)

@@ -72,7 +72,7 @@ internal sealed class DelayLoop(
         var removal = await delays.RecordOfAsync(live, condition, isDelayed: true, cancellationToken);
         try
         {
-            await status.WriteBlockOrConflictAsync(live, condition, removal, cancellationToken);
+            await status.WriteBlockOrConflictAsync(live, new(condition, removal, null), cancellationToken);
             return true;
         }
         catch (KubernetesApiException failure) when (failure.IsConflict)

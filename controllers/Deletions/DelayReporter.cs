@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
@@ -39,13 +40,14 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
                 : (await CancelAsync(live, cancellationToken), blocked.Reason, false);
         }
 
-        if (!hasStarted)
+        if (blocked.DelaySeconds is { } seconds && (seconds == 0 || !hasStarted || !DeletionDelays.HasNoEnd(live)))
         {
-            if (blocked.DelaySeconds is not { } seconds)
-                return (live, null, false);
-            // The annotation has whole seconds, and the delay must not be shorter than requested.
-            var deadline = time.GetUtcNow() + TimeSpan.FromSeconds(seconds + 1);
-            live = await kubernetes.SetDeadlineAsync(live, DeletionDelays.Format(deadline), cancellationToken);
+            var deadline = DeletionDelays.Format(NextDeadline(live, seconds));
+            live = await kubernetes.SetDeadlineAsync(live, deadline, cancellationToken);
+        }
+        else if (!hasStarted)
+        {
+            return (live, null, false);
         }
 
         return (live, await DescribeAsync(live, cancellationToken), true);
@@ -87,9 +89,7 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
     {
         var kind = ResourceKinds.Get(live.Key.Type.Kind);
         var noun = kind.Deletion.Destroys!.Noun;
-        var command =
-            $"kubectl -n {live.Key.Namespace} annotate --overwrite {kind.Singular}.{ResourceKinds.Group}/"
-            + $"{live.Key.Name} {MetadataKeys.DeleteAt}=now";
+        var command = $"{NeededApproval.CommandFor(ResourceKinds.ResourceOf(live.Key))} --now";
         if (DeletionDelays.DeadlineOf(live) is not { } deadline)
         {
             var cause =
@@ -112,6 +112,19 @@ internal sealed class DelayReporter(IKubernetesApi kubernetes, IEnumerable<IClie
             $"the {noun} will be deleted at {DeletionDelays.Format(deadline)}; {usage}; "
                 + $"to keep it, restore its manifest; to delete it now, run: {command}"
         );
+    }
+
+    /// <summary>
+    /// The annotation has whole seconds, and the delay must not be shorter than requested. A deadline that starts again
+    /// keeps its postponement, but always changes, because the reconciler must see it arrive.
+    /// </summary>
+    private DateTimeOffset NextDeadline(KubeObject live, long seconds)
+    {
+        var now = time.GetUtcNow();
+        if (seconds == 0)
+            return now;
+        var recorded = DeletionDelays.HasStarted(live) ? DeletionDelays.DeadlineOf(live) : null;
+        return (recorded > now.AddSeconds(seconds) ? recorded.Value : now.AddSeconds(seconds)).AddSeconds(1);
     }
 
     private IClientReader? ReaderOf(KubeObject live) =>

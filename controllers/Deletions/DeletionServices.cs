@@ -1,11 +1,12 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Scheduling;
 using GitOpsKafka.Platform.Ports;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GitOpsKafka.Controllers.Deletions;
 
-/// <summary>Registers the deletion gate and the deletion delay.</summary>
+/// <summary>Registers the deletion gate, the approvals and the deletion delay.</summary>
 internal static class DeletionServices
 {
     /// <summary>
@@ -24,6 +25,9 @@ internal static class DeletionServices
             .AddSingleton<DeletionSteps>()
             .AddSingleton<DelayReporter>()
             .AddSingleton<DelayRecorder>()
+            .AddSingleton<ApprovalReporter>()
+            .AddSingleton<ApprovalGuard>()
+            .AddLoop<ApprovalLoop>()
             .AddLoop<DelayLoop>()
             .AddLoop<ObserveModeLoop>()
             .Decorate<IKafkaAdminProvider, DeletionGate>((inner, gate) => new GatedKafka(inner, gate))

@@ -24,7 +24,7 @@ internal sealed class ExternalRegistryLoop(
         var status = ExternalServiceStatus.Of<ExternalRegistryStatus>(item.Live, health, reporter.Now) with
         {
             HighestIds = HighestSchemaId.Retain(item.Live, item.Observed),
-            AcceptedIdLosses = IdLossAcceptances.Of(item.Live),
+            AcceptedIdLosses = IdLossAcceptances.Of(item.Live, reporter.Now),
         };
         await reporter.ReportAsync(item.Live, status, cancellationToken);
     }

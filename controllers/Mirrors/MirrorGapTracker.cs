@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -62,9 +63,7 @@ internal sealed class MirrorGapTracker(
             return (null, $"failed to read {name}: {failure.Message}");
         }
 
-        state.Ledger = MirrorLedger
-            .For(mirror, state.Ledger)
-            .Accept(mirror.Metadata.Annotations.GetValueOrDefault(MirrorGaps.AcceptAnnotation));
+        state.Ledger = MirrorLedger.For(mirror, state.Ledger).Accept(Approval.Of(mirror), time.GetUtcNow());
         if (reading?.State != ConnectorState.Stopped)
             state.StoppedAt = null;
         string? doubt = null;

@@ -1,5 +1,6 @@
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -130,7 +131,7 @@ internal sealed class OperationLoop(
         // A canceled request must lose its annotation before its record has a result.
         if (!record.IsCancelRequested)
             await operation.ReviewAsync(cancellationToken);
-        if (record.Resource != record.Parent)
+        if (record.Resource != record.Parent || type is ApprovalOperation)
             await records.UpdateAsync(type, live, cached, cancellationToken);
 
         KubeObject? Own(KubeObject? found) => found?.Uid == record.ResourceUid ? found : null;

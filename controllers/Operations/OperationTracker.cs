@@ -2,11 +2,13 @@ using System.Collections.Concurrent;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Operations;
 
@@ -136,7 +138,7 @@ internal sealed class OperationTracker(
         var facts = run.Resource.Live is { } live ? Suspension.FactsOf(live) : GateFacts.None;
         var obstacle = operation.Record.IsWaiting ? operation.Decide(handler.StartEffect, facts) : null;
         if (obstacle is { Blocker: Blocker.Approval })
-            return new StepResult.Requeue(KafkaOperation.ApprovalRequired, obstacle.Message);
+            return new StepResult.Requeue(NeededApproval.Code, obstacle.Message);
 
         try
         {
@@ -249,7 +251,7 @@ internal sealed class OperationTracker(
     private static int NextAttemptOf(KafkaOperation stored)
     {
         var next = stored.Status.Attempt + 1;
-        return stored.Live?.Annotation(KafkaOperation.ApproveAnnotation) == $"{next}" ? next + 1 : next;
+        return stored.Approves(next) ? next + 1 : next;
     }
 
     /// <summary>Returns whether the next step sends what the manifest requests now, which may be an edit.</summary>

@@ -1,6 +1,8 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Controllers.Operations;
 
@@ -126,9 +128,16 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             var author = Record.AuthorOf(KafkaOperation.CancelAnnotation);
             await FinishAsync(OperationPhase.Canceled, $"{author} canceled it", cancellationToken);
         }
-        else if (Record is { MissingApproval: not null, NeedsApproval: false })
+        else if (
+            Record is { MissingApproval: not null, HasApproval: true }
+            && Approval.Of(Record.Live!)!.End <= store.Now
+        )
         {
-            var author = Record.AuthorOf(KafkaOperation.ApproveAnnotation);
+            await SaveAsync(Status with { Attempt = Status.Attempt + 1 }, cancellationToken);
+        }
+        else if (Record is { MissingApproval: not null, HasApproval: true })
+        {
+            var author = Record.AuthorOf(MetadataKeys.Approve);
             var message = $"{author} approved it, which was required because {Status.ApprovalReason}";
             var next = Status with { ApprovedBy = author, Reason = null, Message = message, Unpublished = true };
             await SaveAsync(next, cancellationToken);
@@ -144,7 +153,7 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
     public async Task SaveAsync(KafkaOperationStatus status, CancellationToken cancellationToken)
     {
         if ((Record with { Status = status }).MissingApproval is { } missing)
-            status = status with { Reason = KafkaOperation.ApprovalRequired, Message = missing };
+            status = status with { Reason = NeededApproval.Code, Message = missing };
 
         var isSame = status.Since != default && status.Phase == Status.Phase && status.Reason == Status.Reason;
         status = status with { Since = isSame ? status.Since : store.Now, UpdatedAt = store.Now };

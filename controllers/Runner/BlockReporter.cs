@@ -1,4 +1,6 @@
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -19,6 +21,7 @@ internal sealed class BlockReporter(
     LeaderFence fence,
     DelayReporter delays,
     DelayRecorder records,
+    ApprovalReporter approvals,
     StatusWriter status,
     KubernetesEventRecorder events,
     ConfirmationInbox confirmations,
@@ -66,7 +69,7 @@ internal sealed class BlockReporter(
                 && notification is PlatformEvent.ChangeUnblocked unblocked
                 && reported.Since == unblocked.Since
             )
-                await ClearAsync(live, reported, stoppingToken);
+                await ClearAsync(live, reported, unblocked.Approval, stoppingToken);
         }
         catch (KubernetesApiException rejection) when (rejection.IsRejection)
         {
@@ -83,6 +86,17 @@ internal sealed class BlockReporter(
         CancellationToken stoppingToken
     )
     {
+        await approvals.RecordAsync(live, blocked.Approval, stoppingToken);
+        var needed = blocked.NeededApproval;
+        if (needed is not null)
+            needed = needed with { Commit = blocked.Cause.IsCausedByCommit ? blocked.Cause.Commit.Sha : null };
+        if (needed is not null && blocked.Reason.Code == NeededApproval.Code)
+            blocked = blocked with { Reason = await approvals.DescribeAsync(live, needed, stoppingToken) };
+
+        var wasWaiting = NeededApproval.Of(live);
+        // A later block of the same wait may not know its commit.
+        if (needed is { Commit: null } && wasWaiting?.ManifestHash == needed.ManifestHash)
+            needed = needed with { Commit = wasWaiting?.Commit };
         (live, var block, var isDelayed) = await delays.PrepareAsync(live, blocked, stoppingToken);
         if (block is null)
             return;
@@ -93,10 +107,15 @@ internal sealed class BlockReporter(
             blocked.Operation == ChangeOperation.Delete
                 ? await delays.RecordOfAsync(live, condition, isDelayed, stoppingToken)
                 : null;
-        var isReported = Conditions.Of(live).Contains(condition) && removal == Removals.Of(live);
-        var written = isReported ? live : await status.WriteBlockAsync(live, condition, removal, stoppingToken);
+        var isReported =
+            Conditions.Of(live).Contains(condition) && removal == Removals.Of(live) && needed == wasWaiting;
+        var written = isReported
+            ? live
+            : await status.WriteBlockAsync(live, new BlockStatus(condition, removal, needed), stoppingToken);
         // A crash may have followed the write of the status, and only this event knows the cause.
         await records.UpdateAsync(written, blocked.Cause, stoppingToken);
+        if ((needed ?? wasWaiting) is not null)
+            await approvals.UpdateRecordAsync(written, stoppingToken);
         if (reported?.Reason == block)
             return;
 
@@ -109,9 +128,17 @@ internal sealed class BlockReporter(
         );
     }
 
-    private async Task ClearAsync(KubeObject live, ReportedBlock reported, CancellationToken stoppingToken)
+    private async Task ClearAsync(
+        KubeObject live,
+        ReportedBlock reported,
+        GrantedApproval? granted,
+        CancellationToken stoppingToken
+    )
     {
-        await status.WriteBlockAsync(await delays.CancelAsync(live, stoppingToken), null, null, stoppingToken);
+        await approvals.RecordAsync(live, granted, stoppingToken);
+        var cleared = await status.WriteBlockAsync(await delays.CancelAsync(live, stoppingToken), null, stoppingToken);
+        if (NeededApproval.Of(live) is not null)
+            await approvals.UpdateRecordAsync(cleared, stoppingToken);
         await events.RecordAsync(
             live,
             "ChangeUnblocked",

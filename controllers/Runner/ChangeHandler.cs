@@ -150,8 +150,6 @@ internal sealed class ChangeHandler(
             IsUnmanaged = request.Cause.IsHandApplied,
             IsReleased = request.Cause.IsLetGo,
             File = request.File,
-            UsedAcknowledgements = request.UsedAcknowledgements,
-            Guard = request.Guard,
             ChangedIn = request.Cause.LastChangeSha ?? request.Cause.Commit.Sha,
         };
         return Autoscaling.AdoptLiveReplicas(desired, resource.Live);

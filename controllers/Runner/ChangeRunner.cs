@@ -64,7 +64,6 @@ internal sealed class ChangeRunner(
                     ?? await tenants.CheckAsync(run, stoppingToken)
                     ?? await policies.CheckAsync(run, stoppingToken)
                     ?? await acceptance.CheckAsync(run, stoppingToken)
-                    ?? policies.CheckReplacement(run)
                     ?? await identities.CheckAsync(run, stoppingToken)
                     ?? await holds.CheckAsync(controller, run, stoppingToken)
                     ?? await ApplyAsync(controller, run, stoppingToken),

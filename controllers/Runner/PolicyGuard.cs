@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Policies;
@@ -46,19 +44,6 @@ internal sealed class PolicyGuard(WatchCaches caches, TenantGuard tenants, TimeP
             : null;
     }
 
-    /// <summary>Checks a manifest against the resource that it replaces. The next plan reports the block.</summary>
-    /// <returns>The result of the step; null if the change may proceed.</returns>
-    public StepResult? CheckReplacement(ChangeRun run)
-    {
-        if (!caches.IsSynced || !PolicyChecks.IsNewManifest(run.Desired, run.Resource.Live))
-            return null;
-        var observed = new ObservedState(caches.Observe());
-        var block = run is { Resource.Live: null, Request.Operation: ChangeOperation.Create, CompletedSteps.Count: 0 }
-            ? DataLossGuard.CheckCreation(run.Desired, observed)
-            : DataLossGuard.CheckReplacement(run.Desired, run.Resource.Live, observed);
-        return block is null ? null : new StepResult.Failed(block, isRetried: true);
-    }
-
     /// <summary>Checks that the server already has each violation that counts as existing.</summary>
     /// <returns>The result of the step; null if the change may proceed.</returns>
     public async Task<StepResult?> CheckAgainstServerAsync(
@@ -73,31 +58,6 @@ internal sealed class PolicyGuard(WatchCaches caches, TenantGuard tenants, TimeP
         var related = await ReadRelatedAsync(run, cancellationToken);
         return PolicyChecks.CheckAgainstServer(run.Desired, live, observed, related, time.GetUtcNow()) is { } block
             ? new StepResult.Requeue(block.Code, block.Explanation)
-            : null;
-    }
-
-    /// <summary>Rates the effects against the server, and records a loss in the run for the deletion gate.</summary>
-    /// <param name="observed">Contains the view from which the effects were planned.</param>
-    /// <returns>Why the effects must not be applied, or null if they may be.</returns>
-    public async Task<BlockReason?> CheckLossAsync(
-        ChangeRun run,
-        ImmutableArray<Effect> effects,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    )
-    {
-        if (effects.IsEmpty || run.Resource.Live is not { } live)
-            return null;
-
-        var related = await ReadRelatedAsync(run, cancellationToken);
-        if (DataLossGuard.FindLoss(run.Desired.Value, effects, observed, related) is not { } loss)
-            return null;
-
-        run.HasFoundLoss = true;
-        return DataLossGuard.CheckWrite(run.Desired, live, loss, run.RevertsDrift, related) is { } block
-            ? EffectGate
-                .Decide(EffectClass.Update, new() { UnacknowledgedLoss = block.Explanation })
-                ?.ToBlock(block.Code)
             : null;
     }
 

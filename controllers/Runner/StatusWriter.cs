@@ -2,10 +2,10 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Servers;
@@ -103,51 +103,37 @@ internal sealed class StatusWriter(
     /// Writes the condition that reports a blocked change, and the state of a blocked deletion. They have their own
     /// field manager, so the writers of the remaining status can ignore them.
     /// </summary>
-    /// <param name="block">The condition; null to remove it.</param>
-    /// <param name="removal">Null unless a deletion is blocked.</param>
+    /// <param name="block">Null to remove the block.</param>
     /// <returns>The resource afterward.</returns>
-    public Task<KubeObject> WriteBlockAsync(
-        KubeObject live,
-        Condition? block,
-        RemovalStatus? removal,
-        CancellationToken cancellationToken
-    ) => ApplyBlockAsync(live, block, removal, resourceVersion: null, cancellationToken);
+    public Task<KubeObject> WriteBlockAsync(KubeObject live, BlockStatus? block, CancellationToken cancellationToken) =>
+        ApplyBlockAsync(live, block, resourceVersion: null, cancellationToken);
 
     /// <summary>Like <see cref="WriteBlockAsync"/>, but on the condition that the resource has not changed.</summary>
     /// <exception cref="KubernetesApiException">The resource was changed or deleted.</exception>
-    public Task WriteBlockOrConflictAsync(
-        KubeObject live,
-        Condition block,
-        RemovalStatus removal,
-        CancellationToken cancellationToken
-    ) => ApplyBlockAsync(live, block, removal, live.ResourceVersion, cancellationToken);
+    public Task WriteBlockOrConflictAsync(KubeObject live, BlockStatus block, CancellationToken cancellationToken) =>
+        ApplyBlockAsync(live, block, live.ResourceVersion, cancellationToken);
 
     private async Task<KubeObject> ApplyBlockAsync(
         KubeObject live,
-        Condition? block,
-        RemovalStatus? removal,
+        BlockStatus? block,
         string? resourceVersion,
         CancellationToken cancellationToken
     )
     {
         var status = new JsonObject();
-        if (removal is not null)
+        if (block?.Removal is { } removal)
             status[RemovalStatus.Field] = JsonSerializer.SerializeToNode(removal, ResourceJson.Options);
-        else if (block?.Reason == DataLossGuard.DataLossNotAcknowledged)
-            status[Removals.GuardField] = JsonSerializer.SerializeToNode(
-                block.LastTransitionTime,
-                ResourceJson.Options
-            );
+        if (block?.Approval is { } approval)
+            status[NeededApproval.Field] = JsonSerializer.SerializeToNode(approval, ResourceJson.Options);
         var json = JsonSerializer.SerializeToElement(status);
         if (!HasAtomicConditions(live))
         {
-            json = WithBlock(json, block);
+            json = WithBlock(json, block?.Condition);
             return await ApplyAsync(live, json, MetadataKeys.BlockManager, resourceVersion, cancellationToken);
         }
 
-        var whole = WithBlock(StatusWithoutBlock(live)!.Value, block);
-        var hadGuard = live.Status.Field(Removals.GuardField) is not null;
-        if (removal != Removals.Of(live) || status.ContainsKey(Removals.GuardField) != hadGuard)
+        var whole = WithBlock(StatusWithoutBlock(live)!.Value, block?.Condition);
+        if (block?.Removal != Removals.Of(live) || block?.Approval != NeededApproval.Of(live))
             live = await ApplyAsync(live, json, MetadataKeys.BlockManager, live.ResourceVersion, cancellationToken);
         return await ApplyAsync(live, whole, MetadataKeys.StatusManager, live.ResourceVersion, cancellationToken);
     }
@@ -295,15 +281,7 @@ internal sealed class StatusWriter(
     /// </summary>
     private static string? FindOmittableField(KubeObject patch, KubernetesApiException failure)
     {
-        string[] fields =
-        [
-            RemovalStatus.Field,
-            Removals.GuardField,
-            "highestIds",
-            IdLossAcceptances.Field,
-            "internalTopics",
-            "security",
-        ];
+        string[] fields = [RemovalStatus.Field, "highestIds", IdLossAcceptances.Field, "internalTopics", "security"];
         if (ExternalReasons.ShowObserveMode(Conditions.Of(patch)))
             fields = [.. fields, "onlyObserved"];
         return Array.Find(fields, field =>
@@ -357,7 +335,7 @@ internal sealed class StatusWriter(
 
     /// <summary>The other writers of a status must not own the record, or it would outlast its block.</summary>
     private static JsonElement WithoutRemoval(JsonElement status) =>
-        Without(Without(status, RemovalStatus.Field), Removals.GuardField);
+        Without(Without(status, RemovalStatus.Field), NeededApproval.Field);
 
     private static JsonElement Without(JsonElement status, string field)
     {

@@ -25,14 +25,13 @@ internal sealed class TopicClientReader(IKafkaAdminProvider kafka, WatchCaches c
             ? DescribeAsync(topic, topic.ClusterKey, topic.TopicName, cancellationToken)
             : Task.FromResult("its clients are unknown, because the resource cannot be parsed");
 
+    /// <summary>Returns whether the status of the resource may reveal anything about its topic.</summary>
+    public bool MayShow(KafkaTopic topic) =>
+        ClientVisibility.Of(topic, topic.ClusterKey, new ObservedState(caches.Observe())).ShowsTopic(topic.TopicName);
+
     public async Task<string?> ReadIdAsync(KubeObject live, CancellationToken cancellationToken)
     {
-        if (
-            ResourceJson.TryRead<KafkaTopic>(live.Json) is not { } topic
-            || !ClientVisibility
-                .Of(topic, topic.ClusterKey, new ObservedState(caches.Observe()))
-                .ShowsTopic(topic.TopicName)
-        )
+        if (ResourceJson.TryRead<KafkaTopic>(live.Json) is not { } topic || !MayShow(topic))
             return null;
         try
         {

@@ -26,6 +26,7 @@ internal sealed class TopicController(
     TenantPartitionGuard partitionLimit,
     StorageBudgetGuard budgets,
     PolicyGuard guard,
+    TopicLossGuard losses,
     PolicyReader policies,
     VerifiedWriter verified,
     StatusWriter status
@@ -149,12 +150,12 @@ internal sealed class TopicController(
             return new StepResult.Failed(blocked);
         }
 
-        if (await guard.CheckLossAsync(run, effects, observed, cancellationToken) is { } unacknowledged)
+        if (await losses.CheckAsync(run, effects, observed, cancellationToken) is { } unapproved)
         {
             // Omit the view, so that the status does not mark the topic as adopted.
-            var health = new Health.Stalled(unacknowledged.Code, unacknowledged.Explanation);
+            var health = new Health.Stalled(unapproved.Code, unapproved.Explanation);
             await WriteStatusAsync(run, view: null, health, cancellationToken);
-            return new StepResult.Failed(unacknowledged);
+            return new StepResult.Failed(unapproved);
         }
 
         if (policy.IsReadOnly)

@@ -1,3 +1,4 @@
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Scheduling;
@@ -14,6 +15,9 @@ internal static class TopicModule
             .AddSingleton<TopicWriter>()
             .AddSingleton<TopicClientReader>()
             .AddSingleton<IClientReader>(provider => provider.GetRequiredService<TopicClientReader>())
+            .AddSingleton<StoredRecords>()
+            .AddSingleton<ILossReader>(provider => provider.GetRequiredService<StoredRecords>())
+            .AddSingleton<TopicLossGuard>()
             .AddSingleton<TopicReplicator>()
             .AddSingleton<TopicReleaser>()
             .AddSingleton<TenantPartitionGuard>()

@@ -235,8 +235,27 @@ spec:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
               acceptedIdLoss:
-                description: Value of the registry's annotation gitopskafka.io/accept-schema-id-loss when the IDs were recorded.
+                description: The registry's last approval of a loss of IDs when the IDs were recorded.
                 type: string
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               commit:
                 description: The commit that was last applied.
                 type: string
@@ -341,10 +360,6 @@ spec:
               schemaHash:
                 description: Hash of the schema that was registered with the ID in status.id.
                 type: string
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
               version:
                 description: Latest version of the subject.
                 type: integer

@@ -58,6 +58,9 @@ spec:
             description: Desired state of the resource.
             type: object
             properties:
+              allowDataLoss:
+                description: If true, removing the cluster or its topics from Git, and settings that delete records, need no approval. Use it only for throwaway clusters. Adding it to an existing cluster needs an approval itself.
+                type: boolean
               allowDeletion:
                 description: If true, deleting a KafkaTopic or KafkaUser can delete the topic or user in Kafka. If false, only the resource is deleted. For a user, GitOpsKafka deletes the ACLs, the declared quotas and the managed password. It keeps its own principal, and each topic or user that was only observed or has been blocked since its creation.
                 default: false
@@ -193,7 +196,7 @@ spec:
                 required:
                 - bootstrapServers
               deletionDelay:
-                description: How long a topic, subject or connector is kept after Git has removed it, such as 24h. A revert in that time cancels the deletion. If omitted, there is no delay.
+                description: How long a topic, subject or connector is kept after its removal from Git is approved, such as 24h. A revert in that time cancels the deletion. If omitted, there is no delay.
                 type: string
                 minLength: 2
                 maxLength: 32
@@ -363,10 +366,6 @@ spec:
                 items:
                   type: object
                   properties:
-                    acknowledgeDataLoss:
-                      description: If true, a change with the risk data loss must be acknowledged explicitly.
-                      default: false
-                      type: boolean
                     action:
                       description: Either Deny, which rejects a violation, or Warn, which reports it.
                       default: Deny
@@ -793,6 +792,25 @@ spec:
               accepted:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               brokers:
                 description: Number of brokers at the last successful connection.
                 type: integer
@@ -897,10 +915,6 @@ spec:
                   window:
                     description: Period that the figures cover, such as 30d.
                     type: string
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
         required:
         - spec
     subresources:

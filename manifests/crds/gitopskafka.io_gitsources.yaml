@@ -286,6 +286,25 @@ spec:
               appliedCommit:
                 description: The latest commit that was applied completely, with no change pending or blocked.
                 type: string
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               branch:
                 description: The last branch from which a commit became active, or HEAD if that was detached.
                 type: string
@@ -440,10 +459,6 @@ spec:
               tag:
                 description: The tag of the active commit. Absent if the commit was not read from a tag.
                 type: string
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
         required:
         - spec
     subresources:

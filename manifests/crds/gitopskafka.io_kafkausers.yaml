@@ -182,7 +182,7 @@ spec:
                         maxLength: 16
                         pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
                   type:
-                    description: Either mtls (a client certificate that the operator issues and renews) or scram-sha-512 (a password). A listener of the cluster must support the type. For oauth, use principal instead. Changing it requires the gitopskafka.io/allow-credential-change annotation.
+                    description: Either mtls (a client certificate that the operator issues and renews) or scram-sha-512 (a password). A listener of the cluster must support the type. For oauth, use principal instead. Changing it needs an approval.
                     type: string
                     enum:
                     - mtls
@@ -333,6 +333,25 @@ spec:
               accepted:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               certificateExpiry:
                 description: Expiration time of the client certificate. Set only for mtls.
                 type: string
@@ -439,10 +458,6 @@ spec:
               secret:
                 description: Name of the Secret that contains the credentials and client properties.
                 type: string
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
               userName:
                 description: Name of the user in Kafka, without the "User:" prefix.
                 type: string

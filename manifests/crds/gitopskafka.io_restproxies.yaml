@@ -744,6 +744,25 @@ spec:
               accepted:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               commit:
                 description: The commit that was last applied.
                 type: string
@@ -820,10 +839,6 @@ spec:
               selector:
                 description: Label selector for the pods. Used by the scale subresource.
                 type: string
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
               url:
                 description: URL of the service inside the Kubernetes cluster.
                 type: string

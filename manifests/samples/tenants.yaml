@@ -45,13 +45,12 @@ spec:
       groupPrefixes: [shop.]
       userPrefixes: [shop-]
       maxPartitions: 200
-  # The policy limits what the team may declare, and requires an acknowledgement for a change that deletes records.
+  # The policy limits what the team may declare.
   policies:
     - name: teams
       scope: Tenant
       message: Contact the platform team if you need more.
       requiredLabels: [owner]
-      acknowledgeDataLoss: true
       topics:
         partitions: {max: 48}
         replicationFactor: {values: [3]}

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.CrdSchemas;
@@ -90,6 +91,8 @@ internal sealed class SchemaWalker
 
     private static string DescribeUnknownField(SchemaNode.Object schema, string name)
     {
+        if (ReplacedApprovals.FindRemedy(name) is { } remedy)
+            return $"unknown field {SchemaMessages.Quote(name)}; {remedy}";
         var known = schema
             .Properties.Where(property => property.Node is not SchemaNode.Forbidden)
             .Select(property => property.Name)

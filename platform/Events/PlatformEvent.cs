@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -33,6 +34,10 @@ public abstract record PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.revision.observed.v1";
 
+        /// <summary>If the history was rewritten, the last active commit, which this one does not contain.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Replaces { get; init; }
+
         /// <summary>Number of further warnings that are not listed. Absent from the JSON when 0.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public int OmittedWarnings { get; init; }
@@ -48,7 +53,8 @@ public abstract record PlatformEvent
 
         public override ResourceKey About => Commit.Source;
 
-        public override string EventId => $"{Commit.SourceLabel}/{Commit.Sha}/observed";
+        public override string EventId =>
+            $"{Commit.SourceLabel}/{Commit.Sha}/observed" + (Replaces is null ? "" : $"/{Replaces}");
     }
 
     /// <summary>A commit is invalid. The previous valid revision stays active.</summary>
@@ -116,17 +122,15 @@ public abstract record PlatformEvent
         public bool IsOnlyMove { get; init; }
 
         /// <summary>
-        /// For a resource that does not exist, the hashes of the acknowledgments of data loss that may already have
-        /// been used for its object. Absent from the JSON when null.
+        /// Whether the change creates a cluster that was in Git before the reconciler started. Absent from the JSON
+        /// when false.
         /// </summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-        public string? UsedAcknowledgements { get; init; }
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool MayBeRebuild { get; init; }
 
-        /// <summary>
-        /// The policy that requires an acknowledgment if the change loses data. Absent from the JSON when null.
-        /// </summary>
+        /// <summary>The approval of the change, and who gave it. Absent if it has none.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-        public string? Guard { get; init; }
+        public GrantedApproval? Approval { get; init; }
 
         /// <summary>
         /// For a deletion, whether its cluster was removed from Git too. Absent from the JSON when false.
@@ -179,6 +183,14 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public long? DelaySeconds { get; init; }
 
+        /// <summary>The approval that would end the block. Absent if none would.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public NeededApproval? NeededApproval { get; init; }
+
+        /// <summary>The approval of a change that waits for something else. Absent if it has none.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public GrantedApproval? Approval { get; init; }
+
         /// <summary>True for a deletion that leaves the object to another resource. Absent for other changes.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public bool? IsHandover { get; init; }
@@ -216,6 +228,10 @@ public abstract record PlatformEvent
     public sealed record ChangeUnblocked(ResourceKey Resource, string Reason, DateTimeOffset Since) : PlatformEvent
     {
         public const string TypeName = "io.gitopskafka.change.unblocked.v1";
+
+        /// <summary>The approval that has ended the block. Absent if none has.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public GrantedApproval? Approval { get; init; }
 
         /// <summary>The term of the reconciler that published the event. Absent without leader election.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -608,7 +624,7 @@ public abstract record PlatformEvent
     /// <param name="Partition">The number of the partition.</param>
     /// <param name="FirstOffset">The first offset of the range.</param>
     /// <param name="LastOffset">The last offset of the range.</param>
-    /// <param name="GapsId">The value of the annotation <c>gitopskafka.io/accept-gaps</c>.</param>
+    /// <param name="GapsId">The result that the approval has named.</param>
     public sealed record GapAccepted(
         ResourceKey Resource,
         string Topic,

@@ -14,7 +14,7 @@ public sealed record EffectClass(string Description, Blocker StoppedBy)
         new("Request a change, or revert drift", Suspensions | Blocker.ReconcilerPause);
 
     /// <summary>It ignores suspensions, which would otherwise leave a change half applied.</summary>
-    public static EffectClass Update { get; } = new("Apply a requested update", Blocker.Restore | Blocker.Guard);
+    public static EffectClass Update { get; } = new("Apply a requested update", Blocker.Restore | Blocker.Approval);
 
     public static EffectClass SensitiveSetting { get; } =
         new(

@@ -43,8 +43,6 @@ public static class EffectGate
             yield return Unconfirmed(Blocker.Unconfirmed, doubt);
         if (facts.Restore is { } restore)
             yield return new(Blocker.Restore, $"{restore.Holder} to finish", restore.Message);
-        if (facts.UnacknowledgedLoss is { } loss)
-            yield return new(Blocker.Guard, "the loss of data to be acknowledged", loss);
         if (facts.MissingApproval is { } approval)
             yield return new(Blocker.Approval, "an approval", approval);
         if (facts.IsPaused)

@@ -31,9 +31,6 @@ public sealed record GateFacts
 
     public Hold? Restore { get; init; }
 
-    /// <summary>The loss of data that a policy guards, and how to acknowledge it.</summary>
-    public string? UnacknowledgedLoss { get; init; }
-
     /// <summary>What needs an approval, and how to give it.</summary>
     public string? MissingApproval { get; init; }
 

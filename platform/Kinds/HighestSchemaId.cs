@@ -27,7 +27,7 @@ public sealed record HighestSchemaId
     [Description("Hash of the schema that the registry returned for this ID.")]
     public string? Fingerprint { get; init; }
 
-    [Description("Value of the annotation gitopskafka.io/accept-schema-id-loss when the ID was recorded.")]
+    [Description("The registry's last approval of a loss of IDs when the ID was recorded.")]
     public string? AcceptedIdLoss { get; init; }
 
     /// <inheritdoc cref="ISchemaIdKind.RetainIds"/>

@@ -84,6 +84,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>The worst result of applying a manifest over an unknown object in the server. Default safe.</summary>
     internal virtual RiskClass OverwriteRisk => RiskClass.Safe;
 
+    /// <summary>Whether only a comparison with the server shows that an update needs an approval.</summary>
+    internal bool IsLossFoundByWorker => OverwriteRisk == RiskClass.DataLoss;
+
     /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
     internal virtual bool CanPlanInvalid => true;
 
@@ -181,12 +184,6 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
 
     /// <summary>Returns the risks of a resource that has no previous version. Default none.</summary>
     internal virtual IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) => [];
-
-    /// <summary>
-    /// Returns what a new resource can destroy if it takes over the data of a lost one. No plan can know that, so only
-    /// the guard against data loss counts these risks. Default none.
-    /// </summary>
-    internal virtual IEnumerable<Hazard> RateRecreation(Resource desired, ObservedState observed) => [];
 
     /// <summary>
     /// Returns the risks of an effect that depend on the state that it replaces, such as drift. Default none.

@@ -4,7 +4,6 @@ using System.Text.Json;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -83,16 +82,7 @@ internal sealed class DocumentReader(
         if (!problems.IsEmpty)
             return document with { Value = ResourceJson.TryRead(kind, json, out _) };
         var desired = DesiredResource.FromManifest(KubeObject.Of(kind.Type, json), $"{file}:{line}");
-        return desired.Manifest.Annotation(MetadataKeys.Delete) == DataLossGuard.DeleteValue
-            ? document with
-            {
-                Deletion = desired.Key,
-            }
-            : document with
-            {
-                Value = desired.Value,
-                Desired = desired,
-            };
+        return document with { Value = desired.Value, Desired = desired };
     }
 
     private static string NameOf(ManifestNode.Map root)

@@ -102,7 +102,6 @@ public sealed class IncrementalRevisionReader(int maxErrors = RevisionReader.Max
         return new Revision(commit, errors.IsEmpty ? _resources : _resources.Clear(), errors, problems.ListWarnings())
         {
             Skipped = counted.Sum(file => file.Skipped.Length),
-            AcknowledgedDeletions = [.. counted.SelectMany(file => file.Deletions)],
         };
     }
 

@@ -11,7 +11,7 @@ internal sealed class IndexedFile
     public IndexedFile(ManifestFile content)
     {
         Content = content;
-        HasTotals = content.AliasNodes > 0 || !content.Skipped.IsEmpty || !content.Deletions.IsEmpty;
+        HasTotals = content.AliasNodes > 0 || !content.Skipped.IsEmpty;
         Documents =
         [
             .. content

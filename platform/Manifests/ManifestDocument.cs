@@ -26,11 +26,6 @@ public sealed record ManifestDocument(int Line, string Name)
     /// <summary>The desired resource, or null unless the structure is valid.</summary>
     public DesiredResource? Desired { get; init; }
 
-    /// <summary>
-    /// The resource that the document asks to delete instead of declaring it; null for any other document.
-    /// </summary>
-    public ResourceKey? Deletion { get; init; }
-
     /// <summary>The positions of the fields, or null if the text cannot be parsed.</summary>
     internal FieldPositions? Positions { get; init; }
 

@@ -11,7 +11,6 @@ public sealed class ManifestFile
     {
         (File, Documents) = (file, documents);
         Resources = [.. documents.Select(document => document.Desired).OfType<DesiredResource>()];
-        Deletions = [.. documents.Select(document => document.Deletion).OfType<ResourceKey>()];
         (Errors, OmittedErrors) = (errors.ToSorted(), errors.OmittedCount);
     }
 
@@ -23,9 +22,6 @@ public sealed class ManifestFile
 
     /// <summary>The resources in document order. The same key may occur more than once.</summary>
     public ImmutableArray<DesiredResource> Resources { get; }
-
-    /// <summary>The resources whose deletion the file acknowledges.</summary>
-    public ImmutableArray<ResourceKey> Deletions { get; }
 
     /// <summary>
     /// The errors in the text and the structure, sorted by line and column. There are at most

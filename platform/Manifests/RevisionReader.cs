@@ -52,7 +52,6 @@ public static class RevisionReader
         return new Revision(commit, resources, reportedErrors, problems.ListWarnings())
         {
             Skipped = sorted.Sum(file => file.Skipped.Length),
-            AcknowledgedDeletions = [.. sorted.SelectMany(file => file.Deletions)],
         };
     }
 

@@ -3,10 +3,9 @@ using System.ComponentModel.DataAnnotations;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Operations;
@@ -15,22 +14,14 @@ namespace GitOpsKafka.Platform.Operations;
 [Description("The record of a long, one-time or irreversible operation. Only workers create it.")]
 public sealed record KafkaOperation
 {
-    /// <summary>The annotation whose value is the number of the attempt that a person approves.</summary>
-    public const string ApproveAnnotation = MetadataKeys.Prefix + "approve";
-
     /// <summary>The annotation with which a person cancels the operation. Its value is <c>true</c>.</summary>
     public const string CancelAnnotation = MetadataKeys.Prefix + "cancel";
 
-    /// <summary>The annotation in which the webhook records the value of an approval, a colon and its user.</summary>
-    public const string ApprovedByAnnotation = MetadataKeys.Prefix + "approved-by";
-
-    /// <summary>Like <see cref="ApprovedByAnnotation"/>, for a cancellation.</summary>
+    /// <summary>Like <see cref="MetadataKeys.ApprovedBy"/>, for a cancellation.</summary>
     public const string CanceledByAnnotation = MetadataKeys.Prefix + "canceled-by";
 
     /// <summary>The label with <see cref="ResourceUid"/>.</summary>
     public const string ResourceUidLabel = MetadataKeys.Prefix + "resource-uid";
-
-    public const string ApprovalRequired = nameof(ApprovalRequired);
 
     [Required]
     public KafkaOperationSpec Spec { get; init; } = new();
@@ -74,9 +65,9 @@ public sealed record KafkaOperation
     /// <summary>Whether a person must still approve. A worker may not have stored a given approval yet.</summary>
     public bool NeedsApproval => MissingApproval is not null && !HasApproval;
 
-    /// <summary>Whether the annotation approves this attempt.</summary>
+    /// <summary>Whether the annotation approves this attempt. A worker checks its end before it stores it.</summary>
     [JsonIgnore]
-    public bool HasApproval => Live?.Annotation(ApproveAnnotation) == $"{Status.Attempt}";
+    public bool HasApproval => Approves(Status.Attempt);
 
     /// <summary>Why the operation waits for a person, with the way out; null if it does not.</summary>
     public string? MissingApproval =>
@@ -135,6 +126,12 @@ public sealed record KafkaOperation
             ResourceKey.TryParse(text, out var key) && ResourceKinds.Find(key.Kind) is not null;
     }
 
+    /// <summary>Returns the result that an approval of one attempt names.</summary>
+    public static string ResultOf(int attempt) => Approval.OfSetting("attempt", $"{attempt}");
+
+    /// <summary>Returns whether the annotation names an attempt, whatever its end is.</summary>
+    public bool Approves(int attempt) => Live is not null && Approval.Of(Live)?.Covers(ResultOf(attempt)) == true;
+
     /// <summary>Returns the object to apply. It has no owner, so that it outlives the resources.</summary>
     public KubeObject ToObject() =>
         KubeObject.Of(
@@ -181,20 +178,6 @@ public sealed record KafkaOperation
             [.. Status.Details ?? []]
         );
 
-    /// <summary>Returns the annotation that has the user of an approval or of a cancellation.</summary>
-    public static string UserAnnotationOf(string annotation) =>
-        annotation == ApproveAnnotation ? ApprovedByAnnotation : CanceledByAnnotation;
-
-    /// <summary>Returns who has approved or canceled a stored record. Only the webhook knows the user.</summary>
-    public string AuthorOf(string annotation)
-    {
-        var recorded = Live!.Annotation(UserAnnotationOf(annotation))?.Split(':', 2);
-        if (recorded is [var value, var user] && value == Live.Annotation(annotation))
-            return $"user {user}";
-
-        var owners = FieldOwners.Of(Live, [new FieldDelta($"metadata.annotations[{annotation}]", null, null)]);
-        return owners.IsEmpty
-            ? "an unknown client"
-            : string.Join(", ", owners.Select(owner => $"field manager {owner.Manager}"));
-    }
+    /// <summary>Returns who has approved or canceled a stored record.</summary>
+    public string AuthorOf(string annotation) => Decisions.FindAuthor(Live!, annotation) ?? "an unknown client";
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -22,7 +23,10 @@ public abstract class OperationType(string name)
 
     /// <returns>Null for a type that an <see cref="OperationRequest"/> describes, or that a later release has added.</returns>
     public static OperationType? Of(KafkaOperation record) =>
-        ResourceKinds.Get(record.Resource.Kind).Operations.FirstOrDefault(type => type.Name == record.Spec.Type);
+        ResourceKinds
+            .Get(record.Resource.Kind)
+            .Operations.Append(ApprovalOperation.Instance)
+            .FirstOrDefault(type => type.Name == record.Spec.Type);
 
     /// <summary>Returns the operations that are requested or must be completed, each with another target.</summary>
     public abstract IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed);

@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.General;
 using GitOpsKafka.Platform.Servers;
@@ -65,8 +64,6 @@ internal static class AssumedFacts
     {
         if (change.Desired is not { } desired || assumed.Find(desired.Manifest.Key) is not { } live)
             yield break;
-        if (change is { Risk: RiskClass.DataLoss, Blocked: null } && Acknowledgements.Of(desired.Value) is not null)
-            yield return "whether an earlier commit has used the same acknowledgment";
         if (ResourceKinds.Of(desired.Value) is IWorkloadKind workload && workload.IsExternallyScalable(desired.Value))
         {
             var path = Autoscaling.ReplicasPathOf(desired.Value);

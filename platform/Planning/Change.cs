@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -44,14 +45,14 @@ public sealed record Change(
     /// <summary>Whether the change makes an upgrade or a migration final.</summary>
     public bool IsFinalization { get; init; }
 
-    /// <summary>Whether the change may take a guard against data loss from a resource of any source.</summary>
-    public bool MayRemoveGuard { get; init; }
+    /// <summary>The approval that would end the block of the change; null if none would.</summary>
+    public NeededApproval? NeededApproval { get; init; }
 
-    /// <summary>
-    /// Names the guard against data loss that covers the resource; null if none does. A worker reads only live policies,
-    /// which an edit with kubectl can remove.
-    /// </summary>
-    public string? Guard { get; init; }
+    /// <summary>The approval that the resource has; null if it has none that counts.</summary>
+    public GrantedApproval? Approval { get; init; }
+
+    /// <summary>Whether the change creates one of the <see cref="Consent.InitialClusters"/>.</summary>
+    public bool MayBeRebuild { get; init; }
 
     /// <summary>The step that the status reports for work in progress; null if there is none.</summary>
     public string? Step { get; init; }
@@ -75,7 +76,7 @@ public sealed record Change(
     /// <summary>For a deletion, whether the same source has also removed the parent of the resource.</summary>
     public bool IsParentRemoved { get; init; }
 
-    /// <summary>For a deletion whose delay has not started yet, its length; otherwise null.</summary>
+    /// <summary>For a deletion that needs a new deadline, the length of its delay; otherwise null.</summary>
     public TimeSpan? Delay { get; init; }
 
     /// <summary>Whether the change waits only for the end of a deletion delay, which is not a failure.</summary>

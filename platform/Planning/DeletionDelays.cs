@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
@@ -25,8 +27,6 @@ public static class DeletionDelays
 
     /// <summary>The value of the field in the manifests that GitOpsKafka writes for users.</summary>
     public const string Recommended = "24h";
-
-    private const string OverPrefix = "the deletion delay is over";
 
     private const string RunningPrefix = "the deletion delay still ";
 
@@ -60,28 +60,27 @@ public static class DeletionDelays
             && HasStarted(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!)
         );
 
-    /// <returns>
-    /// The deadline; null unless the annotation is <c>now</c> or an RFC 3339 time after the removal.
-    /// </returns>
+    /// <returns>The deadline; null unless the annotation is an RFC 3339 time after the removal.</returns>
     public static DateTimeOffset? DeadlineOf(KubeObject live)
     {
-        var text = live.Annotation(MetadataKeys.DeleteAt);
-        if (text == "now")
-            return DateTimeOffset.MinValue;
+        // An earlier time is probably a postponement with a wrong year or month.
+        var deadline = ParseDeadline(live.Annotation(MetadataKeys.DeleteAt));
+        return Removals.BlockOf(live)?.Since - deadline > ReportingTime ? null : deadline;
+    }
+
+    /// <returns>Null unless the text is an RFC 3339 time.</returns>
+    public static DateTimeOffset? ParseDeadline(string? text)
+    {
         // A time without a zone is rejected, because the user's zone is unknown.
         string[] formats = ["yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'", "yyyy-MM-dd'T'HH:mm:ss.FFFFFFFzzz"];
-        if (
-            !DateTimeOffset.TryParseExact(
-                text,
-                formats,
-                CultureInfo.InvariantCulture,
-                DateTimeStyles.AssumeUniversal,
-                out var deadline
-            )
-        )
-            return null;
-        // An earlier time is probably a postponement with a wrong year or month.
-        return Removals.BlockOf(live)?.Since - deadline > ReportingTime ? null : deadline;
+        var isValid = DateTimeOffset.TryParseExact(
+            text,
+            formats,
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal,
+            out var deadline
+        );
+        return isValid ? deadline : null;
     }
 
     /// <summary>
@@ -119,12 +118,8 @@ public static class DeletionDelays
     {
         if (IsMentionedIn(block))
             return block;
-        var delay = DeadlineOf(live) switch
-        {
-            null => $"{RunningPrefix}has no valid end",
-            { } deadline when deadline == DateTimeOffset.MinValue => OverPrefix,
-            { } deadline => $"{RunningPrefix}ends at {Format(deadline)}",
-        };
+        var delay =
+            RunningPrefix + (DeadlineOf(live) is { } deadline ? $"ends at {Format(deadline)}" : "has no valid end");
         return block with { Explanation = $"{delay}; {block.Explanation}" };
     }
 
@@ -139,38 +134,58 @@ public static class DeletionDelays
             return deletion;
 
         var live = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!;
-        var recorded = HasStarted(live) ? Removals.BlockOf(live)!.Reason : null;
-        if (recorded?.Code == Due)
-            return deletion;
-        // The worker's message has the deadline and the clients.
-        if (recorded?.Code == Reason && recorded == ReportedBlock.Of(live)?.Reason)
-            return deletion with { Blocked = recorded };
-
+        var isImmediate = AncestorsOf(deletion, observed)
+            .Prepend(deletion.Key)
+            .Any(key => observed.Consent.Covers(key, Approval.ImmediateDeletion));
         var text = FindDelay(live, revision, observed);
-        if (text is null && !HasStarted(live))
+        var verb = ClusterReleases.IsRelease(deletion) ? "released" : "deleted";
+        if (!HasStarted(live))
+            return text is null || isImmediate
+                ? deletion
+                : Block($"{text} after the commit is applied", LengthOf(text));
+
+        // A restore of Kubernetes can bring back a deadline that was postponed or canceled since.
+        var isUnseen = observed.Consent.UnseenDeadlines.Contains(deletion.Key) && deletion.Approval is null;
+        if (isUnseen && !isImmediate && text is not null && DeadlineOf(live) is not null)
+            return Block($"{text} after the start of the reconciler", LengthOf(text));
+
+        var recorded = Removals.BlockOf(live)!.Reason;
+        if (recorded.Code == Due)
             return deletion;
-        var when = HasStarted(live) ? "at the recorded time" : $"{text} after the commit is applied";
-        return deletion with
-        {
-            Blocked = new BlockReason(Reason, $"the {type.Noun} is deleted {when}; until then, a revert keeps it"),
-            Delay = DurationText.TryParse(text),
-            // A worker of an earlier release reports the block without recording a deadline.
-            IsBlockUnreported = true,
-        };
+        if (isImmediate)
+            return Block("now", TimeSpan.Zero);
+        // The worker's message has the deadline and the clients.
+        return recorded.Code == Reason && recorded == ReportedBlock.Of(live)?.Reason
+            ? deletion with
+            {
+                Blocked = recorded,
+            }
+            : Block("at the recorded time", delay: null);
+
+        Change Block(string when, TimeSpan? delay) =>
+            deletion with
+            {
+                Blocked = new BlockReason(Reason, $"the {type.Noun} is {verb} {when}; until then, a revert keeps it"),
+                Delay = delay,
+                IsBlockUnreported = true,
+            };
     }
 
     /// <summary>
-    /// Blocks the deletion of a server that has delayed deletions, and those of its other dependents. A revert then
-    /// finds the users and the backups too.
+    /// Blocks the deletion of a server that has delayed deletions, and those of its other dependents. The dependents of
+    /// a server that needs an approval, or of a cluster that stays for another reason, wait too. A revert then finds
+    /// the users and the backups.
     /// </summary>
     /// <param name="deletions">The changes that prune resources, including the blocked ones.</param>
     internal static IEnumerable<Change> HoldServers(List<Change> deletions, ObservedState observed)
     {
         var removed = deletions.Select(deletion => deletion.Key).ToHashSet();
         var waiting = deletions.Where(deletion => IsWaiting(deletion, observed)).ToDictionary(deletion => deletion.Key);
+        var staying = deletions.Where(Stays).Select(deletion => deletion.Key).ToHashSet();
         var held = waiting
             .Values.SelectMany(deletion => AncestorsOf(deletion, observed))
             .Where(removed.Contains)
+            .Concat(staying)
             .ToHashSet();
         return held.Count == 0 ? deletions : deletions.Select(HoldIfNeeded);
 
@@ -182,11 +197,17 @@ public static class DeletionDelays
                 || IsAwaited(deletion)
             )
                 return deletion;
-            return deletion with
-            {
-                Blocked = new BlockReason(Pending, $"the resource is deleted after the delayed deletions on {server}"),
-            };
+            var explanation = staying.Contains(server)
+                ? $"the resource is deleted together with {server}, whose deletion is blocked"
+                : $"the resource is deleted after the delayed deletions on {server}";
+            return deletion with { Blocked = new BlockReason(Pending, explanation) };
         }
+
+        static bool Stays(Change deletion) =>
+            deletion.Blocked is { } block
+            && !OrderingBlocks.Contain(block)
+            && ResourceKinds.Get(deletion.Key.Kind) is { Category: not KindCategory.ServerObject } kind
+            && (deletion.NeededApproval is not null || kind.Deletion.Risk == RiskClass.DataLoss);
 
         // A delayed deletion waits for the other resources of its object, so those must not wait for it.
         bool IsAwaited(Change deletion) =>
@@ -248,9 +269,7 @@ public static class DeletionDelays
         LengthOf(TextOf(desired)) < LengthOf(TextOf(previous));
 
     internal static bool IsMentionedIn(BlockReason block) =>
-        block.Code is Reason or Due
-        || block.Explanation.StartsWith(RunningPrefix, StringComparison.Ordinal)
-        || block.Explanation.StartsWith(OverPrefix, StringComparison.Ordinal);
+        block.Code is Reason or Due || block.Explanation.StartsWith(RunningPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns whether a deletion would proceed by itself, and has no deadline of its own.</summary>
     private static bool CanBeHeld(Change deletion, ObservedState observed) =>

@@ -39,12 +39,6 @@ public sealed record DesiredResource(Resource Value, KubeObject Manifest, string
     /// <summary>The file that the request for a worker names; null if it names none.</summary>
     public string? File { get; init; }
 
-    /// <summary>The hashes of the acknowledgements that may have been used without a record; null if there are none.</summary>
-    public string? UsedAcknowledgements { get; init; }
-
-    /// <summary>The <see cref="Change.Guard"/> in the request for a worker; null if it has none.</summary>
-    public string? Guard { get; init; }
-
     /// <summary>
     /// The manifest with the fields that GitOpsKafka adds. The live resource is compared with this object.
     /// </summary>

@@ -8,6 +8,12 @@ namespace GitOpsKafka.Platform.Planning;
 /// </param>
 public sealed record Hazard(RiskClass Risk, string? Cause = null)
 {
+    /// <summary>What an approval must name; null if the hazard needs none. Only a loss of data has one.</summary>
+    public string? Result { get; init; }
+
+    /// <summary>Returns a loss of data that needs an approval.</summary>
+    public static Hazard Loss(string cause, string result) => new(RiskClass.DataLoss, cause) { Result = result };
+
     /// <summary>Returns the name of a risk in text, such as <c>data loss</c>.</summary>
     public static string NameOf(RiskClass risk) =>
         risk switch
@@ -18,6 +24,7 @@ public sealed record Hazard(RiskClass Risk, string? Cause = null)
             RiskClass.AccessLoss => "access loss",
             RiskClass.OpenAccess => "open access",
             RiskClass.SkippedRecords => "skipped records",
+            RiskClass.Durability => "weaker durability",
             RiskClass.DataLoss => "data loss",
             _ => throw new UnreachableException(),
         };
@@ -25,10 +32,17 @@ public sealed record Hazard(RiskClass Risk, string? Cause = null)
     /// <summary>Returns one hazard for each risk, with all of its causes, in increasing order of severity.</summary>
     public static IEnumerable<Hazard> Combine(IEnumerable<Hazard> hazards) =>
         from hazard in hazards
-        group hazard.Cause by hazard.Risk into causes
-        orderby causes.Key
-        let text = string.Join(", ", causes.OfType<string>().Distinct(StringComparer.Ordinal))
-        select new Hazard(causes.Key, text.Length == 0 ? null : text);
+        group hazard by hazard.Risk into same
+        orderby same.Key
+        select new Hazard(same.Key, Join(", ", same.Select(hazard => hazard.Cause)))
+        {
+            Result = Join(" ", same.SelectMany(hazard => hazard.Result?.Split(' ') ?? [])),
+        };
 
     public override string ToString() => Cause is null ? NameOf(Risk) : $"{NameOf(Risk)} from {Cause}";
+
+    private static string? Join(string separator, IEnumerable<string?> parts) =>
+        string.Join(separator, parts.OfType<string>().Distinct(StringComparer.Ordinal)) is { Length: > 0 } text
+            ? text
+            : null;
 }

@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -43,7 +42,6 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
         Change AddBlock(Change change) =>
             change.Operation == ChangeOperation.Delete
             && (change.Blocked is null || change.IsScheduled)
-            && !revision.AcknowledgedDeletions.Contains(change.Key)
             && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { } live
             && ReportedBlock.Of(live)?.Reason is { Code: Code } block
             && block.Explanation.Contains($"in {revision.Commit.Source.Kind}/", StringComparison.Ordinal)
@@ -73,7 +71,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
                 (other.Commit.Source, Manifests: ByName(other.Ignored.Where(manifest => manifest.IsCertain)))
             )
             .ToList();
-        foreach (var key in resources.Except(revision.AcknowledgedDeletions))
+        foreach (var key in resources)
         {
             var live = observed.Find(ResourceKinds.ObjectOf(key))!;
             if (Find(own, live) is { } found)
@@ -136,7 +134,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
                     : $"{File} is a submodule, encrypted, ignored or unreadable";
             return $"{place}, and the fetched history does not rule out that it was the base of this resource; "
                 + "commit a readable manifest to any source to manage the resource, or "
-                + $"one with the annotation {MetadataKeys.Delete}: {DataLossGuard.DeleteValue} to delete it";
+                + "delete it with 'gitopskafka operations approve'";
         }
 
         var (problem, remedy) = DescribeCause();
@@ -146,8 +144,8 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
                 + $"remove the manifest from it to delete the resource, or {remedy} to manage it";
         }
 
-        return $"{File} may describe this resource, but {problem}; {remedy} to manage the resource, or commit a "
-            + $"readable manifest with the annotation {MetadataKeys.Delete}: {DataLossGuard.DeleteValue} to delete it";
+        return $"{File} may describe this resource, but {problem}; {remedy} to manage the resource, or "
+            + "delete it with 'gitopskafka operations approve'";
     }
 
     private (string Problem, string Remedy) DescribeCause() =>

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -40,6 +41,9 @@ public sealed record ObservedState(
 
     /// <summary>The state of the source that is planned. Only full plans use it.</summary>
     public HeadState Head { get; init; }
+
+    /// <summary>What users have approved. Only full plans use it.</summary>
+    public Consent Consent { get; init; } = Consent.None;
 
     /// <summary>Returns the live object, or null if it does not exist.</summary>
     /// <exception cref="InvalidOperationException">
@@ -116,6 +120,7 @@ public sealed record ObservedState(
         && ReferenceEquals(Deleted, other.Deleted)
         && ReferenceEquals(Others, other.Others)
         && Head == other.Head
+        && ReferenceEquals(Consent, other.Consent)
         && Objects.Count == other.Objects.Count
         && Objects.All(type =>
             other.Objects.TryGetValue(type.Key, out var objects) && ReferenceEquals(objects, type.Value)

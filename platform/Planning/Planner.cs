@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
@@ -85,6 +86,7 @@ public static class Planner
             .Apply(rated)
             .Select(change => Suspension.Apply(change, sourceBlock, observed))
             .Select(change => PolicyGate.Apply(change, policy))
+            .Select(new ApprovalGate(revision, observed).CheckUpdate)
             .Select(change => UnknownHeads.BlockRetry(change, observed))
             .Select(parents.Apply)
             .Where(change => change is not { IsOnlyMove: true, Blocked: not null })
@@ -104,6 +106,7 @@ public static class Planner
     /// <exception cref="ArgumentException">The revision has errors.</exception>
     public static Plan Preview(Revision revision, ObservedState observed, PlanPolicy policy)
     {
+        observed = observed with { Consent = Consent.Assume(revision, observed) };
         var all = CommittedParents.Apply(PlanAgainst(observed), observed, PlanAgainst);
         all = CommittedInputs.Apply(all, revision, observed, PlanAgainst);
         // A request that only refreshes a status changes nothing that a reviewer could judge.

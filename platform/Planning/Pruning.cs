@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Tenancy;
@@ -78,7 +78,12 @@ internal static class Pruning
             .OrderByDescending(key => ResourceKinds.Rank(key.Kind))
             .ThenBy(key => key)
             .ToList();
-        var ignored = IgnoredManifest.FindBlocks(revision, removed, observed);
+        var approvals = new ApprovalGate(revision, observed);
+        var ignored = IgnoredManifest.FindBlocks(
+            revision,
+            removed.FindAll(key => !approvals.IsApproved(key)),
+            observed
+        );
         var planned = removed
             .Select(key => PlanOne(key, revision.Commit, observed))
             .OfType<Change>()
@@ -89,10 +94,10 @@ internal static class Pruning
         // deadline has passed them, and must not add up with those of later commits.
         bool IsLimited(Change change) =>
             !Handovers.IsHandover(change)
+            && !approvals.IsApproved(change.Key)
             && !DeletionDelays.HasStarted(observed.Find(ResourceKinds.ObjectOf(change.Key))!);
-        var deletionCount = planned.Count(change => !ignored.ContainsKey(change.Key) && IsLimited(change));
-        var limitBlock = CheckDeletionLimits(revision, deletionCount, policy);
-        var policies = new PolicyPlanning(revision, observed);
+        var limited = planned.FindAll(change => !ignored.ContainsKey(change.Key) && IsLimited(change));
+        var limits = new DeletionLimits(revision, policy, limited);
         // Dependents come before the resources that they reference, so it is known by then which dependents remain.
         var deleting = new HashSet<ResourceKey>();
         var removedKeys = new HashSet<ResourceKey?>(removed);
@@ -102,13 +107,12 @@ internal static class Pruning
             var isHandover = Handovers.IsHandover(change);
             var blocked = ignored.GetValueOrDefault(change.Key)
                 ?? (change.Blocked is { } own && !OrderingBlocks.Contain(own) ? own : null)
-                ?? (isHandover ? null : policies.KeepPruningBlock(change))
                 ?? Suspension.CheckResource(change, observed)
                 ?? UnknownHeads.CheckOwn(observed.Head)
-                ?? (IsLimited(change) ? limitBlock : null)
-                ?? (isHandover ? null : policies.CheckPruning(change))
+                ?? (IsLimited(change) ? limits.Check(change) : null)
                 ?? (isHandover ? null : UnknownHeads.CheckOthers(change.Key, observed.Others))
                 ?? CheckInUse(change.Key, revision, observed, deleting)
+                ?? (isHandover ? null : approvals.CheckDeletion(change))
                 ?? change.Blocked
                 ?? (awaitingHandovers.Contains(change.Key) ? AwaitHandovers : null);
             if (blocked is null || OrderingBlocks.Contain(blocked))
@@ -117,13 +121,14 @@ internal static class Pruning
                 awaitingHandovers.Add(
                     ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest)
                 );
-            yield return change with
+            var deletion = change with
             {
                 Blocked = blocked,
                 IsParentRemoved = removedKeys.Contains(
                     ResourceKinds.Get(change.Key.Kind).ParentOf(change.Key.Namespace, change.Manifest)
                 ),
             };
+            yield return isHandover ? deletion : approvals.Describe(deletion);
         }
     }
 
@@ -192,21 +197,6 @@ internal static class Pruning
                     + "is unknown; fix its spec with kubectl, and the deletion will proceed"
             );
     }
-
-    private static BlockReason? CheckDeletionLimits(Revision revision, int count, PlanPolicy policy) =>
-        count > 0 && revision.Resources.IsEmpty
-            ? new BlockReason(
-                "EmptyRevision",
-                $"the commit contains no manifests, so pruning of {Print.Count(count, "resource")} is "
-                    + "blocked; delete the resources individually, or suspend the source"
-            )
-        : count > policy.MaxDeletes
-            ? new BlockReason(
-                "TooManyDeletes",
-                $"the commit deletes {Print.Count(count, "resource")}, but the limit is "
-                    + $"{policy.MaxDeletes}; split the deletions over several commits, or raise the limit"
-            )
-        : null;
 
     /// <summary>
     /// Blocks the deletion of a resource that others still reference. A terminating dependent does not block it,

@@ -1,6 +1,6 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -8,22 +8,19 @@ namespace GitOpsKafka.Platform.Planning;
 /// <summary>Reads the <see cref="RemovalStatus"/> of a resource. Pure. See decision 0068.</summary>
 public static class Removals
 {
-    /// <summary>The field that records a guarded update, as <see cref="RemovalStatus"/> records a deletion.</summary>
-    public const string GuardField = "unacknowledgedSince";
-
     /// <returns>Null if the status has no such field.</returns>
     public static RemovalStatus? Of(KubeObject live) =>
         live.Status.Field(RemovalStatus.Field)?.Deserialize<RemovalStatus>(ResourceJson.Options);
 
     /// <summary>
-    /// Returns the block of a waiting deletion or a guarded update, whatever the conditions are. For any other
-    /// resource, and for one that an earlier release has blocked, it returns the reported block.
+    /// Returns the block of a waiting deletion or an update that needs an approval, whatever the conditions are. For
+    /// any other resource, and for one that an earlier release has blocked, it returns the reported block.
     /// </summary>
     public static ReportedBlock? BlockOf(KubeObject live)
     {
         var reported = ReportedBlock.Of(live);
         if (Of(live) is not { } removal)
-            return reported ?? GuardedUpdateOf(live);
+            return reported ?? UnapprovedUpdateOf(live);
         var reason =
             reported?.Reason.Code == removal.Reason
                 ? reported.Reason
@@ -31,13 +28,9 @@ public static class Removals
         return new ReportedBlock(ResourceKinds.ResourceOf(live.Key), reason, removal.Since ?? default);
     }
 
-    private static ReportedBlock? GuardedUpdateOf(KubeObject live) =>
-        live.Status.Field(GuardField)?.GetDateTimeOffset() is { } since
-            ? new ReportedBlock(
-                ResourceKinds.ResourceOf(live.Key),
-                new BlockReason(DataLossGuard.DataLossNotAcknowledged, "the update of the resource is blocked"),
-                since
-            )
+    private static ReportedBlock? UnapprovedUpdateOf(KubeObject live) =>
+        NeededApproval.Of(live) is { } needed
+            ? new ReportedBlock(ResourceKinds.ResourceOf(live.Key), new(NeededApproval.Code, needed.Reason), default)
             : null;
 
     /// <summary>Returns whether a worker has started a delay. An earlier release recorded that in the block.</summary>

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -12,6 +13,9 @@ namespace GitOpsKafka.Platform.Planning;
 public sealed record ReportedBlock(ResourceKey Key, BlockReason Reason, DateTimeOffset Since)
 {
     public const string ConditionType = "Blocked";
+
+    /// <summary>For a resolved block, the approval that has ended it; otherwise null.</summary>
+    public GrantedApproval? Approval { get; init; }
 
     /// <summary>
     /// Returns whether the status of the resource should report the block. A conflict with another source is not a

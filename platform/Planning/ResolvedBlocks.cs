@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
@@ -31,10 +32,15 @@ internal static class ResolvedBlocks
             .Where(change => change.Operation == ChangeOperation.Delete)
             .Select(change => change.Key)
             .ToHashSet();
+        var approved = changes
+            .Where(change => change.Approval is not null)
+            .DistinctBy(change => change.Key)
+            .ToDictionary(change => change.Key, change => change.Approval);
         return
         [
             .. inventory
                 .Blocks.Where(reported => !blocked.Contains(reported.Key))
+                .Select(reported => reported with { Approval = approved.GetValueOrDefault(reported.Key) })
                 .Where(reported => reported.Reason.Code != DeletionDelays.Due || !deleted.Contains(reported.Key))
                 .Where(reported =>
                     observed.Find(ResourceKinds.ObjectOf(reported.Key)) is { IsTerminating: false } live
@@ -69,6 +75,14 @@ internal static class ResolvedBlocks
     private static bool MayStillApply(ReportedBlock reported, KubeObject live, ObservedState observed)
     {
         var kind = ResourceKinds.Get(reported.Key.Kind);
+        // The write that waits for an approval is planned only with a view of the server.
+        if (NeededApproval.Of(live) is { ManifestHash: { } hash } needed)
+        {
+            return hash == live.Annotation(MetadataKeys.DesiredHash)
+                && reported.Approval?.Covers(needed.Result) != true
+                && !kind.IsServerObserved(live, observed);
+        }
+
         return reported.Reason.Code is PolicyGate.Paused or PolicyGate.DriftReportOnly
             ? !kind.IsServerObserved(live, observed)
             : kind.MayStillBeBlocked(reported.Reason, live, observed);

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -212,10 +211,6 @@ internal sealed record ResourceDifference(
             annotations[MetadataKeys.ChangedIn] = sha;
         if (Desired.File is { } file)
             annotations[MetadataKeys.File] = new ManifestOrigin(Commit.Repository, Commit.Branch, file).ToString();
-        if (Acknowledgements.Record(Desired, Live) is { } hashes)
-            annotations[MetadataKeys.Acknowledged] = hashes;
-        if (RecordedGuards.Write(Desired.Value, Live) is { } guards)
-            annotations[MetadataKeys.AppliedGuards] = guards;
         if (TakenFrom is { } previousOwner)
             annotations[MetadataKeys.TakenFrom] = previousOwner;
         return KubeObject.Of(Desired.Applied.Key.Type, json);

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -29,9 +28,7 @@ public static class ResourceWrite
     {
         var difference = ResourceDifference.Of(desired, commit, observed);
         var isDeleted = difference.Live is { IsTerminating: true } || (desired.IsUnmanaged && difference.Live is null);
-        // An acknowledgement that was added for the current spec would otherwise allow the next spec too.
-        var mustClaim = desired.IsUnmanaged && difference.Live is { } live && Acknowledgements.IsUnclaimed(live);
-        if (isDeleted || difference.IsOwnedByOtherSource || !(difference.MustApply || mustClaim))
+        if (isDeleted || difference.IsOwnedByOtherSource || !difference.MustApply)
             return null;
         return difference.ApplyEffect(changeId);
     }

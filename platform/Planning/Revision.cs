@@ -27,8 +27,8 @@ public sealed record Revision(
     /// <summary>How many documents were skipped because they belong to other tools.</summary>
     public int Skipped { get; init; }
 
-    /// <summary>The resources whose manifests have the annotation <see cref="MetadataKeys.Delete"/>.</summary>
-    public ImmutableHashSet<ResourceKey> AcknowledgedDeletions { get; init; } = [];
+    /// <summary>The SHA of the last active commit if this one does not descend from it; otherwise null.</summary>
+    public string? Replaces { get; init; }
 
     /// <summary>The manifests that skipped files and documents may hide. Their resources are not pruned.</summary>
     public ImmutableArray<IgnoredManifest> Ignored { get; init; } = [];

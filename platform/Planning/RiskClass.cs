@@ -20,6 +20,9 @@ public enum RiskClass
     /// <summary>A consumer or a connector may skip records that Kafka keeps.</summary>
     SkippedRecords,
 
+    /// <summary>Nothing is deleted, but the failure of a broker or a disk can lose acknowledged records.</summary>
+    Durability,
+
     /// <summary>Data is deleted, or Kafka may delete it sooner than before.</summary>
     DataLoss,
 }

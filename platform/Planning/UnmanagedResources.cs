@@ -4,7 +4,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
@@ -132,8 +131,6 @@ public static class UnmanagedResources
         };
         if (json["spec"]?.ToJsonString() is { Length: <= MaxRecordedSpecLength } spec)
             annotations[MetadataKeys.AppliedSpec] = spec;
-        if (Acknowledgements.RecordUnmanaged(desired, live) is { } acknowledged)
-            annotations[MetadataKeys.Acknowledged] = acknowledged;
         metadata["annotations"] = annotations;
         json.Remove("spec");
         return new Effect.ApplyObject(KubeObject.Of(live.Key.Type, json), Exists: true, deltas)

@@ -41,9 +41,6 @@ public record Policy
     [MaxLength(16), Description("Labels that each topic, user, group and schema must have.")]
     public IReadOnlyList<string>? RequiredLabels { get; init; }
 
-    [DefaultValue(false), Description("If true, a change with the risk data loss must be acknowledged explicitly.")]
-    public bool AcknowledgeDataLoss { get; init; }
-
     [Description("Requirements for schemas. For an ExternalSchemaRegistry, put the policy in that resource.")]
     public SchemaPolicy? Schemas { get; init; }
 }

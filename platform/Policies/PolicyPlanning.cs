@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -37,28 +36,18 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
     {
         var planned = changes.Select(Check).ToList();
         var blocks = ResourceKinds.All.SelectMany(kind => kind.CheckSharedLimits(planned, this)).ToDictionary();
-        var removals = new GuardRemovals(revision, observed, planned);
         return planned.Select(change =>
-            blocks.GetValueOrDefault(change.Key) is { } block ? change with { Blocked = block } : removals.Apply(change)
+            blocks.GetValueOrDefault(change.Key) is { } block ? change with { Blocked = block } : change
         );
     }
 
-    private Change Check(Change change)
-    {
-        var live = observed.Find(ResourceKinds.ObjectOf(change.Key));
-
-        // The status is the only record of a block whose policy was removed without a plan, or by an earlier release.
-        var kept = live is not null && DataLossGuard.IsBlocked(live) ? CheckLoss(change, live) : null;
-        var block = kept ?? change.Blocked ?? CheckRules(change, live) ?? CheckLoss(change, live);
-        if (block is not null)
-            return block == change.Blocked ? change : change with { Blocked = block };
-        return change.Desired is not null && (FindGuard(change) ?? FindUnknownGuard(change)) is { } guard
+    private Change Check(Change change) =>
+        change.Blocked is null && CheckRules(change, observed.Find(ResourceKinds.ObjectOf(change.Key))) is { } block
             ? change with
             {
-                Guard = guard,
+                Blocked = block,
             }
             : change;
-    }
 
     private BlockReason? CheckRules(Change change, KubeObject? live) =>
         AppliesNewManifest(change, observed)
@@ -73,121 +62,6 @@ internal sealed class PolicyPlanning(Revision revision, ObservedState observed)
             return null;
         var parent = AcceptanceChecks.ParentOnly(change.Desired!, new CommittedResources(revision));
         return UnmanagedPlanning.ToBlock(AcceptanceChecks.FindDenials(change.Desired!.Value, parent));
-    }
-
-    /// <summary>Returns why a change needs an acknowledgement, or null if it needs none.</summary>
-    public BlockReason? CheckLoss(Change change, KubeObject? live) =>
-        CheckGuards(findGuard => CheckLoss(change, live, findGuard));
-
-    /// <summary>A block of the guard outlasts its policy, so one for an unknown guard gets another reason.</summary>
-    private BlockReason? CheckGuards(Func<Func<Change, string?>, BlockReason?> check) =>
-        check(FindGuard)
-        ?? (check(FindUnknownGuard) is { } block ? block with { Code = UnknownHeads.SourceUnread } : null);
-
-    private BlockReason? CheckLoss(Change change, KubeObject? live, Func<Change, string?> findGuard)
-    {
-        if (!AppliesNewManifest(change, observed))
-        {
-            return DataLossGuard.CheckPropagatedDeletion(change, live, findGuard)
-                ?? DataLossGuard.CheckPendingWrite(change, live, findGuard);
-        }
-
-        var isObserved = new ObserveMode(revision, observed).IsActiveFor(change.Desired!);
-        var hazards =
-            isObserved || change.Blocked is not null ? change.Hazards.Concat(RateManifest(change)) : change.Hazards;
-        if (live is null && change is { Operation: ChangeOperation.Create, IsUnmanaged: false })
-            hazards = hazards.Concat(
-                ResourceKinds.Get(change.Key.Kind).RateRecreation(change.Desired!.Value, observed)
-            );
-        return hazards.LastOrDefault(hazard => hazard.Risk == RiskClass.DataLoss) is { } loss
-            ? DataLossGuard.CheckUpdate(change, loss, live, FindPredecessor(change), isObserved, findGuard)
-            : null;
-    }
-
-    /// <summary>
-    /// Rates an edit that has no effects in Kafka to show its risk, because it is blocked or the mode is Observe. In
-    /// that mode, its request can wait until the mode is Manage, while the status still marks the object as adopted.
-    /// </summary>
-    private IEnumerable<Hazard> RateManifest(Change change) =>
-        ManifestRisks.FindPreviousVersion(change, observed) is { } live
-        && LiveRelatedResources.Read(live) is { } previous
-            ? ManifestRisks.Between(previous, change.Desired!.Value, _committed)
-            : [];
-
-    /// <summary>Returns why a resource that a commit has removed must not be deleted, or null if it may be.</summary>
-    public BlockReason? CheckPruning(Change deletion) =>
-        CheckGuards(findGuard =>
-            DataLossGuard.CheckPruning(
-                deletion,
-                observed.Find(ResourceKinds.ObjectOf(deletion.Key))!,
-                revision,
-                findGuard
-            )
-        );
-
-    /// <summary>
-    /// Returns the block of a deletion that the guard has blocked before. Another reason must not replace it in the
-    /// status, which is its only record after the policy is gone.
-    /// </summary>
-    public BlockReason? KeepPruningBlock(Change deletion) =>
-        DataLossGuard.IsBlocked(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!) ? CheckPruning(deletion) : null;
-
-    /// <summary>A renamed manifest keeps the acknowledgement of an earlier change.</summary>
-    private KubeObject? FindPredecessor(Change change) =>
-        Declarations.FindOthers(change.Desired!.Value, observed).FirstOrDefault() is { } other
-            ? observed.Find(ResourceKinds.ObjectOf(other.Key))
-            : null;
-
-    /// <summary>
-    /// The live policies count too, so that one commit cannot both remove the guard and lose data. So do those of the
-    /// other sources, because an edit with kubectl can remove the guard from their resource until it is reverted.
-    /// </summary>
-    /// <returns>The value of <see cref="Change.Guard"/>.</returns>
-    private string? FindGuard(Change change)
-    {
-        var live = new LiveRelatedResources(observed);
-        return FindGuard(change, live)
-            ?? FindGuard(change, _committed)
-            ?? observed
-                .Others.Revisions.Select(other =>
-                    FindGuard(change, new OverlaidResources(live, new CommittedResources(other)))
-                )
-                .FirstOrDefault(guard => guard is not null);
-    }
-
-    private static string? FindGuard(Change change, IRelatedResources related) =>
-        (related.Find(change.Key) ?? change.Desired?.Value) is { } resource
-            ? DataLossGuard.FindEnforcing(resource, related)?.Attribution
-            : null;
-
-    /// <summary>
-    /// If an ancestor has drifted, only its source shows whether Git declares a guard. That source may be unread, or
-    /// belong to another reconciler.
-    /// </summary>
-    private string? FindUnknownGuard(Change change)
-    {
-        var live = new LiveRelatedResources(observed);
-        if ((live.Find(change.Key) ?? change.Desired?.Value) is not { } resource)
-            return null;
-
-        for (
-            var owner = live.FindParent<Resource>(resource);
-            owner is not null;
-            owner = live.FindParent<Resource>(owner)
-        )
-        {
-            var label = owner.Metadata.Labels.GetValueOrDefault(MetadataKeys.Source);
-            var stored = observed.Find(ResourceKinds.ObjectOf(owner.Key))!;
-            if (
-                label is not null
-                && !observed.Others.Revisions.Prepend(revision).Any(source => source.Commit.SourceLabel == label)
-                && Acceptance.Of(stored).FindVersion(stored) is null
-            )
-                return $"{owner.Key} may have a guard in Git, because it differs from its last applied manifest and its "
-                    + $"source is unread; if that source is gone, remove the label {MetadataKeys.Source}";
-        }
-
-        return null;
     }
 
     private sealed class CommittedResources(Revision revision) : IRelatedResources

@@ -28,7 +28,6 @@ internal static class PolicyRules
                 FindAffected
             )
             .For(kind => kind is IPolicyOwnerKind),
-        DataLossGuard.UpdateRule,
     ];
 
     private static bool IsGoverned(KindDefinition kind) => kind is ITenantKind and IProfiledKind;

@@ -12,21 +12,9 @@ internal static class PolicyStrictness
     public static IEnumerable<Policy> FindWeakened(Resource previous, Resource desired) =>
         from old in AppliedPolicy.PoliciesOf(previous)
         where old.Action == PolicyAction.Deny
-        where old.AcknowledgeDataLoss || old.RequiredLabels is { Count: > 0 } || TopicsOf(old) is not null
+        where old.RequiredLabels is { Count: > 0 } || TopicsOf(old) is not null
         where !AppliedPolicy.PoliciesOf(desired).Any(policy => IsAsStrict(policy, old))
         select old;
-
-    /// <summary>Returns a previous guard against data loss that no new one replaces, or null.</summary>
-    public static Policy? FindRemovedGuard(Resource previous, Resource desired) =>
-        AppliedPolicy
-            .PoliciesOf(previous)
-            .Concat(RecordedGuards.Read(previous))
-            .FirstOrDefault(old =>
-                old is { AcknowledgeDataLoss: true, Action: PolicyAction.Deny }
-                && !AppliedPolicy
-                    .PoliciesOf(desired)
-                    .Any(policy => policy.AcknowledgeDataLoss && EnforcesScopeOf(policy, old))
-            );
 
     private static bool EnforcesScopeOf(Policy policy, Policy old) =>
         policy.Action == PolicyAction.Deny
@@ -34,7 +22,6 @@ internal static class PolicyStrictness
 
     private static bool IsAsStrict(Policy policy, Policy old) =>
         EnforcesScopeOf(policy, old)
-        && (policy.AcknowledgeDataLoss || !old.AcknowledgeDataLoss)
         && (old.AllowExceptions || !policy.AllowExceptions)
         && IsSubset<string>(old.RequiredLabels ?? [], policy.RequiredLabels ?? [])
         && (TopicsOf(old) is not { } topics || IsAsStrict(TopicsOf(policy) ?? new TopicPolicy(), topics));

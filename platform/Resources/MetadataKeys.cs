@@ -175,14 +175,6 @@ public static class MetadataKeys
     /// <summary>The annotation with the repository, the branch and the file of the last applied manifest.</summary>
     public const string File = Prefix + "file";
 
-    /// <summary>
-    /// The annotation with hashes of the earlier values of <see cref="AcknowledgeDataLoss"/>, separated by spaces.
-    /// </summary>
-    public const string Acknowledged = Prefix + "acknowledged";
-
-    /// <summary>The annotation with the guards against data loss that Git declares for a resource, as JSON.</summary>
-    public const string AppliedGuards = Prefix + "applied-guards";
-
     /// <summary>The annotation on a cluster whose last change of the spec removes parts of a pod template.</summary>
     public const string RemovalsDue = Prefix + "removals-due";
 
@@ -214,8 +206,7 @@ public static class MetadataKeys
     public const string Replacing = Prefix + "replacing";
 
     /// <summary>
-    /// The annotation with the time at which a delayed deletion is due. A user can replace it with another time, or
-    /// with <c>now</c>.
+    /// The annotation with the time at which a delayed deletion is due. A user can replace it with a later time.
     /// </summary>
     public const string DeleteAt = Prefix + "delete-at";
 
@@ -223,27 +214,7 @@ public static class MetadataKeys
     /// The label and annotations that record where an object came from. They are not part of the desired state.
     /// </summary>
     public static ImmutableArray<string> Provenance { get; } =
-    [
-        Source,
-        TakenFrom,
-        DesiredHash,
-        Commit,
-        ChangedIn,
-        File,
-        Sequence,
-        Change,
-        AppliedSpec,
-        AppliedGuards,
-        DeleteAt,
-        RemovalsDue,
-        Acknowledged,
-    ];
-
-    /// <summary>
-    /// The annotation on a KafkaCluster that names the version whose upgrade may be finalized, if
-    /// <c>spec.upgrade.finalize</c> is Manual. A user sets it in Git or with kubectl.
-    /// </summary>
-    public const string Finalize = Prefix + "finalize";
+    [Source, TakenFrom, DesiredHash, Commit, ChangedIn, File, Sequence, Change, AppliedSpec, DeleteAt, RemovalsDue];
 
     /// <summary>
     /// The annotation that requests one rebalance of a live KafkaCluster: <c>all</c>, <c>drain=3</c> or
@@ -283,18 +254,11 @@ public static class MetadataKeys
     /// </summary>
     public const string RotateCa = Prefix + "rotate-ca";
 
-    /// <summary>
-    /// The annotation on a schema registry whose each new value discards the schema IDs that were recorded before.
-    /// </summary>
-    public const string AcceptSchemaIdLoss = Prefix + "accept-schema-id-loss";
+    /// <summary>The annotation with which a user approves a result until a date.</summary>
+    public const string Approve = Prefix + "approve";
 
-    /// <summary>The annotation whose each new value acknowledges one change with the risk data loss.</summary>
-    public const string AcknowledgeDataLoss = Prefix + "acknowledge-data-loss";
-
-    /// <summary>
-    /// The annotation with which a manifest in Git counts as removed, and which acknowledges the loss of its data.
-    /// </summary>
-    public const string Delete = Prefix + "delete";
+    /// <summary>The annotation in which the webhook records the value of an approval, a colon and its user.</summary>
+    public const string ApprovedBy = Prefix + "approved-by";
 
     /// <summary>The annotation that blocks the changes of a resource or, on a source, of all its resources.</summary>
     public const string Suspend = Prefix + "suspend";

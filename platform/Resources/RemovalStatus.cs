@@ -11,9 +11,6 @@ public sealed record RemovalStatus
 
     internal const string FieldDescription = "The state of a deletion that is delayed or blocked.";
 
-    internal const string GuardDescription =
-        "Time since which an update has been blocked, if its loss of data is not acknowledged.";
-
     [Description("The reason why the deletion waits.")]
     public string Reason { get; init; } = "";
 

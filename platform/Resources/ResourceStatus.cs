@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Policies;
 
 namespace GitOpsKafka.Platform.Resources;
@@ -21,6 +22,6 @@ public abstract record ResourceStatus
     [Description(RemovalStatus.FieldDescription)]
     public RemovalStatus? Removal { get; init; }
 
-    [Description(RemovalStatus.GuardDescription)]
-    public DateTimeOffset? UnacknowledgedSince { get; init; }
+    [Description(NeededApproval.FieldDescription)]
+    public NeededApproval? Approval { get; init; }
 }

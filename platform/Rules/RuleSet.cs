@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
@@ -29,6 +30,7 @@ public static class RuleSet
         .. PodSecurityRules.All,
         .. DeletionRules.All,
         .. LabelAndAnnotationRules.All,
+        ApprovalRules.Format,
         .. EnvironmentSecretRules.All,
         .. PodTemplateRules.All,
         .. DriftDetectionRules.All,

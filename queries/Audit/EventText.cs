@@ -74,14 +74,20 @@ public static class EventText
             PlatformEvent.RevisionObserved revision =>
                 $"commit {revision.Commit.ShortSha} by {Author(revision.Commit)}: "
                     + $"{FirstLine(revision.Commit.Message)} ({Print.Count(revision.Resources, "resource")}, "
-                    + $"{Print.Count(revision.Warnings.Length + revision.OmittedWarnings, "warning")})",
+                    + $"{Print.Count(revision.Warnings.Length + revision.OmittedWarnings, "warning")})"
+                    + (
+                        revision.Replaces is { } replaced
+                            ? $"; the history was rewritten, and lacks commit {replaced}"
+                            : ""
+                    ),
             PlatformEvent.RevisionRejected revision =>
                 $"commit {revision.Commit.ShortSha} by {Author(revision.Commit)} has "
                     + $"{Print.Count(revision.Errors.Length + revision.OmittedErrors, "error")}: "
                     + $"{revision.Errors.FirstOrDefault()}",
             PlatformEvent.ChangeRequested change =>
                 $"{PlanPrinter.OperationName(change.Operation)} because of {DescribeCause(change.Cause)}: "
-                    + $"{string.Join("; ", change.Effects.Select(effect => effect.Summary))}",
+                    + $"{string.Join("; ", change.Effects.Select(effect => effect.Summary))}"
+                    + (change.Approval is { } approval ? $"; {approval.By} approved {approval.Value}" : ""),
             PlatformEvent.ChangeBlocked change =>
                 $"{PlanPrinter.OperationName(change.Operation)} because of {DescribeCause(change.Cause)}: "
                     + $"{change.Reason.Explanation} [{change.Reason.Code}]",

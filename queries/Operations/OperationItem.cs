@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 
@@ -57,7 +58,14 @@ public sealed class OperationItem(KafkaOperation operation)
             _ => operation.Status.Message,
         };
 
-    public string? ApproveCommand => operation.NeedsApproval && !CancelRequested ? operation.ApproveCommand : null;
+    public string? ApproveCommand =>
+        operation switch
+        {
+            { NeedsApproval: true, IsCancelRequested: false } => operation.ApproveCommand,
+            { IsFinished: false } when OperationType.Of(operation) is ApprovalOperation =>
+                $"gitopskafka operations approve {Name} -n {Namespace}",
+            _ => null,
+        };
 
     public string? CancelCommand =>
         Finished || CancelRequested || !operation.IsCancelable

@@ -14,8 +14,6 @@ internal static class RedactedManifest
     /// <summary>The annotations in which GitOpsKafka and kubectl record how a resource was applied.</summary>
     private static readonly string[] OmittedAnnotations =
     [
-        MetadataKeys.Acknowledged,
-        MetadataKeys.AppliedGuards,
         MetadataKeys.AppliedSpec,
         MetadataKeys.Change,
         MetadataKeys.ChangedIn,

@@ -44,7 +44,6 @@ internal sealed class CommitReader<TFile>(
     private readonly HistoryReader _history = new();
     private readonly RemovalHistory _removals = new(options);
     private readonly RemovedRequests _requests = new(options);
-    private readonly RemovedAcknowledgements _acknowledgements = new(options);
     private Revision? _lastUsable;
     private string? _lastUsedSha;
     private Revision? _previous;
@@ -82,7 +81,10 @@ internal sealed class CommitReader<TFile>(
         var revision = ReadHead(repository, tip);
         if (revision.IsValid)
         {
-            revision = _acknowledgements.MarkReturned(_requests.MarkReturned(revision, repository), repository);
+            revision = _requests.MarkReturned(revision, repository) with
+            {
+                Replaces = Guard.FindReplaced(repository, tip),
+            };
             Guard.Accept(repository, tip);
         }
 

@@ -8,7 +8,7 @@ namespace GitOpsKafka.Reconciler.Git;
 
 /// <summary>
 /// Rejects a tag or a new default branch that is not known to move a source forward. Blocking only deletions would not
-/// be enough, because an older commit can also shorten a retention or repeat an acknowledgment. Not thread-safe.
+/// be enough, because an older commit can also shorten a retention. Not thread-safe.
 /// </summary>
 internal sealed class RollbackGuard(GitSourceOptions options, RevisionSequence sequence)
 {
@@ -27,6 +27,17 @@ internal sealed class RollbackGuard(GitSourceOptions options, RevisionSequence s
             repository.Refs.Add(ActiveReference, new ObjectId(tip.Sha), allowOverwrite: true);
         _branch.Accept(repository, tip);
         _accepted = new ActiveCommit(commit.Sha, tip.Tag, commit.Committer.When);
+    }
+
+    /// <summary>Returns the active commit if the tip does not descend from it, as after a force push.</summary>
+    public string? FindReplaced(Repository repository, RemoteTip tip)
+    {
+        var commit = tip.Peel(repository);
+        if (options.Commit is not null || Active is not { } active || Contains(repository, commit, active.Sha))
+            return null;
+        // A new shallow copy can end before the active commit.
+        var isUnknown = repository.Info.IsShallow && FindActiveCommit(repository) is null;
+        return isUnknown && !(commit.Committer.When < active.Time) ? null : active.Sha;
     }
 
     /// <returns>Null if the tip may become active.</returns>

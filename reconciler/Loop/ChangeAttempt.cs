@@ -20,9 +20,6 @@ internal sealed record ChangeAttempt(Change Change, Change Planned)
     /// <summary>Whether <see cref="RequestArrivals"/> has seen the one-time request of the manifest arrive.</summary>
     public bool HasNewRequest { get; init; }
 
-    /// <inheritdoc cref="DesiredResource.UsedAcknowledgements"/>
-    public string? UsedAcknowledgements { get; init; }
-
     /// <summary>Whether an earlier event of the same change has reported all of its drift.</summary>
     public bool IsDriftReported { get; init; }
 

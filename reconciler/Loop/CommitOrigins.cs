@@ -83,6 +83,13 @@ internal sealed class CommitOrigins
     public Commit? FindLastChange(DesiredResource desired) =>
         _changed.GetValueOrDefault(desired.Key) ?? FindLastEdit(desired, _first!.History);
 
+    /// <summary>Names the author and the commit of the last edit of a manifest.</summary>
+    public static string DescribeAuthor(DesiredResource desired, Revision revision)
+    {
+        var commit = FindLastEdit(desired, revision.History) ?? revision.Commit;
+        return $"{commit.Author} in commit {commit.ShortSha}";
+    }
+
     /// <summary>Returns whether the file of a manifest has had two edits since the resource was applied.</summary>
     public static bool MayBeReverted(DesiredResource desired, KubeObject live, Revision revision) =>
         NewerThan(live.Annotation(MetadataKeys.Commit), revision)

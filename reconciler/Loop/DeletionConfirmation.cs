@@ -4,8 +4,7 @@ namespace GitOpsKafka.Reconciler.Loop;
 
 /// <summary>
 /// Polls every source again before one of them requests a deletion. Each source polls on its own schedule, so a
-/// manifest that one commit moves between two sources is at first missing from both. The removal of a guard against
-/// data loss waits too, because the same commit may lose data in another source. Not thread-safe.
+/// manifest that one commit moves between two sources is at first missing from both. Not thread-safe.
 /// </summary>
 internal sealed class DeletionConfirmation(RevisionTracker own)
 {
@@ -13,8 +12,7 @@ internal sealed class DeletionConfirmation(RevisionTracker own)
     private Dictionary<RevisionTracker, Revision?> _headsBefore = [];
     private Revision? _revision;
 
-    public static bool IsNeededFor(Change change) =>
-        change is { Blocked: null } and ({ Operation: ChangeOperation.Delete } or { MayRemoveGuard: true });
+    public static bool IsNeededFor(Change change) => change is { Blocked: null, Operation: ChangeOperation.Delete };
 
     /// <summary>
     /// Returns whether all sources have completed the requested polls, and ends the request if so. Call it before the

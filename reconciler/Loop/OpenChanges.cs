@@ -2,7 +2,6 @@ using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -29,7 +28,6 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
     private readonly List<Change> _withdrawals = [];
     private readonly CommitOrigins _origins = new();
     private readonly RequestArrivals _arrivals = new();
-    private readonly UsedAcknowledgements _acknowledgements = new();
     private ObservedState _observed = ObservedState.Unknown;
 
     /// <summary>The resources for which a worker may have a reverted request of an earlier process.</summary>
@@ -47,7 +45,6 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
         _observed = observed;
         _origins.Update(revision, observed);
         _arrivals.Update(revision, observed);
-        _acknowledgements.Update(revision, observed);
         _withdrawals.Clear();
         if (_changes.Count == 0)
             return;
@@ -216,7 +213,6 @@ internal sealed class OpenChanges(TimeProvider time, PlanPolicy policy)
             Violations = violations,
             IsHeadUnknown = _observed.Head != HeadState.Current,
             HasNewRequest = _arrivals.HasNewRequest(change),
-            UsedAcknowledgements = _acknowledgements.InheritedBy(change.Desired),
         };
         if (open is null)
             return attempt with { Change = WithOrigin(change) };

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Bus;
 using GitOpsKafka.Adapters.Tracing;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -43,6 +44,7 @@ internal sealed class Reconciler(
 
     private readonly PlanCache _plans = new(policy);
     private readonly OpenChanges _open = new(time, policy);
+    private readonly ApprovalArrivals _approvals = new(time.GetUtcNow(), CommitOrigins.DescribeAuthor);
     private readonly BlockedCreations _creations = new(time);
     private readonly List<Change> _requested = [];
     private readonly HashSet<RiskClass> _newRisks = [];
@@ -97,7 +99,11 @@ internal sealed class Reconciler(
             _fullPlanAt = started;
         }
 
+        if (revision.Replaces is not null && revision.Commit.Sequence > _lastPublished.Sequence)
+            requests.Clear();
+        observed = observed with { Consent = _approvals.Update(revision, observed, time.GetUtcNow()) };
         var plan = Differences.Attribute(_plans.GetPlan(revision, observed), revision, observed);
+        _approvals.Record(plan);
         requests.Update(plan);
         _open.Update(plan, revision, observed);
         if (leadership?.Term is null)
@@ -139,6 +145,7 @@ internal sealed class Reconciler(
 
     private bool IsDue(Change change) =>
         (requests.IsDue(change) && !_open.IsRedundant(change))
+        || requests.HasNewConsent(change)
         || _open.RevertsLastRequest(change)
         || _open.IsScaledAgain(change)
         || (leadership?.Term is null && _open.IsInheritedRequest(change))

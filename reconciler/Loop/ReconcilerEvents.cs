@@ -28,12 +28,16 @@ internal static class ReconcilerEvents
         return new PlatformEvent.RevisionObserved(revision.Commit, revision.Resources.Count, listed)
         {
             OmittedWarnings = omitted,
+            Replaces = revision.Replaces,
             Creations = plan is null ? null : CreationsOf(plan),
         };
     }
 
     public static PlatformEvent Of(ReportedBlock endedBlock) =>
-        new PlatformEvent.ChangeUnblocked(endedBlock.Key, endedBlock.Reason.Code, endedBlock.Since);
+        new PlatformEvent.ChangeUnblocked(endedBlock.Key, endedBlock.Reason.Code, endedBlock.Since)
+        {
+            Approval = endedBlock.Approval,
+        };
 
     /// <summary>Returns the events for a change. Drift is reported before the change that reverts it.</summary>
     public static IEnumerable<PlatformEvent> Of(ChangeAttempt attempt, Plan plan)
@@ -55,6 +59,8 @@ internal static class ReconcilerEvents
             )
             {
                 DelaySeconds = (long?)change.Delay?.TotalSeconds,
+                NeededApproval = change.NeededApproval,
+                Approval = change.Approval,
                 IsHandover = Handovers.IsHandover(change) ? true : null,
                 Warnings = MessagesOf(attempt, Severity.Warn),
                 Denials = MessagesOf(attempt, Severity.Deny),
@@ -75,8 +81,8 @@ internal static class ReconcilerEvents
                 EarlierRequests = attempt.EarlierRequests,
                 IsHeadUnknown = attempt.IsHeadUnknown,
                 HasNewRequest = attempt.HasNewRequest,
-                UsedAcknowledgements = attempt.UsedAcknowledgements,
-                Guard = change.Guard,
+                Approval = change.Approval,
+                MayBeRebuild = change.MayBeRebuild,
                 IsParentRemoved = change.IsParentRemoved,
                 IsOnlyMove = change.IsOnlyMove,
                 File = change.Desired is { } desired ? ManifestOrigin.FileOf(desired, cause.Commit) : null,

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -41,6 +42,24 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     {
         _watchdog.Update(plan);
         _retries.Update(plan);
+    }
+
+    /// <summary>Forgets all requests, because a commit that returns after a rewrite repeats their IDs.</summary>
+    public void Clear()
+    {
+        _requested.Clear();
+        _lastBlockEvents.Clear();
+    }
+
+    /// <summary>Returns whether a change has an approval, or needs a deadline, that no worker knows of.</summary>
+    public bool HasNewConsent(Change change)
+    {
+        if (change is { Approval: null, Delay: null })
+            return false;
+        if (!_requested.TryGetValue(change.Id, out var last))
+            return false;
+        return (change.Approval is not null && change.Approval != last.Approval)
+            || (change.Delay is not null && change.Delay != last.Delay);
     }
 
     /// <summary>Returns whether the change is to be published in this pass.</summary>
@@ -95,7 +114,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             else if (_lastBlockEvents.GetValueOrDefault(change.Key) == change.Id)
                 _lastBlockEvents.Remove(change.Key);
             var count = _requested.GetValueOrDefault(change.Id).Count + 1;
-            _requested[change.Id] = new Request(now, change.Blocked?.Code, count);
+            _requested[change.Id] = new Request(now, change.Blocked?.Code, count, change.Approval, change.Delay);
             _watchdog.RecordRequest(change.Key);
             _retries.RecordRequest(change);
         }
@@ -196,5 +215,11 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
 
     /// <param name="Blocked">The reason for which the change was blocked; null if it was requested.</param>
     /// <param name="Count">The number of publications with the same ID.</param>
-    private readonly record struct Request(long At, string? Blocked, int Count);
+    private readonly record struct Request(
+        long At,
+        string? Blocked,
+        int Count,
+        GrantedApproval? Approval = null,
+        TimeSpan? Delay = null
+    );
 }

@@ -113,6 +113,7 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
             await platform.RemoveAsync(PlatformFile, TopicFile, BackupFile, RestoreFile);
         }
 
+        await platform.ApproveDeletionAsync("kafkacluster/vault", Namespace);
         await WaitUntilAsync(async () => await FindAsync("kafkabackup/vault") is null, "the backup to be deleted");
     }
 
@@ -188,6 +189,7 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
         // The deletion follows these writes immediately, so they depend on the final checkpoint.
         await WriteDepositsAsync(clients);
         await PushAsync("Delete the deposits by mistake", (TopicFile, null));
+        await platform.ApproveDeletionAsync(Topic, Namespace);
         await WaitUntilAsync(async () => await FindAsync(Topic) is null, "the topic to be deleted");
         LogStep("topic deleted");
     }

@@ -224,25 +224,29 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
                 Status = new() { ApprovalReason = "it is risky" },
             };
             var key = (await Platform.Api.ApplyAsync(waiting.ToObject(), new("gitopskafka"), default)).Key;
-            var approve =
-                $"--as=ada --as-group=system:masters -n streaming annotate kafkaoperation {key.Name} "
-                + "gitopskafka.io/approve=1 -o json";
+            string[] approve =
+            [
+                .. $"--as=ada --as-group=system:masters -n streaming annotate kafkaoperation {key.Name} -o json".Split(
+                    ' '
+                ),
+                "gitopskafka.io/approve=attempt=1 until 2099-01-01",
+            ];
             await ApplyAsync(Platform.Webhook.MutatingConfiguration, mustPass: true);
             try
             {
                 await Eventually.TrueAsync(
                     async () =>
-                        (await Platform.Kubectl.GetAsync(default, $"{approve} --dry-run=server".Split(' '))).Contains(
-                            "1:ada",
+                        (await Platform.Kubectl.GetAsync(default, [.. approve, "--dry-run=server"])).Contains(
+                            "2099-01-01:ada",
                             StringComparison.Ordinal
                         ),
                     "the API server to call the webhook"
                 );
 
-                await Platform.Kubectl.GetAsync(default, approve.Split(' '));
+                await Platform.Kubectl.GetAsync(default, approve);
 
                 var approved = KafkaOperation.Read((await Platform.Api.GetAsync(key, default))!)!;
-                Assert.Equal("user ada", approved.AuthorOf(KafkaOperation.ApproveAnnotation));
+                Assert.Equal("user ada", approved.AuthorOf(MetadataKeys.Approve));
             }
             finally
             {

@@ -39,11 +39,11 @@ public sealed class BlockedConditionTests
         var writer = new StatusWriter(api, TimeProvider.System);
         await WriteAsync(await GetAsync(), "First");
         var block = Conditions.Blocked(null, new BlockReason("Paused", "resume it"), generation: 1, writer.Now);
-        await writer.WriteBlockAsync(await GetAsync(), block, removal: null, default);
+        await writer.WriteBlockAsync(await GetAsync(), new(block, null, null), default);
 
         await WriteAsync(await GetAsync(), "Second");
         var blocked = await GetAsync();
-        await writer.WriteBlockAsync(blocked, block: null, removal: null, default);
+        await writer.WriteBlockAsync(blocked, block: null, default);
         await WriteAsync(blocked, "Third");
         var unblocked = await GetAsync();
 

@@ -173,9 +173,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
     {
         var patch = AdmissionDefaults.PatchFor(request);
         foreach (
-            var edit in reverts
-                .Concat(WorkerMetadata.RestoreGuard(request))
-                .Concat(OperationRecords.RecordUser(request))
+            var edit in reverts.Concat(WorkerMetadata.RestoreSpec(request)).Concat(DecisionRecords.RecordUser(request))
         )
             (patch ??= []).Add((JsonNode)edit);
         var summary = new ReviewSummary(

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -11,7 +12,7 @@ namespace GitOpsKafka.Webhook.Admission;
 /// <summary>
 /// Implements GEN-147: a user cannot write the metadata that records what a worker has done, which the planner and the
 /// rules rely on. A user can remove the annotations, as <c>kubectl replace</c> does, because the resource then counts
-/// as new. Only an applied spec with a guard against data loss, and the phase of a security change, must stay. Pure.
+/// as new. Only an applied spec, and the phase of a security change, must stay. Pure.
 /// </summary>
 internal static class WorkerMetadata
 {
@@ -22,8 +23,6 @@ internal static class WorkerMetadata
 
     private const int MaxPathLength = 100;
 
-    private static readonly string[] GuardFields = ["policies", "tenants"];
-
     /// <summary>Returns a violation for each part of that metadata which the request adds or changes.</summary>
     public static ImmutableArray<Violation> FindWrites(ReviewRequest request, ResourceKind kind) =>
         request.Operation == Operation.Delete
@@ -32,9 +31,10 @@ internal static class WorkerMetadata
             [
                 .. FindEntries(request, "labels", [MetadataKeys.Source]).Select(name => DenyEntry("labels", name)),
                 .. FindRemovedSource(request),
-                .. FindRemovedGuard(request),
+                .. FindRemovedSpec(request),
                 .. FindRemovedPhase(request),
-                .. FindEditedGuard(request),
+                .. FindEarlierDeadline(request),
+                .. DecisionRecords.FindForgedUsers(request).Select(name => DenyEntry("annotations", name)),
                 .. FindAnnotations(request, kind).Select(name => DenyEntry("annotations", name)),
                 .. FindManagers(request).Select(detail => Deny(FieldPath.Metadata.Field("managedFields"), detail)),
             ];
@@ -68,10 +68,10 @@ internal static class WorkerMetadata
     }
 
     /// <summary>
-    /// Returns the JSON patch operation that keeps an applied spec with a guard, which <c>kubectl replace</c> drops. It
-    /// is the only record of that guard until the planner has allowed its removal.
+    /// Returns the JSON patch operation that keeps the applied spec of a cluster, which <c>kubectl replace</c> drops.
+    /// Only a comparison with it shows that the edit needs an approval.
     /// </summary>
-    public static IEnumerable<JsonObject> RestoreGuard(ReviewRequest request)
+    public static IEnumerable<JsonObject> RestoreSpec(ReviewRequest request)
     {
         if (MetadataKeys.AutomatedManagers.Contains(request.FieldManager) || FindDroppedSpec(request) is not { } spec)
             yield break;
@@ -85,40 +85,40 @@ internal static class WorkerMetadata
         };
     }
 
-    /// <summary>Covers a request that did not pass <see cref="RestoreGuard"/>.</summary>
-    private static IEnumerable<Violation> FindRemovedGuard(ReviewRequest request)
+    /// <summary>Covers a request that did not pass <see cref="RestoreSpec"/>.</summary>
+    private static IEnumerable<Violation> FindRemovedSpec(ReviewRequest request)
     {
         if (FindDroppedSpec(request) is not null)
             yield return Deny(
                 FieldPath.Metadata.Field("annotations").Key(MetadataKeys.AppliedSpec),
-                "it records a guard against data loss; keep the annotation"
+                "it shows whether an edit needs an approval; keep the annotation"
+            );
+    }
+
+    /// <summary>Only an approval shortens a deletion delay.</summary>
+    private static IEnumerable<Violation> FindEarlierDeadline(ReviewRequest request)
+    {
+        var previous = TextAt(request.OldObject, "metadata", "annotations", MetadataKeys.DeleteAt);
+        var value = TextAt(request.Object, "metadata", "annotations", MetadataKeys.DeleteAt);
+        if (previous is null || value is null or DelayedDeletionOperation.Never || value == previous)
+            yield break;
+        if (!(DeletionDelays.ParseDeadline(value) >= DeletionDelays.ParseDeadline(previous)))
+            yield return Deny(
+                FieldPath.Metadata.Field("annotations").Key(MetadataKeys.DeleteAt),
+                "you can only postpone it, to a time such as 2027-01-31T09:30:00Z; to delete now, run "
+                    + "'gitopskafka operations approve --now'"
             );
     }
 
     /// <summary>
-    /// The webhook reads the guard from the live resource, so drift in the fields that determine it would allow a
-    /// deletion until that drift is reverted.
+    /// Returns the applied spec that an update outside Git removes from a cluster or another workload.
     /// </summary>
-    private static IEnumerable<Violation> FindEditedGuard(ReviewRequest request)
-    {
-        var hasGuard = request
-            .OldObject.At("spec", "policies")
-            .Items()
-            .Any(policy => policy.At("acknowledgeDataLoss") is { ValueKind: JsonValueKind.True });
-        if (!hasGuard || TextAt(request.OldObject, "metadata", "labels", MetadataKeys.Source) is null)
-            return [];
-        return from field in GuardFields
-            where request.Changes("spec", field)
-            select Deny(FieldPath.Spec.Field(field), "it determines a guard against data loss; change it in Git");
-    }
-
-    /// <summary>Returns the applied spec that an update outside Git removes, if it has a guard.</summary>
     private static string? FindDroppedSpec(ReviewRequest request) =>
-        request is { Operation: Operation.Update, SubResource: "", KnownKind: not null }
+        request is { Operation: Operation.Update, SubResource: "", KnownKind: { } kind }
+        && ResourceKinds.Get(kind.Type.Kind).Category != KindCategory.ServerObject
         && TextAt(request.Object, "metadata", "labels", MetadataKeys.Source) is null
         && TextAt(request.Object, "metadata", "annotations", MetadataKeys.AppliedSpec) is null
         && TextAt(request.OldObject, "metadata", "annotations", MetadataKeys.AppliedSpec) is { } spec
-        && DataLossGuard.IsRecordedIn(spec)
             ? spec
             : null;
 
@@ -160,7 +160,7 @@ internal static class WorkerMetadata
         let value = TextAt(request.Object, "metadata", map, name)
         let previous = TextAt(request.OldObject, "metadata", map, name)
         where value is not null && value != previous
-        // A user may move a deadline. A new one would claim that the deletion has passed its limits and guards.
+        // A user may postpone a deadline. A new one would claim that the deletion has passed its limits and guards.
         where name != MetadataKeys.DeleteAt || previous is null
         select name;
 

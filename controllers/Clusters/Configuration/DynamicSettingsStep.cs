@@ -1,4 +1,6 @@
+using System.Net;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
@@ -21,6 +23,7 @@ internal sealed class DynamicSettingsStep(
     SettingReverter reverter,
     PendingSettingsWriter pendingSettings,
     WriteGate gate,
+    ApprovalGuard approvals,
     KubernetesEventRecorder events,
     IEventPublisher publisher
 ) : IClusterStep
@@ -160,6 +163,13 @@ internal sealed class DynamicSettingsStep(
             run.LastSentSettings = "";
             return new ClusterStepResult.Wait($"the brokers to apply the change ({description})");
         }
+
+        // The reconciler may not have seen a retention that someone has raised directly in Kafka.
+        if (
+            CleanupWrites.FindLoss(effect, run.Desired, snapshot.Observed) is { } needed
+            && await approvals.CheckAsync(run, needed, cancellationToken) is { } unapproved
+        )
+            throw new KubernetesApiException(HttpStatusCode.Forbidden, unapproved.Code, unapproved.Explanation);
 
         run.DeletesRecordsSooner |= effect.Changes.Any(change =>
             CleanupWrites.DeletesSooner(change, run.Cluster, run.Request.Deltas)

@@ -1,5 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Nodes;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
@@ -20,7 +21,8 @@ internal sealed class MigrationRollbackStep(
     IKafkaAdminProvider kafka,
     ClusterReader reader,
     MigrationWriter writer,
-    PodGate gate
+    PodGate gate,
+    TimeProvider time
 ) : IClusterStep
 {
     private const string Role = "controller";
@@ -65,9 +67,10 @@ internal sealed class MigrationRollbackStep(
         }
     }
 
-    private static bool IsForced(ClusterRun run, ClusterSnapshot snapshot) =>
-        snapshot.Observed.Find(run.Desired.Manifest.Key)!.Annotation(MetadataKeys.Finalize)
-        == MigrationPlanning.ForcedRollback;
+    private bool IsForced(ClusterRun run, ClusterSnapshot snapshot) =>
+        Approval
+            .Of(snapshot.Observed.Find(run.Desired.Manifest.Key)!)
+            ?.Covers(MigrationPlanning.ForcedRollback, time.GetUtcNow()) == true;
 
     private static bool AreBrokersReverted(ClusterSnapshot snapshot) =>
         snapshot.Nodes.Roles[^1].IsSettled && snapshot.FindEffect<ClusterEffect.RestartNodes>() is null;
@@ -91,7 +94,7 @@ internal sealed class MigrationRollbackStep(
         )
             return await writer.EnterAsync(run, snapshot, record, RemovingControllers, cancellationToken);
         return new ClusterStepResult.Wait(
-            $"{reason}; the annotation {MetadataKeys.Finalize}={MigrationPlanning.ForcedRollback} skips this check, "
+            $"{reason}; the annotation {Approval.LineFor(MigrationPlanning.ForcedRollback)} skips this check, "
                 + "and can lose data"
         );
     }

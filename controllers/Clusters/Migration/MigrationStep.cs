@@ -1,5 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -40,14 +41,21 @@ internal sealed class MigrationStep(
             return await RemoveEnsembleAsync(run, snapshot, record, cancellationToken);
 
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
-        var approval = live.Annotation(MetadataKeys.Finalize);
-        // A rollback of this migration would skip its checks, although the annotation was meant for an earlier one.
-        if (record.Phase == Preparing && approval == MigrationPlanning.ForcedRollback)
-            return new ClusterStepResult.Wait($"the annotation {MetadataKeys.Finalize}={approval} to be removed");
-        var isApproved = FinalizationOperation.IsApproved(MigrationPlanning.Approval, live, snapshot.Observed);
+        var now = time.GetUtcNow();
+        // A rollback of this migration would skip its checks, although the approval was meant for an earlier one.
+        if (record.Phase == Preparing && Approval.Of(live)?.Covers(MigrationPlanning.ForcedRollback, now) == true)
+            return new ClusterStepResult.Wait($"the approval of {MigrationPlanning.ForcedRollback} to be removed");
+        // An expired approval must not end a soak time.
+        var isApproved =
+            FinalizationOperation.IsApproved(MigrationPlanning.Target, live, snapshot.Observed)
+            && !(
+                Approval.Of(live) is { } approval
+                && approval.End <= now
+                && run.Cluster.Spec.Upgrade.MigrationSoak is not null
+            );
         if (
             record.Phase == DualWrite
-            && MigrationReadiness.SoakWaitReason(run.Cluster, record, isApproved, time.GetUtcNow()) is { } soak
+            && MigrationReadiness.SoakWaitReason(run.Cluster, record, isApproved, now) is { } soak
         )
             return new ClusterStepResult.Wait(soak) { IsIntentional = true };
         try

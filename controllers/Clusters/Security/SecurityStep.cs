@@ -1,9 +1,11 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Deletions;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Planning;
@@ -83,13 +85,13 @@ internal sealed class SecurityStep(
         if ((conversion.Phase, next) is (Permissive, AllowingEveryone))
             return await FindAclWaitReasonAsync(cluster, cancellationToken);
 
-        // The annotation was meant for an earlier conversion, and would end the permissive phase immediately.
-        var approval = snapshot.Observed.Find(ResourceKinds.ObjectOf(cluster.Key))!.Annotation(MetadataKeys.Finalize);
+        // The approval was meant for an earlier conversion, and would end the permissive phase immediately.
+        var approval = Approval.Of(snapshot.Observed.Find(ResourceKinds.ObjectOf(cluster.Key))!);
         if (
             conversion is { Phase: StartingAuthorizer, Target: Enforced, NeedsApproval: true }
-            && approval == SecurityPlanning.Approval
+            && FinalizationOperation.Covers(approval, SecurityPlanning.Target)
         )
-            return $"the annotation {MetadataKeys.Finalize}={approval} to be removed";
+            return $"the approval of {approval!.Result} to be removed";
 
         var listener = InternalListener.ForVoters(next)[0];
         if (listener.Port == current.Port)

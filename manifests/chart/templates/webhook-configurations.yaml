@@ -50,7 +50,6 @@ webhooks:
   - name: default.gitopskafka.io
     {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/default") | nindent 4 }}
     failurePolicy: Ignore
-    objectSelector: {matchExpressions: [{key: gitopskafka.io/source, operator: DoesNotExist}]}
     reinvocationPolicy: IfNeeded
     sideEffects: None
     rules: {{- include "gitopskafka.rules.mutating" . | fromYamlArray | toYaml | nindent 6 }}

@@ -36,8 +36,6 @@ webhooks:
     # If the webhook is unavailable, the cluster is created unchanged, and rule KC-016 warns about the missing settings.
     failurePolicy: Ignore
     matchPolicy: Equivalent
-    # A resource from Git is stored exactly as it was committed.
-    objectSelector: {matchExpressions: [{key: gitopskafka.io/source, operator: DoesNotExist}]}
     reinvocationPolicy: IfNeeded
     sideEffects: None
     timeoutSeconds: 5

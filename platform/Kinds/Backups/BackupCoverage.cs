@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Backups.Status;
@@ -61,6 +62,7 @@ public static class BackupCoverage
         var uncovered = (
             from deletion in deletions
             let isDelayed = DeletionDelays.IsWaiting(deletion, observed)
+                || deletion.Blocked?.Code == NeededApproval.Code
             let isImminent = deletion.Blocked is null or { Code: OrderingBlocks.DependentDeletionPending }
                 || UnknownHeads.IsCauseOf(deletion.Blocked)
             where isDelayed || isImminent

@@ -55,11 +55,6 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
         ObservedState observed
     ) => BackupCoverage.BlockIfCheckpointIsPending(change, deletions, observed);
 
-    internal override IEnumerable<Hazard> RateRecreation(Resource desired, ObservedState observed) =>
-        ((KafkaBackup)desired).Spec.Retention is { } retention
-            ? [new Hazard(RiskClass.DataLoss, $"retention {retention} for any checkpoints in the store")]
-            : [];
-
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         BackupRisks.Between(((KafkaBackup)previous).Spec, ((KafkaBackup)desired).Spec);
 

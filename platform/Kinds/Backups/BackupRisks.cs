@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -10,9 +11,9 @@ internal static class BackupRisks
     public static IEnumerable<Hazard> Between(KafkaBackupSpec previous, KafkaBackupSpec spec)
     {
         if (DurationText.TryParse(spec.Retention) < (DurationText.TryParse(previous.Retention) ?? TimeSpan.MaxValue))
-            yield return new Hazard(
-                RiskClass.DataLoss,
-                $"retention {previous.Retention ?? "unlimited"} → {spec.Retention}"
+            yield return Hazard.Loss(
+                $"retention {previous.Retention ?? "unlimited"} → {spec.Retention}",
+                Approval.OfSetting("retention", spec.Retention!)
             );
         if (spec.Suspend && !previous.Suspend)
             yield return new Hazard(RiskClass.Availability, "the suspension of the backup");

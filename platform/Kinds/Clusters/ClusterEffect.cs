@@ -132,7 +132,8 @@ public abstract record ClusterEffect : Effect
     {
         public override string Describe() => $"scale {Role} {From} → {To}";
 
-        public override RiskClass Risk => To < From ? RiskClass.DataLoss : RiskClass.Safe;
+        /// <summary>A broker is removed only after its replicas have moved, so no record is lost.</summary>
+        public override RiskClass Risk => To < From ? RiskClass.Availability : RiskClass.Safe;
     }
 
     /// <summary>

@@ -53,10 +53,6 @@ public sealed class ClusterKind
         .. PrinterColumn.Common,
     ];
 
-    /// <summary>The risk of a new cluster whose PVCs already exist.</summary>
-    public static Hazard ExistingVolumes { get; } =
-        new(RiskClass.DataLoss, "the retention of this manifest for the records on existing volumes");
-
     public override ReferenceField? Parent => null;
 
     public override ImmutableArray<ReferenceField> OtherReferences => [];
@@ -123,7 +119,6 @@ public sealed class ClusterKind
         .. ClusterRequest.All.SelectMany(request => new[] { request.Annotation, request.ReasonAnnotation }),
         NodeReplacement.Annotation,
         RotationRequests.Annotation,
-        MetadataKeys.Finalize,
         ClusterCertificates.ClusterSecretAnnotation,
         ClusterCertificates.ClientsSecretAnnotation,
         RollingRestartPause.Annotation,
@@ -139,7 +134,6 @@ public sealed class ClusterKind
         [
             .. ClusterAnnotationRules.All,
             ExceptionRules.For<KafkaCluster>(),
-            DataLossGuard.DeletionRule<KafkaCluster>(_ => true),
             DeprecationRules.For<KafkaCluster>(
                 SettingScope.Broker,
                 (cluster, _) => cluster.UpgradableVersion(),
@@ -298,13 +292,6 @@ public sealed class ClusterKind
 
     internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed) =>
         SecurityPlanning.AwaitUsers(UpgradeWaves.Apply(change, observed), desired, observed);
-
-    internal override IEnumerable<Hazard> RateRecreation(Resource desired, ObservedState observed) =>
-        observed
-            .InNamespace(ResourceType.PersistentVolumeClaims, desired.Key.Namespace)
-            .Any(pvc => pvc.Label(MetadataKeys.Cluster) == desired.Key.Name && !pvc.IsTerminating)
-            ? [ExistingVolumes]
-            : [];
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         ClusterRisks.Between((KafkaCluster)previous, (KafkaCluster)desired);

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -19,6 +20,7 @@ internal static class ClusterRisks
                 FindLostAccess(previous.Spec, cluster.Spec).Select(cause => new Hazard(RiskClass.AccessLoss, cause))
             )
             .Concat(OpenChoiceRisks.Between(previous, cluster))
+            .Concat(ThrowawayClusters.Rate(previous.Spec.AllowDataLoss == true, cluster.Spec.AllowDataLoss == true))
             .Concat(QuotaRisks.Between(previous.Spec.Quotas, cluster.Spec.Quotas))
             .Concat(FindInterruptions(previous, cluster).Select(cause => new Hazard(RiskClass.Availability, cause)));
     }

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
 using System.Text.Json.Serialization;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
@@ -200,10 +201,13 @@ public sealed record KafkaClusterSpec
 
     [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description(
-        "How long a topic, subject or connector is kept after Git has removed it, such as 24h. "
+        "How long a topic, subject or connector is kept after its removal from Git is approved, such as 24h. "
             + "A revert in that time cancels the deletion. If omitted, there is no delay."
     )]
     public string? DeletionDelay { get; init; }
+
+    [Description(ThrowawayClusters.Description)]
+    public bool? AllowDataLoss { get; init; }
 
     [Description(
         "Validation profile: development or production. A profile turns some warnings about the cluster and "
@@ -370,8 +374,8 @@ public sealed record KafkaClusterStatus
     [Description(RemovalStatus.FieldDescription)]
     public RemovalStatus? Removal { get; init; }
 
-    [Description(RemovalStatus.GuardDescription)]
-    public DateTimeOffset? UnacknowledgedSince { get; init; }
+    [Description(NeededApproval.FieldDescription)]
+    public NeededApproval? Approval { get; init; }
 
     [Description("Number of desired brokers, including those of all pools.")]
     public int? DesiredBrokers { get; init; }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Planning;
 
@@ -8,7 +9,7 @@ internal static class OpenChoiceRisks
 {
     public static IEnumerable<Hazard> Between(KafkaCluster previous, KafkaCluster cluster) =>
         FindLostVolumes(previous, cluster)
-            .Select(cause => new Hazard(RiskClass.DataLoss, cause))
+            .Select(cause => Hazard.Loss(cause, Approval.OfSetting("storage", "ephemeral")))
             .Concat(FindOpenings(previous.Spec, cluster.Spec).Select(cause => new Hazard(RiskClass.OpenAccess, cause)));
 
     private static IEnumerable<string> FindLostVolumes(KafkaCluster previous, KafkaCluster cluster)

@@ -20,7 +20,7 @@ public sealed record UpgradePolicy
     [Description(
         "When to raise the metadata version, which prevents a downgrade. Auto raises it when all nodes run "
             + "the new version and are healthy. "
-            + "Manual also waits until the gitopskafka.io/finalize annotation is set to that version."
+            + "Manual also waits for an approval of the result finalize=VERSION."
     )]
     public FinalizePolicy Finalize { get; init; } = FinalizePolicy.Auto;
 
@@ -36,8 +36,8 @@ public sealed record UpgradePolicy
     /// </summary>
     [MinLength(2), MaxLength(16), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description(
-        "How long a migration from ZooKeeper to KRaft stays in dual-write mode, such as 72h. The annotation "
-            + "gitopskafka.io/finalize: kraft ends that time. If omitted, the migration waits for the annotation."
+        "How long a migration from ZooKeeper to KRaft stays in dual-write mode, such as 72h. An approval of "
+            + "the result finalize=kraft ends that time. If omitted, the migration waits for that approval."
     )]
     public string? MigrationSoak { get; init; }
 
@@ -54,7 +54,7 @@ public enum FinalizePolicy
     Auto,
 
     /// <summary>
-    /// The upgrade is finalized only after the <see cref="MetadataKeys.Finalize"/> annotation approves it.
+    /// The upgrade is finalized only after an approval.
     /// </summary>
     Manual,
 }

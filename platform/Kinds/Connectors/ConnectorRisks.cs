@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -36,7 +37,7 @@ internal static class ConnectorRisks
         foreach (var key in previous.Spec.PreservedConfig ?? [])
         {
             if (!connector.Preserves(key) && !settings.After.ContainsKey(key))
-                yield return new Hazard(RiskClass.DataLoss, $"the removal of the only copy of {key}");
+                yield return Hazard.Loss($"the removal of the only copy of {key}", Approval.OfSetting("remove", key));
         }
     }
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters.Rules;
@@ -85,7 +86,14 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
         );
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
-        QuotaRisks.Between(WrittenQuotasOf(previous), WrittenQuotasOf(desired));
+        QuotaRisks
+            .Between(WrittenQuotasOf(previous), WrittenQuotasOf(desired))
+            .Concat(
+                ThrowawayClusters.Rate(
+                    ((ExternalKafkaCluster)previous).Spec.AllowDataLoss == true,
+                    ((ExternalKafkaCluster)desired).Spec.AllowDataLoss == true
+                )
+            );
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
         QuotaRisks.Between(null, WrittenQuotasOf(desired));

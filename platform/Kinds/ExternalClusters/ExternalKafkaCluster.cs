@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Gating;
@@ -156,10 +157,13 @@ public sealed record ExternalKafkaClusterSpec
 
     [MinLength(2), MaxLength(32), RegularExpression(DurationText.Pattern, ErrorMessage = DurationText.Hint)]
     [Description(
-        "How long a topic, subject or connector is kept after Git has removed it, such as 24h. "
+        "How long a topic, subject or connector is kept after its removal from Git is approved, such as 24h. "
             + "A revert in that time cancels the deletion. If omitted, there is no delay."
     )]
     public string? DeletionDelay { get; init; }
+
+    [Description(ThrowawayClusters.Description)]
+    public bool? AllowDataLoss { get; init; }
 
     [
         MaxLength(KafkaPrincipal.MaxLength),

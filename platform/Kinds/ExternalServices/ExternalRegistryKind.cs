@@ -14,7 +14,7 @@ public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaReg
 
     public override ImmutableArray<string> ShortNames { get; } = ["gkesr"];
 
-    public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.AcceptSchemaIdLoss];
+    public override ImmutableArray<string> AllowedAnnotations => [];
 
     public IReadOnlyList<Policy>? PoliciesOf(Resource owner) => ((ExternalSchemaRegistry)owner).Spec.Policies;
 

@@ -44,7 +44,7 @@ public static class KarapaceStatus
             {
                 Subjects = CountSubjects(registry, observed),
                 HighestIds = HighestSchemaId.Retain(live, observed),
-                AcceptedIdLosses = IdLossAcceptances.Of(live),
+                AcceptedIdLosses = IdLossAcceptances.Of(live, now),
             }
             : new RestProxyStatus();
         return status with

@@ -55,7 +55,7 @@ public sealed record KafkaMirrorStatus : ResourceStatus
     public IReadOnlyList<MirrorGap> Gaps { get; init; } = [];
 
     [Description(
-        "The value of the annotation gitopskafka.io/accept-gaps that accepts all current gaps. It changes "
+        "The result that an approval must name to accept all current gaps. It changes "
             + "whenever a gap appears or grows."
     )]
     public string? GapsId { get; init; }

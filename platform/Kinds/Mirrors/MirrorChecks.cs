@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Status;
@@ -73,7 +74,7 @@ public static class MirrorChecks
         var range = MirrorGaps.Describe(gap);
         var remedy =
             $"check {Print.Count(status.GapCount ?? status.Gaps.Count, "range")} in status.gaps, and accept the loss "
-            + $"with the annotation {MirrorGaps.AcceptAnnotation}={status.GapsId}";
+            + $"with the annotation {Approval.LineFor(status.GapsId!)}";
         return gap.Reason switch
         {
             MirrorGapReason.Skipped => CheckResult.Unhealthy(

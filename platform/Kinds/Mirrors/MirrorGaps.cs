@@ -1,19 +1,15 @@
 using GitOpsKafka.Platform.Planning;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
 
 /// <summary>Combines and identifies the gaps of a mirror. Pure.</summary>
 public static class MirrorGaps
 {
-    /// <summary>The annotation that accepts the gaps. Its value is the result of <see cref="IdOf"/>.</summary>
-    public const string AcceptAnnotation = MetadataKeys.Prefix + "accept-gaps";
-
     /// <summary>A topic whose records are purged continuously can have a new gap every few minutes.</summary>
     private const int MaxPerPartition = 10;
 
     /// <summary>
-    /// Returns an ID for exactly these gaps, or null if there are none. An annotation that remains in Git therefore
+    /// Returns an ID for exactly these gaps, or null if there are none. An approval that remains in Git therefore
     /// accepts no later gap.
     /// </summary>
     public static string? IdOf(IReadOnlyList<MirrorGap> gaps) =>

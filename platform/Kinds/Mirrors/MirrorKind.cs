@@ -61,8 +61,7 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
-    public override ImmutableArray<string> AllowedAnnotations { get; } =
-    [NodeAnnotations.RestartReason, MirrorGaps.AcceptAnnotation];
+    public override ImmutableArray<string> AllowedAnnotations { get; } = [NodeAnnotations.RestartReason];
 
     /// <summary>Kafka Connect rejects the connectors until its workers mount the generated Secret.</summary>
     public override bool IsRetriedAfterParentRollout => true;

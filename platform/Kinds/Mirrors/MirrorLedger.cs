@@ -1,4 +1,5 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Observation;
@@ -45,8 +46,8 @@ public sealed record MirrorLedger
     }
 
     /// <summary>Removes the gaps if the value of the annotation is their ID.</summary>
-    public MirrorLedger Accept(string? id) =>
-        id is null || id != MirrorGaps.IdOf(Gaps)
+    public MirrorLedger Accept(Approval? approval, DateTimeOffset now) =>
+        MirrorGaps.IdOf(Gaps) is not { } id || approval?.Covers(id, now) != true
             ? this
             : this with
             {

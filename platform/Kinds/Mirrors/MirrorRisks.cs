@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -44,7 +45,10 @@ internal static class MirrorRisks
         if (MirrorSettings.SyncsGroups(previous) && !MirrorSettings.SyncsGroups(spec))
             yield return new Hazard(RiskClass.SkippedRecords, "no more copied group offsets");
         if (MirrorSettings.SyncsTopics(spec) && !MirrorSettings.SyncsTopics(previous))
-            yield return TopicSync;
+            yield return TopicSync with
+            {
+                Result = Approval.OfSetting(MirrorSettings.TopicSyncSetting, "true"),
+            };
 
         var settings = new SettingComparison(ConfigOf(previous), ConfigOf(spec));
         if (ConnectorSettingRisks.SkipsOnReset(settings, OffsetReset))

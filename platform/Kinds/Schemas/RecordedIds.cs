@@ -23,7 +23,7 @@ public sealed record RecordedIds(string? Acceptance, ImmutableArray<Schema> Sche
     /// <param name="schemas">Live Schemas of any registries.</param>
     public static RecordedIds Of(ResourceKey key, KubeObject? registry, IEnumerable<KubeObject> schemas) =>
         new(
-            registry is null ? null : IdLossAcceptances.Of(registry)?[^1],
+            registry is null ? null : IdLossAcceptances.FindCurrent(registry),
             [
                 .. schemas
                     .Select(LiveRelatedResources.Read)

@@ -129,7 +129,7 @@ public sealed record SchemaStatus : ResourceStatus
     [Description("Schema IDs of the subject's versions, which show whether the registry has lost its data.")]
     public IReadOnlyList<SchemaIdStatus>? Ids { get; init; }
 
-    [Description("Value of the registry's annotation gitopskafka.io/accept-schema-id-loss when the IDs were recorded.")]
+    [Description("The registry's last approval of a loss of IDs when the IDs were recorded.")]
     public string? AcceptedIdLoss { get; init; }
 
     [Description("True from the mode Observe until the subject is adopted in Manage. Such a subject is never deleted.")]

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -24,8 +25,8 @@ public static class SchemaIdPlanning
             $"{registry} has lost schema IDs that existing records may use: ID {loss.Id} "
                 + (loss.IsReassigned ? "now belongs to another schema" : "no longer exists")
                 + ", so no schema is registered; restore the registry from its backup, or accept that those records "
-                + $"become unreadable by setting the registry's annotation {MetadataKeys.AcceptSchemaIdLoss} "
-                + "to a new value"
+                + "become unreadable by setting the registry's annotation "
+                + $"{Approval.LineFor(IdLossAcceptances.Result)}, with a date that it has not had"
         );
 
     /// <summary>Returns the change of a Schema that the loss stops, or null if it is planned as usual.</summary>

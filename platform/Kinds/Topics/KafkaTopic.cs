@@ -65,8 +65,8 @@ public sealed record KafkaTopicSpec
 
     [Description(
         "With Delete, deleting this resource with any tool, such as kubectl, Argo CD or Flux, deletes the topic "
-            + "and its records. With Retain, the topic is always kept. If omitted, the topic is deleted only when "
-            + "GitOpsKafka prunes a manifest that was removed from Git."
+            + "and its records, and its removal from Git needs no approval. With Retain, the topic is always kept. "
+            + "If omitted, the topic is deleted only when its removal from Git is approved."
     )]
     public TopicDeletionPolicy? DeletionPolicy { get; init; }
 

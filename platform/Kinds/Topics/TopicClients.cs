@@ -40,6 +40,15 @@ public static class TopicClients
         return clauses.Count == 0 ? "no consumer group reads it" : string.Join("; ", clauses);
     }
 
+    /// <summary>Names the consumer groups of a whole cluster.</summary>
+    public static string DescribeGroups(ConsumerGroupsView view)
+    {
+        List<string> names = [.. view.Groups.Select(group => group.Id), .. view.ShareGroups.Select(share => share.Id)];
+        if (names.Count == 0)
+            return IsComplete(view) ? "it has no consumer group" : "its groups could not be checked";
+        return $"groups that read it: {Quote(names)}";
+    }
+
     /// <summary>
     /// Kafka does not identify producers, so the result names the KafkaUsers whose ACLs allow writing.
     /// </summary>

@@ -90,7 +90,6 @@ public sealed class TopicKind
             .. TieredStorageRules.All,
             .. ClusterChangeRules.All,
             .. TopicPolicyRules.All,
-            DataLossGuard.DeletionRule<KafkaTopic>(topic => topic.Spec.DeletionPolicy == TopicDeletionPolicy.Delete),
             ExternalClusterRules.Ownership<KafkaTopic>("KT-40", "topic"),
         ];
 
@@ -154,7 +153,7 @@ public sealed class TopicKind
         ResourceJson.TryRead<KafkaTopic>(live.Json) is { } topic && TopicPlanning.StateOf(topic, observed) is not null;
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
-        reason.Code == TopicPlanning.PartitionsCannotDecrease || DataLossGuard.BlocksWrite(reason, live)
+        reason.Code == TopicPlanning.PartitionsCannotDecrease
             ? !IsServerObserved(live, observed)
             : ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 

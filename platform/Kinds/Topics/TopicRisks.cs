@@ -64,7 +64,7 @@ internal static class TopicRisks
     }
 
     /// <summary>With one replica, the loss of a disk loses records.</summary>
-    private static Hazard SingleReplica(int factor) => new(RiskClass.DataLoss, $"replicationFactor {factor} → 1");
+    private static Hazard SingleReplica(int factor) => new(RiskClass.Durability, $"replicationFactor {factor} → 1");
 
     private static TopicView? FindView(KafkaTopic topic, ObservedState observed) =>
         TopicPlanning.StateOf(topic, observed)?.View;
@@ -74,7 +74,7 @@ internal static class TopicRisks
     /// have no order, so the topic can inherit the current defaults until the last broker has restarted.
     /// </summary>
     /// <param name="changes">The new value of each key. Null removes the override.</param>
-    private static IEnumerable<Hazard> RateConfig(
+    public static IEnumerable<Hazard> RateConfig(
         KafkaTopic topic,
         RiskContext context,
         IReadOnlyDictionary<string, string> overrides,
@@ -99,16 +99,16 @@ internal static class TopicRisks
         var before = Overlay(defaults, overrides);
         var interim = new SettingComparison(before, Overlay(defaults, newOverrides));
         var committed = Overlay(DefaultsOf(cluster), newOverrides);
-        var hazards = Rate(topic, new SettingComparison(before, committed));
+        var hazards = Rate(topic, new SettingComparison(before, committed), newOverrides);
         var transient = Hazard
-            .Combine(Rate(topic, interim))
+            .Combine(Rate(topic, interim, newOverrides))
             .Where(hazard => !hazards.Exists(other => other.Risk == hazard.Risk))
             .Select(hazard => hazard with { Cause = $"{hazard.Cause} until the cluster has its new defaults" });
         return hazards.Concat(transient);
     }
 
     /// <summary>Kafka never requires more in-sync replicas than a topic has.</summary>
-    private static List<Hazard> Rate(KafkaTopic topic, SettingComparison settings)
+    private static List<Hazard> Rate(KafkaTopic topic, SettingComparison settings, Dictionary<string, string> overrides)
     {
         if (topic.Spec.ReplicationFactor == 1)
         {
@@ -116,7 +116,7 @@ internal static class TopicRisks
             settings = new SettingComparison(Overlay(settings.Before, single), Overlay(settings.After, single));
         }
 
-        return [.. TopicSettingRisks.Of(settings, areDefaults: false)];
+        return [.. TopicSettingRisks.Of(settings, areDefaults: false, overrides)];
     }
 
     private static IReadOnlyDictionary<string, string> DefaultsOf(Resource? parent) =>

@@ -14,7 +14,7 @@ public sealed record UserAuthentication
     [Description(
         "Either mtls (a client certificate that the operator issues and renews) or scram-sha-512 (a "
             + "password). A listener of the cluster must support the type. For oauth, use principal instead. "
-            + "Changing it requires the gitopskafka.io/allow-credential-change annotation."
+            + "Changing it needs an approval."
     )]
     [DeniedValues(ListenerAuthenticationType.None)]
     public ListenerAuthenticationType Type { get; init; }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Planning;
@@ -38,8 +39,7 @@ public static class UserHandover
 
     /// <summary>Returns whether the manifest says that the user has had a certificate, which keeps its access.</summary>
     public static bool KeepsCertificate(KafkaUser user) =>
-        user.Metadata.Annotations.GetValueOrDefault(CredentialRules.AllowChangeAnnotation)
-            ?.EndsWith(CredentialRules.KeepCertificate, StringComparison.Ordinal) == true;
+        Approval.Of(user)?.Result.Contains(CredentialRules.KeepCertificate, StringComparison.Ordinal) == true;
 
     /// <inheritdoc cref="IServerObject.FindHandoverObstacle"/>
     internal static string? FindObstacle(KafkaUser old, KafkaUser successor)

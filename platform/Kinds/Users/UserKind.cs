@@ -58,8 +58,7 @@ public sealed class UserKind
 
     public override ImmutableArray<ResourceType> WatchedTypes => [];
 
-    public override ImmutableArray<string> AllowedAnnotations { get; } =
-    [CredentialRules.AllowChangeAnnotation, MetadataKeys.Rotate];
+    public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.Rotate];
 
     public override ImmutableArray<OperationType> Operations { get; } = [RotationOperation.Instance];
 

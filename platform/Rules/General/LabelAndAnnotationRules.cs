@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Policies;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.General;
@@ -16,7 +16,8 @@ internal static class LabelAndAnnotationRules
         .. MetadataKeys.Provenance,
         MetadataKeys.Cascade,
         MetadataKeys.Suspend,
-        MetadataKeys.AcknowledgeDataLoss,
+        MetadataKeys.Approve,
+        MetadataKeys.ApprovedBy,
     ];
 
     public static IEnumerable<Rule> All { get; } =
@@ -53,9 +54,7 @@ internal static class LabelAndAnnotationRules
             .Select(key =>
                 Finding.Forbidden(
                     FieldPath.Metadata.Field(field).Key(key),
-                    key == MetadataKeys.Delete
-                        ? $"can be used only as an annotation in Git, with the value {DataLossGuard.DeleteValue}"
-                        : "the prefix is reserved; choose another"
+                    ReplacedApprovals.FindRemedy(key, entries[key]) ?? "the prefix is reserved; choose another"
                 )
             );
 }

@@ -1,4 +1,6 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -39,7 +41,7 @@ internal static class BrokerSettingRisks
             "log.retention.check.interval.ms"
         ),
         // This is the default of flush.ms, and the interval at which Kafka checks that limit.
-        new(RiskClass.DataLoss, IsRaised, "log.flush.scheduler.interval.ms"),
+        new(RiskClass.Durability, IsRaised, "log.flush.scheduler.interval.ms"),
         // Another plugin does not find the segments that were uploaded.
         new(
             RiskClass.DataLoss,
@@ -176,7 +178,10 @@ internal static class BrokerSettingRisks
             TopicSettingRisks.DefaultsOf(configured.After, version)
         );
         foreach (var hazard in Hazard.Combine(TopicSettingRisks.Of(topicDefaults, areDefaults: true)))
-            yield return new Hazard(hazard.Risk, $"the topic defaults {hazard.Cause}");
+            yield return hazard with
+            {
+                Cause = $"the topic defaults {hazard.Cause}",
+            };
 
         var settings = new SettingComparison(
             WithDefaults(configured.Before, previous),
@@ -184,10 +189,18 @@ internal static class BrokerSettingRisks
         );
         foreach (var key in settings.ChangedKeys)
         {
+            var value = settings.After.GetValueOrDefault(key) ?? "default";
             foreach (var rating in RatingsByKey[key].Where(rating => rating.Applies(settings, key)))
-                yield return new Hazard(rating.Risk, rating.IsSecret ? $"another {key}" : settings.Describe(key));
+            {
+                var cause = rating.IsSecret ? $"another {key}" : settings.Describe(key);
+                yield return rating.Risk == RiskClass.DataLoss
+                    ? Hazard.Loss(cause, Approval.OfSetting(key, value))
+                    : new Hazard(rating.Risk, cause);
+            }
+
+            // The setting of a plugin can be a secret, so its result is a short hash.
             if (LocatesRemoteSegments(settings, key))
-                yield return new Hazard(RiskClass.DataLoss, $"another {key}");
+                yield return Hazard.Loss($"another {key}", Approval.OfSetting(key, TextHash.Of(value)[..6]));
             else if (!IsRated(key))
                 yield return new Hazard(RiskClass.Availability, $"the unknown key {key}");
         }

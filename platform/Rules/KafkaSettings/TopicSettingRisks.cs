@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -10,6 +11,7 @@ internal static class TopicSettingRisks
 
     private const string DownConversion = "message.downconversion.enable";
     private const string MaxMessageBytes = "max.message.bytes";
+    private const string TimestampType = "message.timestamp.type";
     private const string UncleanElection = "unclean.leader.election.enable";
 
     private static readonly string[] FlushKeys = ["flush.messages", "flush.ms"];
@@ -34,6 +36,21 @@ internal static class TopicSettingRisks
         // Kafka ignores it since inter-broker protocol 3.0.
         "message.format.version",
         "preallocate",
+        // These decide only how soon Kafka removes the records that the retention or the compaction has given up.
+        "index.interval.bytes",
+        "internal.segment.bytes",
+        "max.compaction.lag.ms",
+        "min.cleanable.dirty.ratio",
+        "segment.bytes",
+        "segment.index.bytes",
+        "segment.jitter.ms",
+        "segment.ms",
+        // These apply only to new records.
+        "compression.gzip.level",
+        "compression.lz4.level",
+        "compression.type",
+        "compression.zstd.level",
+        TimestampType,
         // It takes effect only when remote.storage.enable is disabled, which is rated.
         "remote.log.delete.on.disable",
     ];
@@ -85,11 +102,20 @@ internal static class TopicSettingRisks
     }
 
     /// <param name="areDefaults">Whether the settings are the defaults of a cluster.</param>
-    public static IEnumerable<Hazard> Of(SettingComparison settings, bool areDefaults)
+    /// <param name="overrides">
+    /// The settings of a topic after the change. An approval names any other as default.
+    /// </param>
+    public static IEnumerable<Hazard> Of(
+        SettingComparison settings,
+        bool areDefaults,
+        IReadOnlyDictionary<string, string>? overrides = null
+    )
     {
         var cleanup = new CleanupChange(settings, areDefaults);
-        foreach (var key in cleanup.FindHarmfulKeys().Concat(FindLostDurability(settings)))
-            yield return new Hazard(RiskClass.DataLoss, settings.Describe(key));
+        foreach (var key in cleanup.FindHarmfulKeys())
+            yield return Hazard.Loss(settings.Describe(key), ResultOf(key));
+        foreach (var key in FindLostDurability(settings))
+            yield return new Hazard(RiskClass.Durability, settings.Describe(key));
 
         // A compacted topic rejects records without a key.
         if (cleanup.EnablesCompaction)
@@ -100,8 +126,12 @@ internal static class TopicSettingRisks
         foreach (var key in settings.ChangedKeys.Where(key => !IsRated(key)))
         {
             var mayDelete = Array.Exists(CleanupWords, word => key.Contains(word, StringComparison.Ordinal));
-            yield return new Hazard(mayDelete ? RiskClass.DataLoss : RiskClass.Availability, $"the unknown key {key}");
+            var cause = $"the unknown key {key}";
+            yield return mayDelete ? Hazard.Loss(cause, ResultOf(key)) : new Hazard(RiskClass.Availability, cause);
         }
+
+        string ResultOf(string key) =>
+            Approval.OfSetting(key, (overrides ?? settings.After).GetValueOrDefault(key) ?? "default");
     }
 
     /// <summary>Returns the settings with which the failure of a broker can lose acknowledged records.</summary>
@@ -126,7 +156,7 @@ internal static class TopicSettingRisks
             yield return DownConversion;
 
         // LogValidator checks only the timestamps that producers set.
-        if (!areDefaults && SettingComparison.Has(settings.After, CleanupChange.TimestampType, "LogAppendTime"))
+        if (!areDefaults && SettingComparison.Has(settings.After, TimestampType, "LogAppendTime"))
             yield break;
         foreach (var key in TimestampLimits.Where(settings.IsLowered))
             yield return key;

@@ -53,7 +53,6 @@ internal static class PolicyWorkload
               {"name": "audit", "topics": {"select": {"include": ["audit.*"]}, "partitions": {"values": [1, 3, 6]} }},
               {"name": "users", "users": {"namePattern": "[a-z0-9-]+", "maxQuotas": {"producerByteRate": "10Mi"},
                 "forbiddenAcls": [{"type": "topic", "operations": ["Alter", "AlterConfigs"]}] }},
-              {"name": "guard", "acknowledgeDataLoss": true},
               {"name": "disks", "topics": {"storageBudget": "1Pi"}},
               {"name": "checkout", "topics": {"select": {"include": ["orders.*", "payments.*"]},
                 "storageBudget": "1Pi"}},

@@ -14,6 +14,7 @@ internal static class CommitManifests
             metadata: {name: orders, namespace: {{Workload.Namespace}}}
             spec:
               version: 4.2.1
+              allowDataLoss: true
               controllers: {replicas: 3, storage: {ephemeral: true} }
               brokers: {replicas: 3, storage: {ephemeral: true} }
               internalTls: true

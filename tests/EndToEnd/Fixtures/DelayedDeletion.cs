@@ -66,6 +66,7 @@ internal sealed class DelayedDeletion(RealPlatform platform, VaultClients client
     private async Task<DateTimeOffset> RemoveAsync()
     {
         await platform.RemoveAsync(topicFile);
+        await platform.ApproveDeletionAsync($"kafkatopic/{VaultManifests.TopicName}", VaultManifests.Namespace);
         await Eventually.TrueAsync(async () => DeletionDelays.IsReported((await FindAsync())!), "the delay", Timeout);
         var live = (await FindAsync())!;
         var message = ReportedBlock.Of(live)!.Reason.Explanation;

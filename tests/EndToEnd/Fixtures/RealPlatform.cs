@@ -3,6 +3,8 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Support.Scenarios;
@@ -106,6 +108,26 @@ public class RealPlatform : IAsyncLifetime
     /// </summary>
     public Task RemoveAsync(params string[] files) =>
         PushAsync(files.ToDictionary(file => file, _ => (string?)null), $"Remove {string.Join(", ", files)}");
+
+    /// <summary>Waits until the removal of a resource needs an approval, and approves it.</summary>
+    /// <inheritdoc cref="WaitForConditionAsync"/>
+    public async Task ApproveDeletionAsync(string resource, string @namespace)
+    {
+        await Eventually.TrueAsync(
+            async () => (await FindAsync(resource, @namespace))?.At("status", "approval") is not null,
+            $"the deletion of {resource} to need an approval",
+            TimeSpan.FromMinutes(2)
+        );
+        var approval = new Approval(Approval.Deletion, DateTimeOffset.UtcNow.AddHours(1));
+        await Cluster.Kubectl.GetAsync(
+            CancellationToken.None,
+            "annotate",
+            "--overwrite",
+            $"--namespace={@namespace}",
+            resource,
+            $"{MetadataKeys.Approve}={approval}"
+        );
+    }
 
     /// <summary>Pushes a commit of several files and sends a webhook. A null text deletes the file.</summary>
     internal async Task PushAsync(IReadOnlyDictionary<string, string?> files, string message)

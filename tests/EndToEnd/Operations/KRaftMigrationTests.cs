@@ -69,7 +69,7 @@ public sealed class KRaftMigrationTests(OperationsPlatform platform, ITestOutput
                     "-n",
                     "express",
                     ExpressCluster.Resource,
-                    "gitopskafka.io/finalize=kraft"
+                    "gitopskafka.io/approve=finalize=kraft until 2099-01-01"
                 );
                 await KillWorkerInAsync("Finalizing");
                 await WaitForPhaseAsync(null);

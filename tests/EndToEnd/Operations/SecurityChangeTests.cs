@@ -64,7 +64,11 @@ public sealed class SecurityChangeTests(RealPlatform platform, ITestOutputHelper
             await WaitForAsync("kafkauser/courier", "Ready");
             Assert.Equal(ErrorCode.NoError, await ProduceAsync(stranger));
 
-            await KubectlAsync("annotate", ExpressCluster.Resource, "gitopskafka.io/finalize=authorization");
+            await KubectlAsync(
+                "annotate",
+                ExpressCluster.Resource,
+                "gitopskafka.io/approve=finalize=authorization until 2099-01-01"
+            );
             await WaitForPhaseAsync(null);
 
             var acls = await express.Pods.RunAdminToolAsync("express-brokers-0", "kafka-acls.sh", "--list");

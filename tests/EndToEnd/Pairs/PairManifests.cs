@@ -92,6 +92,7 @@ internal sealed record PairManifests(Feature Features, string Namespace, string 
     private string ClusterSpec() =>
         Map(
             $"version: {Version}",
+            "allowDataLoss: true",
             If(Feature.Controllers, $"controllers: {Map("replicas: 1", Size, Storage(Has(Feature.SeveralVolumes)))}"),
             If(Feature.ZooKeeper, $"zookeeper: {Map("replicas: 1", Size, Storage(hasSeveralVolumes: false))}"),
             $"brokers: {Brokers($"replicas: {DefaultPoolSize}")}",

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -95,15 +96,15 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
         {
             var live = await CreateAsync(plane, api, kind, "writers");
 
-            await ExpectAsync(writer.WriteBlockAsync(live, block, removal: null, default), "Blocked");
-            await ExpectAsync(writer.WriteBlockAsync(live, block: null, removal: null, default), "");
+            await ExpectAsync(writer.WriteBlockAsync(live, new(block, null, null), default), "Blocked");
+            await ExpectAsync(writer.WriteBlockAsync(live, block: null, default), "");
             Assert.Equal(-1, live.At("status", "observedGeneration")?.GetInt64());
             await ExpectAsync(writer.WriteAsync(live, StatusWith("Ready", "Stalled"), default), "Ready Stalled");
             await ExpectAsync(writer.WriteAsync(live, StatusWith(), default), "");
             await ExpectAsync(writer.WriteAsync(live, StatusWith("Stalled"), default), "Stalled");
-            await ExpectAsync(writer.WriteBlockAsync(live, block, removal: null, default), "Blocked Stalled");
+            await ExpectAsync(writer.WriteBlockAsync(live, new(block, null, null), default), "Blocked Stalled");
             await ExpectAsync(writer.WriteAsync(live, StatusWith("Ready"), default), "Blocked Ready");
-            await ExpectAsync(writer.WriteBlockAsync(live, block: null, removal: null, default), "Ready");
+            await ExpectAsync(writer.WriteBlockAsync(live, block: null, default), "Ready");
 
             async Task ExpectAsync(Task write, string types)
             {
@@ -218,13 +219,16 @@ public sealed class StatusTransitionTests(BareApiServers servers, ITestOutputHel
             await writer.WriteOrConflictAsync(live, status, default);
             live = (await api.GetAsync(live.Key, default))!;
 
-            // The record of a removal is written together with its block.
+            // The records of a removal and of an approval are written together with their block.
             var removal = status[RemovalStatus.Field] is JsonObject { Count: > 0 } record
                 ? record.Deserialize<RemovalStatus>(ResourceJson.Options)
                 : null;
-            if (removal != Removals.Of(live))
+            var approval = status[NeededApproval.Field] is JsonObject { Count: > 0 } needed
+                ? needed.Deserialize<NeededApproval>(ResourceJson.Options)
+                : null;
+            if (removal != Removals.Of(live) || approval != NeededApproval.Of(live))
             {
-                await writer.WriteBlockAsync(live, block: null, removal, default);
+                await writer.WriteBlockAsync(live, new(null, removal, approval), default);
                 live = (await api.GetAsync(live.Key, default))!;
             }
 

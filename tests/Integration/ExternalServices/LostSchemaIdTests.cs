@@ -80,7 +80,12 @@ public sealed class LostSchemaIdTests(OldServerPlatform platform, ITestOutputHel
             gateway.Backend = empty.Url;
             await WaitForAsync(team, Lost, "orders", "loans", "claims", "returns");
             Assert.Equal("[]", await empty.SendAsync(HttpMethod.Get, "subjects"));
-            await team.KubectlAsync("annotate", "gkesr", "legacy", $"{MetadataKeys.AcceptSchemaIdLoss}=2027-03-01");
+            await team.KubectlAsync(
+                "annotate",
+                "gkesr",
+                "legacy",
+                $"{MetadataKeys.Approve}=schema-id-loss until 2099-01-01"
+            );
             await WaitForAsync(team, "SchemaRegistered", "orders", "loans", "claims", "returns");
             await team.WaitForUnblockedAsync("Schema/orders");
 

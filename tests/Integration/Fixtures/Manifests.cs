@@ -7,8 +7,8 @@ namespace GitOpsKafka.Tests.Integration.Fixtures;
 internal static class Manifests
 {
     /// <summary>
-    /// Returns a cluster with manual rebalancing. The pods are simulated and one real broker stands in for all of them,
-    /// so no data can be moved to new brokers.
+    /// Returns a throwaway cluster with manual rebalancing. The pods are simulated and one real broker stands in for
+    /// all of them, so no data can be moved to new brokers.
     /// </summary>
     /// <param name="security">The lines with <c>internalTls</c>, <c>authorization</c> and <c>listeners</c>.</param>
     public static string Cluster(
@@ -27,6 +27,7 @@ internal static class Manifests
               controllers: {replicas: 3, storage: {ephemeral: true} }
               brokers: {replicas: {{brokers}}, storage: {ephemeral: true} }
               rebalance: {onScaleOut: Manual}
+              allowDataLoss: true
               config: { {{config}} }
 
             """ + security;

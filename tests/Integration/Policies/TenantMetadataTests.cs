@@ -52,7 +52,6 @@ public sealed class TenantMetadataTests
           tenants: [{namespaces: [shop], topicPrefixes: [shop.], userPrefixes: [shop-]}]
           policies:
             - name: teams
-              acknowledgeDataLoss: true
               topics: {config: {retention.ms: {max: 30d}}}
               users: {forbiddenAcls: [{type: topic, operations: [Delete]}]}
         """;
@@ -124,7 +123,7 @@ public sealed class TenantMetadataTests
         foreach (var (map, name) in All)
         {
             AssertDenied(name, await client.CreateAsync(With(Topic("shop.new", Forever), map, name)));
-            foreach (var edit in name == MetadataKeys.AcknowledgeDataLoss ? edits : edits.Append(Topic(Manual, Day)))
+            foreach (var edit in edits)
                 AssertDenied(name, await client.PatchAsync(With(edit, map, name)));
         }
 
@@ -165,9 +164,8 @@ public sealed class TenantMetadataTests
         Assert.Equal(Admitted, await Tenant.CreateAsync(kept));
         await WaitForReasonAsync(kept, "TopicReady");
 
-        var acknowledged = With(Topic(Manual, Day), "annotations", MetadataKeys.AcknowledgeDataLoss);
-        Assert.Equal(Admitted, await Tenant.PatchAsync(acknowledged));
-        await WaitForReasonAsync(acknowledged, "TopicReady");
+        Assert.Equal(Admitted, await Tenant.PatchAsync(Topic(Manual, Day)));
+        await WaitForReasonAsync(Topic(Manual, Day), "TopicReady");
 
         Assert.Equal(
             Admitted,

@@ -313,11 +313,7 @@ public sealed class HiddenTopicTests : IDisposable
 
         FillHistory(101);
         Assert.Equal(block, await FindBlockAsync(live));
-        Assert.Contains("gitopskafka.io/delete: acknowledge-data-loss", block, StringComparison.Ordinal);
-
-        const string Annotation = "carts\n  annotations: {gitopskafka.io/delete: acknowledge-data-loss}";
-        await CommitAsync("overlays", "prod/carts.yaml", Topic.Replace("NAME", Annotation, StringComparison.Ordinal));
-        Assert.Null(await FindBlockAsync(live));
+        Assert.Contains("gitopskafka operations approve", block, StringComparison.Ordinal);
     }
 
     [SkippableFact]
@@ -360,7 +356,7 @@ public sealed class HiddenTopicTests : IDisposable
     }
 
     [SkippableFact]
-    public async Task Block_outlasts_the_history_until_the_deletion_is_acknowledged()
+    public async Task Block_outlasts_the_history_only_for_the_hidden_topic()
     {
         var live = await ApplyAsync("carts", "topic.yaml", Topic);
         var unrelated = await ApplyAsync("refunds", "topic.yaml", Topic);
@@ -371,11 +367,6 @@ public sealed class HiddenTopicTests : IDisposable
         await CommitAsync("refunds");
         Assert.Null(await FindBlockAsync(unrelated));
         Assert.NotNull(await FindBlockAsync(live));
-
-        const string Annotation = "carts\n  annotations: {gitopskafka.io/delete: acknowledge-data-loss}";
-        await CommitAsync("deletions", "carts.yaml", Topic.Replace("NAME", Annotation, StringComparison.Ordinal));
-
-        Assert.Null(await FindBlockAsync(live));
     }
 
     [SkippableFact]

@@ -1,13 +1,15 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Tests.Simulation.Operations;
 using GitOpsKafka.Tests.Support.Generated.Model;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Compatibility;
 
-/// <summary>The current code honors the deadlines, resets and acknowledgements of an earlier release.</summary>
+/// <summary>The current code honors the resets of an earlier release, and asks again for its deletions.</summary>
 public sealed class ResumedDataOperationTests
 {
     private const string Spec = "brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}";
@@ -17,7 +19,7 @@ public sealed class ResumedDataOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
-    public void Delayed_deletion_keeps_its_deadline(string release) =>
+    public void Delayed_deletion_needs_an_approval(string release) =>
         new InterruptedOperation(
             "delayed-deletion",
             $"{Spec}, deletionDelay: 10m",
@@ -29,10 +31,14 @@ public sealed class ResumedDataOperationTests
             },
             async cluster =>
             {
-                await cluster.WaitAsync(minutes: 4);
+                await cluster.WaitAsync(minutes: 15);
                 Assert.NotNull(cluster.Kafka.Topics.Find(Topic));
 
-                await cluster.WaitAsync(minutes: 2);
+                await SimulatedApprover.ApproveAsync(
+                    cluster.Kubernetes,
+                    ResourceKey.Of("KafkaTopic", "streaming", Topic)
+                );
+                await cluster.WaitAsync(minutes: 12);
                 Assert.Null(cluster.Kafka.Topics.Find(Topic));
             }
         ).AssertResumes(release);
@@ -72,7 +78,7 @@ public sealed class ResumedDataOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
-    public void Used_acknowledgement_allows_no_second_loss(string release) =>
+    public void Removal_of_the_former_guard_changes_no_topic(string release) =>
         new InterruptedOperation(
             "acknowledgement",
             $"{Spec}, policies: [{{name: guard, scope: All, acknowledgeDataLoss: true}}]",
@@ -86,14 +92,21 @@ public sealed class ResumedDataOperationTests
             async cluster =>
             {
                 await cluster.WaitAsync(minutes: 2);
-                Assert.Equal(Day, RetentionOf(cluster));
-                Assert.Empty(await cluster.Platform.FindProblemsAsync());
+                Assert.Contains(
+                    "RevisionRejected",
+                    Assert.Single(await cluster.Platform.FindProblemsAsync()),
+                    StringComparison.Ordinal
+                );
 
-                await CommitAsync(cluster, TopicManifest(Week));
-                await CommitAsync(cluster, TopicManifest(Day, "first"));
-                Assert.Equal(Week, RetentionOf(cluster));
+                var files = cluster.Platform.Environment.Repository.Files.ToImmutableSortedDictionary(
+                    file => file.Key,
+                    file => file.Value.Replace(", acknowledgeDataLoss: true", "", StringComparison.Ordinal)
+                );
+                await cluster.Platform.PushAsync(
+                    new HistoryStep("Follow the changelog", files.SetItem("team.yaml", TopicManifest(Day)))
+                );
+                await cluster.AssertConvergesAsync();
 
-                await CommitAsync(cluster, TopicManifest(Day, "third"));
                 Assert.Equal(Day, RetentionOf(cluster));
             }
         ).AssertResumes(release);
@@ -124,14 +137,16 @@ public sealed class ResumedDataOperationTests
     private static string RetentionOf(OperatedCluster cluster) =>
         cluster.Kafka.Topics.Find(Topic)!.Config["retention.ms"];
 
-    private static string TopicManifest(string retention, string acknowledgement = "") =>
+    private static string TopicManifest(string retention, string? acknowledgement = null) =>
         $$"""
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaTopic
             metadata:
               name: {{Topic}}
               namespace: streaming
-              annotations: { {{MetadataKeys.AcknowledgeDataLoss}}: '{{acknowledgement}}' }
+              annotations: { {{(
+                acknowledgement is null ? "" : $"gitopskafka.io/acknowledge-data-loss: {acknowledgement}"
+            )}} }
             spec:
               clusterRef: {name: orders}
               partitions: 1

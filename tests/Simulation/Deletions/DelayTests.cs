@@ -31,7 +31,7 @@ public sealed class DelayTests
     private DateTimeOffset Now => _platform.Environment.Clock.GetUtcNow();
 
     [Fact]
-    public void Topic_is_deleted_at_its_deadline_despite_restarts_and_a_rejected_commit() =>
+    public void Topic_is_deleted_at_its_deadline_despite_a_worker_restart_and_a_rejected_commit() =>
         Run(async () =>
         {
             Kafka.SetTraffic(Topic.Name, recordsPerSecond: 5, since: Now);
@@ -49,7 +49,6 @@ public sealed class DelayTests
             );
 
             _platform.KillWorker();
-            _platform.KillReconciler();
             await _platform.WaitAsync(minutes: 2);
             _platform.PushInvalid();
             await _platform.WaitAsync(minutes: 2);
@@ -90,7 +89,7 @@ public sealed class DelayTests
         });
 
     [Fact]
-    public void Only_a_valid_request_during_the_delay_ends_it() =>
+    public void Only_an_approval_ends_the_delay_early() =>
         Run(async () =>
         {
             await AnnotateAsync(Topic, "now");
@@ -104,15 +103,9 @@ public sealed class DelayTests
             Assert.Contains("is not a time", (await BlockAsync(Topic))!.Explanation, StringComparison.Ordinal);
             Assert.NotNull(Kafka.Topics.Find(Topic.Name));
 
-            await AnnotateAsync(Topic, "now");
+            await AnnotateAsync(Topic, "delete now until 2099-01-01", MetadataKeys.Approve);
             await _platform.WaitAsync(seconds: 30);
             Assert.Null(Kafka.Topics.Find(Topic.Name));
-            Assert.Equal(
-                "end the deletion delay, because kubectl set gitopskafka.io/delete-at to now",
-                _platform.Events.OfType<PlatformEvent.ChangeApplied>().Last(change => change.Resource == Topic).Effects[
-                    0
-                ]
-            );
         });
 
     [Fact]

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Tests.Simulation.Deletions;
 /// <summary>Tests a worker whose status fields the CRDs of the previous release do not declare.</summary>
 public sealed class EarlierCrdTests
 {
-    private static readonly string[] NewFields = ["removal", "unacknowledgedSince", "onlyObserved", "highestIds"];
+    private static readonly string[] NewFields = ["removal", "onlyObserved", "highestIds"];
     private static readonly ResourceKey Topic = ResourceKey.Of("KafkaTopic", "streaming", "drafts");
     private static readonly string TopicYaml = GroupPlatform.Dependent(Topic, "partitions: 1, replicationFactor: 1");
 
@@ -24,7 +24,7 @@ public sealed class EarlierCrdTests
                 {
                     Kubernetes = new EarlierKubernetes(ports.Kubernetes, NewFields),
                 };
-            group.ClusterSpec = "allowDeletion: true, deletionDelay: 8m";
+            group.ClusterSpec = "allowDataLoss: true, allowDeletion: true, deletionDelay: 8m";
             await group.CommitAsync(spec: null, TopicYaml);
 
             await group.PushAsync(spec: null);

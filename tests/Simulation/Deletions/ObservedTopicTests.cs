@@ -21,13 +21,13 @@ public sealed class ObservedTopicTests
         Run(async group =>
         {
             var manifest = Dependent(Orders, "partitions: 3, deletionProtection: false");
-            group.ClusterSpec = $"mode: {firstMode}";
+            group.ClusterSpec = $"allowDataLoss: true, mode: {firstMode}";
             await group.CommitAsync(null, manifest);
-            group.ClusterSpec = "mode: Observe";
+            group.ClusterSpec = "allowDataLoss: true, mode: Observe";
             await group.CommitAsync(null, manifest);
             var topic = group.Kafka.Topics.Find(Topic);
 
-            group.ClusterSpec = "allowDeletion: true, deletionDelay: 1m";
+            group.ClusterSpec = "allowDataLoss: true, allowDeletion: true, deletionDelay: 1m";
             if (isAdopted)
                 await group.CommitAsync(null, manifest);
             await group.PushAsync(spec: null);

@@ -23,7 +23,7 @@ public sealed class WaitingDeletionTests
         Run(async group =>
         {
             var environment = group.Platform.Environment;
-            group.ClusterSpec = "allowDeletion: true";
+            group.ClusterSpec = "allowDataLoss: true, allowDeletion: true";
             await group.CommitAsync(null, Dependent(Orders, "partitions: 3, deletionProtection: false"));
             var original = environment.Repository.Files;
             var topic = group.Kafka.Topics.Find(Topic);

@@ -158,6 +158,8 @@ public sealed class EventClusterTests
             edited["spec"]!["partitions"] = 48;
         else
             (edited["spec"]!["config"] ??= new JsonObject())["log.retention.ms"] = "60000";
+        (edited["metadata"]!["annotations"] ??= new JsonObject())[MetadataKeys.Approve] =
+            "retention.ms=60000 until 2099-01-01";
         _installation.Push("orders.yaml", Orders);
 
         _installation.Run(async () =>
@@ -188,7 +190,7 @@ public sealed class EventClusterTests
     }
 
     [Fact]
-    public void Return_to_the_default_retention_is_confirmed()
+    public void Return_to_the_default_retention_needs_an_approval()
     {
         const string Year = "31536000000";
         var edited = _installation.Cluster.Defaults[0].Manifest.ToNode();
@@ -203,6 +205,9 @@ public sealed class EventClusterTests
             await _installation.SettleAsync();
 
             _installation.Push("events.yaml", null);
+            await _installation.SettleAsync();
+            Assert.True(IsApplied());
+            await _installation.ApproveAsync(_installation.ClusterKey);
             await _installation.WaitUntilAsync(() => !IsApplied(), "the default retention");
             await _installation.SettleAsync();
             await _installation.WaitUntilReadyAsync(_installation.ClusterKey);

@@ -20,6 +20,7 @@ using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Simulation.Nodes;
 using GitOpsKafka.Simulation.Time;
 using GitOpsKafka.Tests.Support.Faults;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Tests.Support.Time;
 using GitOpsKafka.Tests.Support.Workers;
@@ -125,6 +126,8 @@ internal sealed class ManagedInstallation
     }
 
     public KubeObject? Find(ResourceKey key) => _environment.Kubernetes.Store.Find(ResourceKinds.ObjectOf(key))?.Object;
+
+    public Task ApproveAsync(ResourceKey key) => SimulatedApprover.ApproveAsync(_environment.Kubernetes, key);
 
     public bool IsReady(ResourceKey key) =>
         Find(key) is { } live && live.IsConditionTrue("Ready") && !live.IsConditionTrue("Reconciling");

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Connect;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
 
@@ -143,6 +144,11 @@ public sealed class ExternalConnectorTests : ServiceScenario
 
             await CommitAsync(Service(Legacy, "allowDeletion: true"));
             await Platform.WaitAsync(minutes: 1);
+            if (isAdopted)
+            {
+                await SimulatedApprover.ApproveAsync(Platform.Environment.Kubernetes, Export);
+                await Platform.WaitAsync(minutes: 1);
+            }
 
             Assert.Null(await Platform.FindAsync(Export));
             Assert.Equal(isAdopted, await FindAsync(Export) is null);

@@ -40,7 +40,7 @@ public sealed class SchemaIdTests : ServiceScenario
             {
                 await AssertReasonAsync(key, "Blocked", Lost);
                 Assert.Matches(
-                    $"^{Lost}: .*restore the registry.*accept-schema-id-loss",
+                    $"^{Lost}: .*restore the registry.*approve: schema-id-loss",
                     await ConditionAsync(key, "Ready")
                 );
                 Assert.Empty(EventsOf<PlatformEvent.ChangeUnblocked>(key));
@@ -225,17 +225,18 @@ public sealed class SchemaIdTests : ServiceScenario
     [Theory]
     [InlineData(Own)]
     [InlineData(External)]
-    public void Revert_to_an_earlier_acceptance_accepts_no_loss(string kind) => Run(kind, async () =>
+    public void Used_or_expired_approval_accepts_no_loss(string kind) => Run(kind, async () =>
         {
-            await AcceptAsync("first");
-            await AcceptAsync("second");
+            await AcceptAsync("2099-01-01");
+            await AcceptAsync("2099-01-02");
             Registry.LoseData();
 
-            await AcceptAsync("first");
+            await AcceptAsync("2099-01-01");
 
             await AssertReasonAsync(Orders, "Ready", Lost);
+            await AcceptAsync("2025-12-31");
             Assert.Empty(Registry.Subjects);
-            await AcceptAsync("third");
+            await AcceptAsync("2099-01-03");
             await AssertReadyAsync(Orders, Loans);
 
             async Task AcceptAsync(string value)
@@ -261,11 +262,11 @@ public sealed class SchemaIdTests : ServiceScenario
     private string RegistryManifest() =>
         _key.Kind == Own ? Manifest(_key, "clusterRef: {name: orders}") : Service(_key);
 
-    private string AcceptingManifest(string value = "first") =>
+    private string AcceptingManifest(string end = "2099-01-01") =>
         RegistryManifest()
             .Replace(
                 "namespace: streaming",
-                $"namespace: streaming, annotations: {{{MetadataKeys.AcceptSchemaIdLoss}: {value}}}"
+                $"namespace: streaming, annotations: {{{MetadataKeys.Approve}: schema-id-loss until {end}}}"
             );
 
     private Task CommitSchemasAsync(params string[] schemas) => CommitAsync([RegistryManifest(), .. schemas]);

@@ -41,7 +41,6 @@ public sealed class BasePlanCampaignTests(ITestOutputHelper output)
         ("an earlier reset had the same ID", ["risk of skipped records", "risk of reduced availability"]),
         ("the backup has stored anything", ["[KB-07]"]),
         ("the restore is complete", ["[KR-02]"]),
-        ("the same acknowledgment", ["blocked by DataLossNotAcknowledged"]),
     ];
 
     private static int? FullCount => CampaignSettings.Count ?? (CampaignSettings.IsSoak ? 200 : null);

@@ -52,6 +52,7 @@ public sealed class WithdrawnWorkTests
     public void Delayed_edit_of_a_topic_is_not_applied_after_a_suspended_revert(string edit, bool isQueued) =>
         Run(async group =>
         {
+            group.ClusterSpec = "allowDataLoss: true";
             var original = Dependent(Orders, "partitions: 3, config: {retention.ms: 604800000}");
             await group.CommitAsync(null, original);
             await DelayAsync(true);
@@ -164,6 +165,7 @@ public sealed class WithdrawnWorkTests
     public void Short_queue_of_a_topic_is_followed_by_a_fetch(int partitions, string retention, bool isReverted) =>
         Run(async group =>
         {
+            group.ClusterSpec = "allowDataLoss: true";
             await group.CommitAsync(null, Dependent(Orders, "partitions: 3, config: {retention.ms: 604800000}"));
             var original = group.Platform.Environment.Repository.Files;
             group.Platform.Environment.LateKind = Orders.Kind;

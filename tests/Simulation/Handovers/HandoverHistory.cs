@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Webhook.Admission;
 
@@ -125,6 +127,15 @@ internal sealed class HandoverHistory(BackupPlatform platform)
 
     public async Task AssertDeletedAsync()
     {
+        // The connector has the only copy of its preserved key.
+        foreach (
+            var live in Observe()
+                .OfType(ResourceKinds.Get("KafkaConnector").Type)
+                .Values.Where(live => NeededApproval.Of(live) is not null)
+        )
+            await SimulatedApprover.ApproveAsync(Environment.Kubernetes, ResourceKinds.ResourceOf(live.Key));
+        await platform.WaitAsync(minutes: 1);
+
         var kafka = Environment.Kafka.Cluster(Cluster);
         Assert.Null(kafka.Topics.Find(Topic));
         Assert.Empty(kafka.Users.View(User));

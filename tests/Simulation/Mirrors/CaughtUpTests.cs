@@ -80,7 +80,10 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
         (_target.Partitions[Orders], _target.TopicIds[Orders.Topic]) = (new OffsetRange(0, end), id);
 
         Assert.Equal(reason, await CheckAsync());
-        _ledger = _ledger.Accept(MirrorGaps.IdOf(_ledger.Gaps));
+        _ledger = _ledger.Accept(
+            new(MirrorGaps.IdOf(_ledger.Gaps)!, DateTimeOffset.MaxValue),
+            DateTimeOffset.UnixEpoch
+        );
         Assert.Equal(Copied, await CheckAsync());
     }
 

@@ -234,7 +234,7 @@ public sealed class AutoscalingTests
                 metadata: {name: shop, namespace: streaming}
                 spec: {clusterRef: {name: orders}}
                 """;
-            var files = OperatedCluster.FilesOf($"{Spec}, listeners: [{{name: plain, port: 9092}}]");
+            var files = OperatedCluster.FilesOf($"{Spec}, deletionProtection: true");
             await cluster.Platform.PushAsync(new HistoryStep("Add Connect", files.Add("shop.yaml", Connect)));
             await cluster.AssertConvergesAsync();
             var key = ResourceKinds.ObjectOf(ResourceKey.Of(KafkaConnect.KindName, "streaming", "shop"));

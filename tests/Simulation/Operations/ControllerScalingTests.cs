@@ -140,7 +140,7 @@ public sealed class ControllerScalingTests
             await cluster.WaitAsync(minutes: 1);
             Assert.DoesNotContain(MetadataKeys.Operator, $"{Policy().At("spec")}");
 
-            await cluster.AnnotateAsync(MetadataKeys.Finalize, "4.3.1");
+            await cluster.ApproveAsync("finalize=4.3.1");
 
             await cluster.WaitUntilAsync(() => cluster.Live.At("status")?.Text("metadataVersion") == "4.3-IV0");
             await cluster.AssertConvergesAsync();

@@ -42,7 +42,7 @@ public sealed class DelayedDeletionRecordTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Cancellation_keeps_the_topic_until_it_gets_a_new_deadline(bool isAfterDeadline) =>
+    public void Cancellation_keeps_the_topic_until_a_new_approval(bool isAfterDeadline) =>
         RunAfterRemoval(async platform =>
         {
             // The mark is the last write of the worker before the gate.
@@ -64,7 +64,9 @@ public sealed class DelayedDeletionRecordTests
             Assert.Equal(1, reconcile.Code);
             Assert.Contains("its deletion was canceled", reconcile.Output, StringComparison.Ordinal);
 
-            await platform.Platform.CauseAsync(new Incident.ResourceAnnotated(Topic, MetadataKeys.DeleteAt, "now"));
+            await platform.Platform.CauseAsync(
+                new Incident.ResourceAnnotated(Topic, MetadataKeys.Approve, "delete now until 2099-01-01")
+            );
             await platform.ExpectAsync("Canceled", "Succeeded");
             Assert.False(HasTopic(platform));
         });

@@ -136,7 +136,7 @@ public sealed class DeletedPvcTests
             var pod = cluster.Pod("brokers-1")!;
             await DeletePvcAsync(cluster, pod);
 
-            await cluster.AnnotateAsync(MetadataKeys.Finalize, "zookeeper");
+            await cluster.ApproveAsync("rollback=zookeeper");
             await cluster.PushAsync(onZooKeeper);
 
             await cluster.WaitUntilAsync(() => cluster.Pod("brokers-1")?.Uid != pod.Uid);

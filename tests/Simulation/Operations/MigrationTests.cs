@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Generated.Model;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -27,7 +28,7 @@ public sealed class MigrationTests
             Assert.True(cluster.Live.IsConditionTrue("Ready"));
             Assert.Equal("FinalizeNotApproved", Assert.Single(Blocks(cluster)).Reason.Code);
 
-            await cluster.AnnotateAsync(MetadataKeys.Finalize, "kraft");
+            await cluster.ApproveAsync("finalize=kraft");
             await cluster.WaitUntilAsync(() => PhaseOf(cluster) is null);
             await cluster.ApplyAsync(OnKRaft.Replace("3.9.2", "4.3.1"));
 
@@ -134,7 +135,7 @@ public sealed class MigrationTests
             await cluster.PushAsync(OnKRaft);
             await cluster.WaitUntilAsync(() => Blocks(cluster).Any());
             environment.LateKind = "KafkaCluster";
-            await cluster.AnnotateAsync(MetadataKeys.Finalize, "kraft");
+            await cluster.ApproveAsync("finalize=kraft");
             await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(5));
 
             cluster.Platform.RestoreCommits([original]);
@@ -197,7 +198,7 @@ public sealed class MigrationTests
             foreach (var ordinal in (int[])[0, 1, 2])
                 nodes.Restart(cluster.Pod($"controllers-{ordinal}")!.Key);
 
-            await cluster.AnnotateAsync(MetadataKeys.Finalize, "zookeeper");
+            await cluster.ApproveAsync("rollback=zookeeper");
             await cluster.ApplyAsync(OnZooKeeper);
 
             // The partitions are unavailable meanwhile, because all brokers restart at once.
@@ -210,14 +211,14 @@ public sealed class MigrationTests
     public void Migration_does_not_start_while_an_annotation_would_force_its_rollback() =>
         Run(async cluster =>
         {
-            await cluster.AnnotateAsync(MetadataKeys.Finalize, "zookeeper");
+            await cluster.ApproveAsync("rollback=zookeeper");
             await cluster.PushAsync(OnKRaft);
             await cluster.WaitAsync(10);
 
             Assert.Empty(cluster.NamesOf(ResourceType.Pods, "controllers"));
-            Assert.Contains("finalize=zookeeper to be removed", $"{cluster.Live.At("status")}");
+            Assert.Contains("rollback=zookeeper to be removed", $"{cluster.Live.At("status")}");
 
-            await cluster.AnnotateAsync(MetadataKeys.Finalize, "3.9.2");
+            await cluster.ApproveAsync("finalize=3.9.2");
             await WaitForAsync(cluster, MigrationPhase.DualWrite);
         });
 
@@ -249,7 +250,14 @@ public sealed class MigrationTests
             Assert.Empty(cluster.All(ResourceType.Pods));
             Assert.Contains(Blocks(cluster), block => block.Reason.Explanation.Contains("retained PVCs"));
 
-            await cluster.PushAsync(OnKRaft);
+            var files = OperatedCluster.FilesOf(OnKRaft);
+            var approved = files["orders.yaml"]
+                .Replace(
+                    "streaming}",
+                    "streaming, annotations: {gitopskafka.io/approve: reuse-volumes until 2099-01-01}}",
+                    StringComparison.Ordinal
+                );
+            await cluster.Platform.PushAsync(new HistoryStep("Use KRaft", files.SetItem("orders.yaml", approved)));
             await cluster.WaitUntilAsync(() => cluster.All(ResourceType.Pods).Any());
             await cluster.WaitUntilAsync(() => cluster.Live.IsConditionTrue("Ready"));
 

@@ -107,6 +107,8 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
             default
         );
 
+    public Task ApproveAsync(string result) => AnnotateAsync(MetadataKeys.Approve, $"{result} until 2099-01-01");
+
     /// <summary>Suspends or resumes either the cluster or its source.</summary>
     public Task SuspendAsync(bool isSource, bool isSuspended)
     {

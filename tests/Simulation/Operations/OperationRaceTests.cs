@@ -75,7 +75,7 @@ public sealed class OperationRaceTests
         {
             await cluster.PushAsync($"version: 4.3.1, upgrade: {{finalize: Manual}}, {Spec}");
             await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Waiting"]);
-            await ApproveAsync("1");
+            await ApproveAsync("attempt=1 until 2099-01-01");
             await cluster.WaitUntilAsync(() => Record().At("status", "approvedBy") is not null);
 
             await ApproveAsync(null);
@@ -83,14 +83,20 @@ public sealed class OperationRaceTests
             await cluster.WaitAsync(minutes: 2);
             Assert.DoesNotContain(cluster.Platform.Writes, write => write.Detail == "raise-features");
 
-            await ApproveAsync("2");
+            await ApproveAsync("attempt=2 until 2025-12-31");
+            await cluster.WaitAsync(minutes: 2);
+            await cluster.AnnotateAsync("gitopskafka.io/approve", "finalize=4.3.1 until 2025-12-31");
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("a new approval of finalize=4.3.1"));
+            Assert.DoesNotContain(cluster.Platform.Writes, write => write.Detail == "raise-features");
+
+            await cluster.ApproveAsync("finalize=4.3.1");
             await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded"]);
 
             KubeObject Record() => Assert.Single(cluster.All(ResourceType.KafkaOperations));
 
-            Task ApproveAsync(string? attempt)
+            Task ApproveAsync(string? value)
             {
-                var annotations = new JsonObject { ["gitopskafka.io/approve"] = attempt };
+                var annotations = new JsonObject { ["gitopskafka.io/approve"] = value };
                 var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
                 return cluster.Kubernetes.PatchAsync(Record().Key, patch, "kubectl", default);
             }

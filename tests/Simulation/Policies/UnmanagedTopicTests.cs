@@ -18,20 +18,23 @@ public sealed class UnmanagedTopicTests
     private const string Minute = "60000";
 
     [Fact]
-    public void Acknowledgement_allows_one_loss() =>
+    public void Approval_allows_one_loss_and_does_not_come_with_a_new_resource() =>
         Run(async platform =>
         {
-            platform.ClusterSpec = "policies: [{name: guard, acknowledgeDataLoss: true}]";
             await platform.CommitAsync(null);
             await ApplyAsync(platform, Manifest(Week));
+            platform.Kafka.SetTraffic(Name, recordsPerSecond: 1, platform.Platform.Environment.Clock.GetUtcNow());
+            await platform.Platform.WaitAsync(TimeSpan.FromMinutes(1));
 
-            Assert.Equal(Day, await ApplyAsync(platform, Manifest(Day, "first")));
-            Assert.Equal(Day, await ApplyAsync(platform, Manifest(Hour, "first")));
-            Assert.Equal(Hour, await ApplyAsync(platform, Manifest(Hour, "second")));
+            Assert.Equal(Week, await ApplyAsync(platform, Manifest(Day)));
+            Assert.Equal(Day, await ApplyAsync(platform, Manifest(Day, approved: Day)));
+            Assert.Equal(Day, await ApplyAsync(platform, Manifest(Hour, approved: Day)));
+            Assert.Equal(Hour, await ApplyAsync(platform, Manifest(Hour, approved: Hour)));
 
-            // The second value was added without an edit of the spec.
-            Assert.Equal(Hour, await ApplyAsync(platform, Manifest(Minute, "second")));
-            Assert.Equal(Minute, await ApplyAsync(platform, Manifest(Minute, "third")));
+            await platform.Platform.CauseAsync(
+                new Incident.ResourceDeleted(ResourceKey.Of("KafkaTopic", "streaming", Name))
+            );
+            Assert.Equal(Hour, await ApplyAsync(platform, Manifest(Minute, approved: Minute)));
         });
 
     [Fact]
@@ -60,13 +63,13 @@ public sealed class UnmanagedTopicTests
         return platform.Kafka.Topics.View([Name])[Name].Config["retention.ms"];
     }
 
-    private static JsonObject Manifest(string retention, string acknowledgement = "") =>
+    private static JsonObject Manifest(string retention, string approved = Week) =>
         JsonNode
             .Parse(
                 $$"""
                 {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaTopic",
                  "metadata": {"name": "{{Name}}", "namespace": "streaming",
-                   "annotations": {"{{MetadataKeys.AcknowledgeDataLoss}}": "{{acknowledgement}}"} },
+                   "annotations": {"{{MetadataKeys.Approve}}": "retention.ms={{approved}} until 2026-01-31"} },
                  "spec": {"clusterRef": {"kind": "ExternalKafkaCluster", "name": "legacy"}, "partitions": 1,
                    "config": {"retention.ms": "{{retention}}"} } }
                 """

@@ -91,7 +91,9 @@ public sealed class SecurityChangeTests
             Assert.True(monitor.Live.IsConditionTrue("Ready"));
             Assert.Equal("AuthorizationNotEnforced", monitor.Live.FindCondition("ConfigurationHealthy")?.Reason);
 
-            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Finalize, "authorization"));
+            await platform.CauseAsync(
+                new Incident.ResourceAnnotated(Cluster, MetadataKeys.Approve, "finalize=authorization until 2099-01-01")
+            );
             await WaitForEndAsync(platform, monitor);
 
             Assert.False(monitor.Admits("stranger"));
@@ -213,7 +215,9 @@ public sealed class SecurityChangeTests
     public void Approval_of_an_earlier_conversion_does_not_end_the_permissive_phase() =>
         Run(Plain(Combined), async (platform, monitor) =>
         {
-            await platform.CauseAsync(new Incident.ResourceAnnotated(Cluster, MetadataKeys.Finalize, "authorization"));
+            await platform.CauseAsync(
+                new Incident.ResourceAnnotated(Cluster, MetadataKeys.Approve, "finalize=authorization until 2099-01-01")
+            );
             await PushAsync(platform, Secured(Combined, isPermissive: true));
             await WaitAsync(platform, monitor, () =>
                 $"{monitor.Live.At("status")}".Contains("authorization to be removed")

@@ -62,7 +62,7 @@ public sealed class SuspendedUpgradeTests
             await cluster.PushAsync(SpecOf("4.3.1").Replace("soak: 15m", "finalize: Manual", StringComparison.Ordinal));
             await cluster.WaitAsync(minutes: 5);
             environment.LateKind = "KafkaCluster";
-            await cluster.AnnotateAsync(MetadataKeys.Finalize, "4.3.1");
+            await cluster.ApproveAsync("finalize=4.3.1");
             await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(80));
 
             // No Git webhook announces this commit.

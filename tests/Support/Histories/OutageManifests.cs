@@ -16,7 +16,7 @@ internal static class OutageManifests
             Manifest(
                 "KafkaCluster",
                 "audit",
-                $"version: 4.2.1, brokers: {{replicas: 1, {Storage}}}, {OpenCluster.Fields}"
+                $"version: 4.2.1, brokers: {{replicas: 1, {Storage}}}, allowDataLoss: true, {OpenCluster.Fields}"
             ),
         ]);
 
@@ -62,7 +62,7 @@ internal static class OutageManifests
             "KafkaCluster",
             "orders",
             $"version: 4.2.1, brokers: {{replicas: 1, {Storage}}}, rolling: {{deadlinePerNode: 2m}}, "
-                + $"config: {{log.retention.ms: {retentionMs}}}, {OpenCluster.Fields}"
+                + $"config: {{log.retention.ms: {retentionMs}}}, allowDataLoss: true, {OpenCluster.Fields}"
         );
 
     private static KeyValuePair<string, string> Topic(string name, int partitions) =>

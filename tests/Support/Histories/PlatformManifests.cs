@@ -81,6 +81,7 @@ internal sealed record ClusterManifest(
     public string ToYaml()
     {
         var yaml = PlatformManifests.Header("KafkaCluster", Name).Append($"  version: {Version}\n{Security}");
+        yaml.Append("  allowDataLoss: true\n");
         if (IsFinalizedManually)
             yaml.Append("  upgrade:\n    finalize: Manual\n");
         if (Controllers > 0)

@@ -945,7 +945,7 @@ internal static class ClusterCases
 
     private const string MetadataVersionBehind =
         "metadata version 4.2-IV0 is behind Kafka 4.2.1; after you have verified the upgrade, set annotation "
-        + "gitopskafka.io/finalize: 4.2.1";
+        + "gitopskafka.io/approve: finalize=4.2.1 until YYYY-MM-DD";
 
     private static KafkaCluster ManuallyFinalized =>
         Prod with
@@ -958,7 +958,10 @@ internal static class ClusterCases
         {
             Metadata = cluster.Metadata with
             {
-                Annotations = new Dictionary<string, string> { [MetadataKeys.Finalize] = cluster.Spec.Version },
+                Annotations = new Dictionary<string, string>
+                {
+                    [MetadataKeys.Approve] = $"finalize={cluster.Spec.Version} until 2099-01-01",
+                },
             },
         };
 

@@ -191,10 +191,9 @@ internal static class CommonRuleCases
         ),
         Denies(
             "GEN-13",
-            Create(WithAnnotation(Etl, "allow-credential-change", "mtls")),
-            "metadata.annotations[gitopskafka.io/allow-credential-change]: Forbidden: "
-                + "the prefix is reserved; choose another",
-            Create(WithAnnotation(User, "allow-credential-change", "mtls"))
+            Create(WithAnnotation(Etl, "rotate", "1")),
+            "metadata.annotations[gitopskafka.io/rotate]: Forbidden: " + "the prefix is reserved; choose another",
+            Create(WithAnnotation(User, "rotate", "1"))
         ),
         Denies(
             "GEN-13",

@@ -136,11 +136,11 @@ internal static class GeneralCases
             Create(WithAnnotation("hold", "prod-brokers-1, prod-controllers-2"))
         ),
         Denies(
-            "GEN-09",
-            Create(WithAnnotation("finalize", "4.3")),
-            "metadata.annotations[gitopskafka.io/finalize]: Invalid value: \"4.3\": must be a version such as 4.3.1, "
-                + "authorization, or kraft or zookeeper for a migration",
-            Create(WithAnnotation("finalize", "4.3.0"))
+            "GEN-13",
+            Create(WithAnnotation("finalize", "4.3.0")),
+            "metadata.annotations[gitopskafka.io/finalize]: Forbidden: remove it if it has been used, and otherwise "
+                + "replace it with \"gitopskafka.io/approve: finalize=4.3.0 until YYYY-MM-DD\"",
+            Create(WithAnnotation("approve", "finalize=4.3.0 until 2099-01-01"))
         ),
         Denies(
             "GEN-09",

@@ -22,7 +22,6 @@ internal static class PolicyCases
     );
 
     private static readonly KafkaCluster Budget = Governed(new TopicPolicy { StorageBudget = new("12Gi") });
-    private static readonly KafkaCluster Guarded = Governed(Teams with { AcknowledgeDataLoss = true });
 
     /// <summary>Reserves 6 GiB for each partition.</summary>
     private static readonly KafkaTopic Bounded = Carts
@@ -137,24 +136,12 @@ internal static class PolicyCases
                 Update(Samples.Prod, Owned)
             ),
             Denies(
-                "PO-14",
-                Update(Carts.Set(("retention.ms", "604800000")), Carts.Set(("retention.ms", "518400000")), Guarded),
-                "metadata.annotations[gitopskafka.io/acknowledge-data-loss]: Required value: the change has the risk "
-                    + "data loss from retention.ms 7d → 6d; to acknowledge it, add this line to metadata.annotations: "
-                    + $"gitopskafka.io/acknowledge-data-loss: \"retention.ms 7d to 6d\"{Suffix}",
-                Update(
-                    Carts.Set(("retention.ms", "604800000")),
-                    Acknowledged(Carts.Set(("retention.ms", "518400000")), "INC-1"),
-                    Guarded
-                )
-            ),
-            Denies(
-                "PO-14",
-                Delete(Disposable, Guarded),
-                "metadata.annotations[gitopskafka.io/acknowledge-data-loss]: Required value: the deletion has the risk "
-                    + "data loss; to acknowledge it, run kubectl annotate --overwrite with "
-                    + $"gitopskafka.io/acknowledge-data-loss=delete{Suffix}",
-                Delete(Acknowledged(Disposable, "delete"), Guarded)
+                "GEN-148",
+                Create(Approved(Carts, "yes")),
+                "metadata.annotations[gitopskafka.io/approve]: Invalid value: \"yes\": "
+                    + "must be a result and an end date, "
+                    + "such as \"retention.ms=86400000 until 2027-02-01\"; 'gitopskafka plan' prints the value",
+                Create(Approved(Carts, "retention.ms=86400000 until 2027-02-01"))
             ),
         ];
 
@@ -273,12 +260,12 @@ internal static class PolicyCases
             Spec = RegistrySamples.OrderValue.Spec with { Compatibility = level },
         };
 
-    private static KafkaTopic Acknowledged(KafkaTopic topic, string value) =>
+    private static KafkaTopic Approved(KafkaTopic topic, string value) =>
         topic with
         {
             Metadata = topic.Metadata with
             {
-                Annotations = new Dictionary<string, string> { [MetadataKeys.AcknowledgeDataLoss] = value },
+                Annotations = new Dictionary<string, string> { [MetadataKeys.Approve] = value },
             },
         };
 }

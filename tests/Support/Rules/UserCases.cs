@@ -386,7 +386,8 @@ internal static class UserCases
             Update(Checkout, AllowCredentialChange(With(Scram), "scram-sha-512")),
             "spec.authentication.type: Forbidden: changing the type revokes a password, but only "
                 + "another spec.userName ends the access of a certificate; "
-                + "to confirm, set annotation gitopskafka.io/allow-credential-change: scram-sha-512,keep-certificate",
+                + "to approve it, set the annotation "
+                + "gitopskafka.io/approve: authentication=scram-sha-512,keep-certificate until YYYY-MM-DD",
             Update(Checkout, AllowCredentialChange(With(Scram), "scram-sha-512,keep-certificate"))
         ),
         Denies(
@@ -394,7 +395,8 @@ internal static class UserCases
             Update(With(Scram), AllowCredentialChange(Checkout, "scram-sha-512")),
             "spec.authentication.type: Forbidden: changing the type revokes a password, but only "
                 + "another spec.userName ends the access of a certificate; "
-                + "to confirm, set annotation gitopskafka.io/allow-credential-change: mtls",
+                + "to approve it, set the annotation "
+                + "gitopskafka.io/approve: authentication=mtls until YYYY-MM-DD",
             Update(With(), Checkout)
         ),
         Denies(
@@ -402,7 +404,8 @@ internal static class UserCases
             Update(Checkout, With()),
             "spec.authentication.type: Forbidden: changing the type revokes a password, but only "
                 + "another spec.userName ends the access of a certificate; "
-                + "to confirm, set annotation gitopskafka.io/allow-credential-change: none,keep-certificate",
+                + "to approve it, set the annotation "
+                + "gitopskafka.io/approve: authentication=none,keep-certificate until YYYY-MM-DD",
             Update(Checkout, AllowCredentialChange(With(), "none,keep-certificate"))
         ),
         Warns(
@@ -493,7 +496,10 @@ internal static class UserCases
         {
             Metadata = user.Metadata with
             {
-                Annotations = new Dictionary<string, string> { ["gitopskafka.io/allow-credential-change"] = type },
+                Annotations = new Dictionary<string, string>
+                {
+                    ["gitopskafka.io/approve"] = $"authentication={type} until 2099-01-01",
+                },
             },
         };
 

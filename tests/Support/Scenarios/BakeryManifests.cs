@@ -14,6 +14,7 @@ internal static class BakeryManifests
         metadata: {name: bakery, namespace: shops}
         spec:
           version: 4.3.1
+          allowDataLoss: true
           internalTls: false
           authorization: {type: none}
           brokers:

@@ -64,6 +64,7 @@ internal static class ExpressManifests
             metadata: {name: express, namespace: express}
             spec:
               version: {{version}}
+              allowDataLoss: true
               controllers:
                 replicas: {{controllers}}
                 storage: {volumes: [{id: 0, size: 1Gi}], reclaimPolicy: Delete}

@@ -14,6 +14,7 @@ internal static class LedgerManifests
             metadata: {name: ledger, namespace: shops}
             spec:
               version: 4.3.1
+              allowDataLoss: true
               controllers:
                 replicas: 1
                 storage: {volumes: [{id: 0, size: 1Gi}]}

@@ -15,6 +15,7 @@ internal static class LibraryManifests
             metadata: {name: library, namespace: books}
             spec:
               version: 4.3.1
+              allowDataLoss: true
               internalTls: false
               authorization: {type: none}
               listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]

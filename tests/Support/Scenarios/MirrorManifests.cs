@@ -10,6 +10,7 @@ internal static class MirrorManifests
         metadata: {name: payments, namespace: streaming}
         spec:
           version: 4.3.1
+          allowDataLoss: true
           controllers:
             replicas: 1
             storage: {volumes: [{id: 0, size: 1Gi}]}

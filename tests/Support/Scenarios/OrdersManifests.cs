@@ -10,6 +10,7 @@ internal static class OrdersManifests
         metadata: {name: orders, namespace: streaming}
         spec:
           version: 4.3.1
+          allowDataLoss: true
           internalTls: false
           authorization: {type: none}
           listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]

@@ -13,6 +13,7 @@ internal static class SmallManifests
             metadata: {name: {{{name}}}, namespace: versions}
             spec:
               version: {{{version}}}
+              allowDataLoss: true
               internalTls: false
               authorization: {type: none}
               listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]

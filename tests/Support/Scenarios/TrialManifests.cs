@@ -17,6 +17,7 @@ internal static class TrialManifests
             metadata: {name: trial, namespace: trial}
             spec:
               version: 4.3.1
+              allowDataLoss: true
               authorization: {type: none}
               controllers:
                 replicas: 1

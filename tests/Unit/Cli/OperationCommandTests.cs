@@ -107,7 +107,7 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Reconcile_with_wait_ends_when_a_deletion_waits_for_a_blocked_change()
     {
-        var cluster = PolicyManifests.Desired(PolicyManifests.Cluster("acknowledgeDataLoss: true"));
+        var cluster = PolicyManifests.Desired(PolicyManifests.Cluster("topics: {config: {retention.ms: {min: 1d} } }"));
         var live = PolicyManifests.Desired(Carts("shop.carts", "-1")).Manifest.ToNode();
         live["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = "platform" };
         await _fixture.Api.ApplyAsync(cluster.Manifest, new("kubectl"), default);
@@ -124,7 +124,7 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
 
         Assert.Equal(1, result.Code);
         Assert.Contains("2 changes blocked", result.Output, StringComparison.Ordinal);
-        Assert.Contains("/shop.baskets [DataLossNotAcknowledged]: ", result.Output, StringComparison.Ordinal);
+        Assert.Contains("/shop.baskets [PolicyViolated]: ", result.Output, StringComparison.Ordinal);
 
         static string Carts(string name, string retention) =>
             PolicyManifests.Topic(name, 1, $"topicName: shop.carts, config: {{retention.ms: {retention}}}");
@@ -145,7 +145,7 @@ public sealed class OperationCommandTests : IAsyncLifetime, IDisposable
         };
         var options = new ApplyOptions(MetadataKeys.FieldManager);
         var live = await _fixture.Api.ApplyAsync(KubeObject.Of(ResourceKinds.Topics, json), options, default);
-        var stalled = new Health.Stalled("DataLossNotAcknowledged", "the change has the risk data loss");
+        var stalled = new Health.Stalled("ApprovalRequired", "the change has the risk data loss");
         var status = TopicStatus.Of(live, null, stalled, DateTimeOffset.UnixEpoch) with { Commit = statusCommit };
         json["status"] = JsonSerializer.SerializeToNode(status, ResourceJson.Options);
         await _fixture.Api.ApplyStatusAsync(KubeObject.Of(ResourceKinds.Topics, json), options, default);

@@ -42,9 +42,11 @@ public sealed class OperationsCommandTests : IDisposable
 
         var result = await RunAsync(command.Split("gitopskafka ")[1]);
 
-        Assert.Equal(
-            (0, "2"),
-            (result.Code, (await _api.GetAsync(key, default))!.Annotation("gitopskafka.io/approve"))
+        Assert.Equal(0, result.Code);
+        Assert.StartsWith(
+            "attempt=2 until 20",
+            (await _api.GetAsync(key, default))!.Annotation("gitopskafka.io/approve"),
+            StringComparison.Ordinal
         );
     }
 

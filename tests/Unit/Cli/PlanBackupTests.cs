@@ -96,8 +96,8 @@ public sealed class PlanBackupTests : IDisposable
 
         var result = await PlanAsync([World.Cluster(), Backup(spec)]);
 
-        Assert.Equal(isBlocked, result.Output.Contains("[FinalCheckpointPending]", StringComparison.Ordinal));
-        Assert.Contains("- delete KafkaTopic/streaming/orders.v1", result.Output, StringComparison.Ordinal);
+        Assert.Equal(isBlocked, result.Output.Contains("needs a final checkpoint", StringComparison.Ordinal));
+        Assert.Contains("! delete KafkaTopic/streaming/orders.v1", result.Output, StringComparison.Ordinal);
     }
 
     [Fact]

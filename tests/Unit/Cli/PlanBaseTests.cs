@@ -12,7 +12,8 @@ public sealed class PlanBaseTests : IDisposable
 {
     private const string ClusterFile = "kafka/cluster.yaml";
     private const string TopicFile = "kafka/topics/orders.yaml";
-    private const string Guard = "policies: [{name: guard, acknowledgeDataLoss: true}]";
+    private const string Approved =
+        "streaming, annotations: {gitopskafka.io/approve: retention.ms=3600000 until 2099-01-01}}";
     private const string Gate = "kafka --base HEAD --fail-on data-loss";
     private const string Waiver = "exceptions: [{rule: PO-02, owner: shop, reason: legacy, until: '2036-01-01'}]";
 
@@ -27,7 +28,6 @@ public sealed class PlanBaseTests : IDisposable
           listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
           controllers: {replicas: 3, storage: {ephemeral: true} }
           brokers: {replicas: 3, template: {priorityClassName: kafka}, storage: {ephemeral: true} }
-          policies: [{name: guard, acknowledgeDataLoss: true}]
         """;
 
     private const string Topic = """
@@ -112,7 +112,7 @@ public sealed class PlanBaseTests : IDisposable
 
     [Theory]
     [InlineData(TopicFile, "partitions: 6", "partitions: 3", "denied", "PartitionsCannotDecrease")]
-    [InlineData(TopicFile, "2592000000", "3600000", "blocked", "DataLossNotAcknowledged")]
+    [InlineData(TopicFile, "2592000000", "3600000", "blocked", "ApprovalRequired")]
     [InlineData(TopicFile, "retention.ms: 2592000000", "", "data-loss", "spec.config[retention.ms]")]
     [InlineData(ClusterFile, "4.2.1", "4.3.1", "restart", "main-brokers-2")]
     [InlineData(ClusterFile, ", template: {priorityClassName: kafka}", "", "restart", "main-brokers-2")]
@@ -133,7 +133,7 @@ public sealed class PlanBaseTests : IDisposable
 
         var change = Assert.Single((await PlanAsync(1))["changes"]!.AsArray())!;
 
-        Assert.Equal("DataLossNotAcknowledged", (string?)change["blocked"]!["code"]);
+        Assert.Equal("ApprovalRequired", (string?)change["blocked"]!["code"]);
         Assert.Null(change["backups"]);
     }
 
@@ -176,8 +176,7 @@ public sealed class PlanBaseTests : IDisposable
     }
 
     [Theory]
-    [InlineData(TopicFile, "streaming}", "streaming, annotations: {gitopskafka.io/acknowledge-data-loss: shorter}}")]
-    [InlineData(ClusterFile, "policies: [{name: guard, acknowledgeDataLoss: true}]", "")]
+    [InlineData(TopicFile, "streaming}", Approved)]
     public async Task Only_the_release_of_a_blocked_change_has_its_risk(string file, string from, string to)
     {
         Edit(TopicFile, "2592000000", "3600000");
@@ -193,9 +192,8 @@ public sealed class PlanBaseTests : IDisposable
     }
 
     [Theory]
-    [InlineData(TopicFile, "streaming}", "streaming, annotations: {gitopskafka.io/acknowledge-data-loss: shorter}}")]
+    [InlineData(TopicFile, "streaming}", Approved)]
     [InlineData(TopicFile, "partitions: 6", $"partitions: 6\n  {Waiver}")]
-    [InlineData(ClusterFile, Guard, "")]
     public async Task Release_of_an_older_block_fails_the_gate(string file, string from, string to)
     {
         Edit(TopicFile, "2592000000", "3600000");
@@ -208,8 +206,7 @@ public sealed class PlanBaseTests : IDisposable
     [Fact]
     public async Task Fix_of_an_older_denial_fails_the_gate_for_the_loss_that_it_releases()
     {
-        Edit(ClusterFile, Guard, "");
-        _harness.Commit("Remove the guard");
+        AllowDataLoss();
         Edit(TopicFile, "2592000000", "3600000");
         Edit(TopicFile, "partitions: 6", "partitions: 2");
         await CommitBeforeOtherChangesAsync();
@@ -219,15 +216,15 @@ public sealed class PlanBaseTests : IDisposable
     }
 
     [Fact]
-    public async Task Acknowledgment_of_an_older_deletion_fails_the_gate()
+    public async Task Plan_prints_the_line_that_approves_its_loss()
     {
-        File.Delete(Path.Join(_harness.Folder, TopicFile));
-        await CommitBeforeOtherChangesAsync();
-        _harness.Commit("Add returns");
-        _harness.Write(TopicFile, Topic);
-        Edit(TopicFile, "streaming}", "streaming, annotations: {gitopskafka.io/delete: acknowledge-data-loss}}");
+        Edit(TopicFile, "2592000000", "3600000");
+        var block = (string)Assert.Single((await PlanAsync(1))["changes"]!.AsArray())!["blocked"]!["explanation"]!;
+        var line = block.Split("metadata.annotations: ")[1].Split(';')[0];
 
-        Assert.Equal("no known changes, but data may be lost", (string?)(await PlanAsync(3, Gate))["summary"]);
+        Edit(TopicFile, "streaming}", $"streaming, annotations: {{{line}}}}}");
+
+        await PlanAsync(1, "kafka --base HEAD --fail-on blocked");
     }
 
     [Fact]
@@ -244,8 +241,7 @@ public sealed class PlanBaseTests : IDisposable
     [Fact]
     public async Task Removal_of_a_skipped_manifest_fails_the_gate()
     {
-        Edit(ClusterFile, Guard, "");
-        _harness.Commit("Remove the guard");
+        AllowDataLoss();
         var file = Path.Join(_harness.Folder, TopicFile);
         File.Move(file, $"{file}.disabled");
         await CommitBeforeOtherChangesAsync();
@@ -261,11 +257,14 @@ public sealed class PlanBaseTests : IDisposable
     [InlineData("24h", "48h", 1)]
     [InlineData("max: 48", "max: 96", 3)]
     [InlineData("name: guard", "name: guard, action: Warn", 3)]
-    [InlineData("Loss: true", "Loss: false", 3)]
     [InlineData("24h", "1h", 3)]
     public async Task Only_a_weaker_guard_fails_the_gate(string from, string to, int code)
     {
-        Edit(ClusterFile, "true}]", "true, topics: {partitions: {max: 48}}}]\n  deletionDelay: 24h");
+        Edit(
+            ClusterFile,
+            "internalTls: false",
+            "internalTls: false\n  policies: [{name: guard, topics: {partitions: {max: 48}}}]\n  deletionDelay: 24h"
+        );
         Edit(TopicFile, "2592000000", "3600000");
         await CommitBeforeOtherChangesAsync();
         Edit(ClusterFile, from, to);
@@ -299,7 +298,8 @@ public sealed class PlanBaseTests : IDisposable
     [Fact]
     public async Task Revert_of_a_delayed_deletion_creates_nothing()
     {
-        Edit(ClusterFile, "policies: [{name: guard, acknowledgeDataLoss: true}]", "deletionDelay: 24h");
+        AllowDataLoss();
+        Edit(ClusterFile, "internalTls: false", "internalTls: false\n  deletionDelay: 24h");
         _harness.Commit("Delay deletions");
         File.Delete(Path.Join(_harness.Folder, TopicFile));
         _harness.Commit("Delete the topic");
@@ -418,7 +418,7 @@ public sealed class PlanBaseTests : IDisposable
             """;
         var listener = "{name: scram, port: 9094, tls: true, authentication: {type: scram-sha-512}}";
         Edit(ClusterFile, OpenCluster.Listener, listener);
-        Edit(ClusterFile, Guard, Waiver);
+        Edit(ClusterFile, "internalTls: false", $"internalTls: false\n  {Waiver}");
         Edit(ClusterFile, "PO-02", "KC-037");
         _harness.Write("kafka/connect.yaml", Connect).Commit("Add Kafka Connect");
         _harness.Write("kafka/refunds.yaml", Topic.Replace("orders", "refunds", StringComparison.Ordinal));
@@ -435,6 +435,14 @@ public sealed class PlanBaseTests : IDisposable
 
     private void Edit(string file, string from, string to) =>
         _harness.Write(file, _harness.Read(file).Replace(from, to, StringComparison.Ordinal));
+
+    private void AllowDataLoss()
+    {
+        const string Approval = "annotations: {gitopskafka.io/approve: allowDataLoss=true until 2099-01-01}";
+        Edit(ClusterFile, "streaming}", $"streaming, {Approval}}}");
+        Edit(ClusterFile, "internalTls: false", "internalTls: false\n  allowDataLoss: true");
+        _harness.Commit("Allow data loss");
+    }
 
     /// <summary>Commits the edits and then another topic, and checks that a third topic passes the gate.</summary>
     private async Task CommitBeforeOtherChangesAsync()

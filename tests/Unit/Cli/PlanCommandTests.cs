@@ -99,7 +99,7 @@ public sealed class PlanCommandTests : IDisposable
         _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()).Has(World.Topic()));
 
         Assert.Contains(
-            "- delete KafkaTopic/streaming/orders.v1\n",
+            "! delete KafkaTopic/streaming/orders.v1\n",
             (await PlanAsync()).Output,
             StringComparison.Ordinal
         );

@@ -55,7 +55,11 @@ public sealed class PlanMarkdownTests : IDisposable
     public async Task Blocked_and_risky_changes_come_first()
     {
         WriteManifests(World.Cluster(config: """{"log.retention.hours":720}"""), World.Topic("added"));
-        _harness.Kubernetes.Add(LiveCluster().Has(World.Topic(isProtected: true)).Has(World.Topic("removed")));
+        _harness.Kubernetes.Add(
+            LiveCluster()
+                .Has(World.Topic(isProtected: true))
+                .Has(World.Topic("removed"), json => json["spec"]!["deletionPolicy"] = "Delete")
+        );
 
         var lines = (await PlanAsync()).Output.Split('\n');
 

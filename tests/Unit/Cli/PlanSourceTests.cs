@@ -34,7 +34,7 @@ public sealed class PlanSourceTests : IDisposable
         var result = await _harness.RunAsync("plan", "a", "--source", source, "--fail-on=data-loss");
 
         Assert.Equal(3, result.Code);
-        Assert.Contains("- delete KafkaTopic/streaming/removed", result.Output);
+        Assert.Contains("! delete KafkaTopic/streaming/removed", result.Output);
     }
 
     [Fact]

@@ -399,10 +399,10 @@ public sealed class StatusCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("DataLossNotAcknowledged", Remedies.Blocks)]
-    [InlineData("PolicyViolated", Remedies.Failures)]
-    public void Reason_of_a_policy_has_a_remedy_as_a_block_and_as_a_failure(string reason, string section) =>
-        Assert.Contains("gitopskafka plan", Remedies.Find(reason, section), StringComparison.Ordinal);
+    [InlineData(Remedies.Blocks)]
+    [InlineData(Remedies.Failures)]
+    public void Reason_of_a_policy_has_a_remedy_as_a_block_and_as_a_failure(string section) =>
+        Assert.Contains("gitopskafka plan", Remedies.Find("PolicyViolated", section), StringComparison.Ordinal);
 
     private static string[] Findings(CliResult result) =>
         [

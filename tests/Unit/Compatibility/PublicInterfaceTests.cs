@@ -5,6 +5,23 @@ public sealed class PublicInterfaceTests
     /// <summary>The blocks of changes that are now supported, so that they no longer occur.</summary>
     private static readonly string[] LiftedBlocks = ["reason MetadataMove"];
 
+    /// <summary>What has been removed on purpose. The changelog has an upgrade step for each.</summary>
+    private static readonly string[] Removed =
+    [
+        "field ExternalKafkaCluster.spec.policies[].acknowledgeDataLoss",
+        "field ExternalSchemaRegistry.spec.policies[].acknowledgeDataLoss",
+        "field KafkaCluster.spec.policies[].acknowledgeDataLoss",
+        "metadata gitopskafka.io/accept-gaps",
+        "metadata gitopskafka.io/accept-schema-id-loss",
+        "metadata gitopskafka.io/acknowledge-data-loss",
+        "metadata gitopskafka.io/acknowledged",
+        "metadata gitopskafka.io/allow-credential-change",
+        "metadata gitopskafka.io/delete",
+        "metadata gitopskafka.io/finalize",
+        "reason DataLossNotAcknowledged",
+        "rule PO-14",
+    ];
+
     [Theory]
     [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
     public async Task Every_flag_key_route_metric_field_and_rule_still_exists(string name)
@@ -13,6 +30,7 @@ public sealed class PublicInterfaceTests
 
         var missing = recorded
             .Except(LiftedBlocks)
+            .Except(Removed)
             .Except(await PublicInterface.ListAsync(), StringComparer.Ordinal)
             .ToList();
 

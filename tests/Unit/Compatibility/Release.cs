@@ -60,10 +60,15 @@ internal sealed record Release(string Name)
     /// <summary>Whether the release has a chart, Leases, an event cluster and an SLA history.</summary>
     public bool HasInstallation => Name != First;
 
+    /// <summary>Returns the manifests after the upgrade steps of the changelog.</summary>
     public ImmutableDictionary<string, string?> ReadManifests() =>
         Directory
             .GetFiles(Repository)
-            .ToImmutableDictionary(file => Path.GetFileName(file), string? (file) => File.ReadAllText(file));
+            .ToImmutableDictionary(
+                file => Path.GetFileName(file),
+                string? (file) =>
+                    File.ReadAllText(file).Replace("      acknowledgeDataLoss: true\n", "", StringComparison.Ordinal)
+            );
 
     /// <summary>Returns the kinds of the manifests in Git.</summary>
     public IEnumerable<ResourceType> ReadKinds() =>

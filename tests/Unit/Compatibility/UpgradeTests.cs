@@ -13,6 +13,9 @@ namespace GitOpsKafka.Tests.Unit.Compatibility;
 /// <summary>The current code takes over a platform that an earlier release created.</summary>
 public sealed class UpgradeTests
 {
+    /// <summary>The guard that this field turned on is now always on.</summary>
+    private static readonly string[] RemovedFields = ["spec.policies[0].acknowledgeDataLoss"];
+
     [Theory]
     [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
     public void Live_resources_are_read_without_losing_a_field(string name)
@@ -32,7 +35,11 @@ public sealed class UpgradeTests
                 ResourceJson.Options
             );
             foreach (var part in (string[])["spec", "status"])
-                Assert.Empty(Paths(live.Json.GetProperty(part), part).Except(Paths(written.GetProperty(part), part)));
+                Assert.Empty(
+                    Paths(live.Json.GetProperty(part), part)
+                        .Except(Paths(written.GetProperty(part), part))
+                        .Except(RemovedFields)
+                );
         });
     }
 

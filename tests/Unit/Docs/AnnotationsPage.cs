@@ -11,32 +11,15 @@ internal static class AnnotationsPage
     private static readonly string[][] Requests =
     [
         [
-            "gitopskafka.io/accept-gaps",
-            "KafkaMirror",
-            "Accepts the current [gaps](../guides/mirroring.md#gaps). The value is that of `status.gapsId`.",
-        ],
-        [
-            "gitopskafka.io/accept-schema-id-loss",
-            "SchemaRegistry, ExternalSchemaRegistry",
-            "Each new value accepts one [loss of schema IDs](../guides/schemas.md#lost-schema-ids).",
-        ],
-        [
-            "gitopskafka.io/allow-credential-change",
-            "KafkaUser",
-            "Confirms a change of `spec.authentication.type`. The value is the new type or `none`. After `mtls`, add "
-                + "`,keep-certificate`.",
-        ],
-        [
             "gitopskafka.io/approve",
-            "KafkaOperation",
-            "[Approves](../guides/operations.md#approve-or-cancel-an-operation) the attempt in `status.attempt`.",
+            "Resource, KafkaOperation",
+            "[Approves](../guides/deletion.md#approve-a-change) one result until a date, such as "
+                + "`retention.ms=86400000 until 2027-02-01`. On a [KafkaOperation]"
+                + "(../guides/operations.md#approve-or-cancel-an-operation), the result is "
+                + "`attempt=` and `status.attempt`.",
         ],
         ["gitopskafka.io/cancel", "KafkaOperation", "`true` cancels an operation."],
-        [
-            "gitopskafka.io/approved-by",
-            "KafkaOperation",
-            "The webhook records the attempt and the user who approves it.",
-        ],
+        ["gitopskafka.io/approved-by", "Resource, KafkaOperation", "The webhook records the approval and its user."],
         ["gitopskafka.io/canceled-by", "KafkaOperation", "The webhook records the user who cancels the operation."],
         [
             "gitopskafka.io/cascade",
@@ -58,16 +41,8 @@ internal static class AnnotationsPage
             "gitopskafka.io/delete-at",
             "KafkaTopic, Schema, KafkaConnector, KafkaMirror",
             "The end of a [deletion delay](../guides/deletion.md#deletion-delay), which the worker sets. To "
-                + "change it, set another RFC 3339 time or `now`. It has no effect outside a delay, or in a manifest "
+                + "postpone it, set a later RFC 3339 time. It has no effect outside a delay, or in a manifest "
                 + "in Git. An invalid time, or one before the removal, keeps the object until you correct it.",
-        ],
-        [
-            "gitopskafka.io/finalize",
-            "KafkaCluster",
-            "The version whose [upgrade](../guides/upgrades.md) may be finalized if `spec.upgrade.finalize` is "
-                + "`Manual`. During a [migration](../guides/zookeeper.md#migrate-to-kraft) to KRaft, `kraft` approves "
-                + "the finalization, and `zookeeper` forces a rollback without the controllers. "
-                + "`authorization` ends a [permissive phase](../guides/listeners.md#secure-a-running-cluster).",
         ],
         [
             "gitopskafka.io/hold",
@@ -117,18 +92,6 @@ internal static class AnnotationsPage
                 + "`cluster:2027-01`.",
         ],
         [
-            "gitopskafka.io/acknowledge-data-loss",
-            "Resource",
-            "Each new value [acknowledges](../guides/deletion.md#guard-against-data-loss) one change with the risk "
-                + "data loss. The value `delete` allows a deletion with kubectl.",
-        ],
-        [
-            "gitopskafka.io/delete",
-            "Manifest in Git",
-            "With the value `acknowledge-data-loss`, the manifest counts as removed, and its "
-                + "[deletion](../guides/deletion.md#guard-against-data-loss) is acknowledged.",
-        ],
-        [
             "gitopskafka.io/suspend",
             "Resource",
             "Any value except `false` [suspends](../guides/operations.md#suspend-and-resume) the resource. On a "
@@ -146,11 +109,6 @@ internal static class AnnotationsPage
             "The fields that mutating admission has changed, so that they do not count as drift.",
         ],
         ["gitopskafka.io/advertised", "Kafka pod", "The advertised addresses of the external listeners."],
-        [
-            "gitopskafka.io/applied-guards",
-            "Resource from Git",
-            "The guards against data loss that were last applied from Git, so that they outlast an edit with kubectl.",
-        ],
         ["gitopskafka.io/applied-spec", "Resource that is not managed by Git", "The last applied spec, as JSON."],
         [
             "gitopskafka.io/ca-generation",
@@ -233,11 +191,6 @@ internal static class AnnotationsPage
             "gitopskafka.io/file",
             "Resource",
             "The repository, branch and file of the last applied manifest, separated by spaces.",
-        ],
-        [
-            "gitopskafka.io/acknowledged",
-            "Resource",
-            "Hashes of the last 100 values of `gitopskafka.io/acknowledge-data-loss`, which Git cannot use again.",
         ],
         [
             "gitopskafka.io/changed-in",
@@ -387,10 +340,7 @@ internal static class AnnotationsPage
     [
         ["gitopskafka", "Resources from Git, and generated objects."],
         ["gitopskafka-audit", "The webhook `audit.gitopskafka.io` in the ValidatingWebhookConfiguration."],
-        [
-            "gitopskafka-blocks",
-            "The condition `Blocked` and the fields `status.removal` and `status.unacknowledgedSince`.",
-        ],
+        ["gitopskafka-blocks", "The condition `Blocked` and the fields `status.removal` and `status.approval`."],
         ["gitopskafka-deletion", "The values `deleting` and `releasing` of `gitopskafka.io/desired-hash`."],
         ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
         ["gitopskafka-growth", "The annotations that request the growth of volumes."],

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -31,7 +32,9 @@ internal static class EventsPage
         ["ClientImpactData"] = "Client impact",
         ["EffectData"] = "Effect",
         ["FieldDelta"] = "Field difference",
+        ["GrantedApproval"] = "Granted approval",
         ["Hold"] = "Hold",
+        ["NeededApproval"] = "Needed approval",
         ["LeaderTerm"] = "Leader term",
         ["PartitionMove"] = "Partition move",
     };
@@ -130,7 +133,8 @@ internal static class EventsPage
         if (!Descriptions.TryGetValue($"{owner.Name}.{property.Name}", out var description))
             description = Docs.Describe(owner, member.Name);
         if (description.Length == 0)
-            description = Descriptions.GetValueOrDefault(property.Name, "");
+            description = member.GetCustomAttribute<DescriptionAttribute>()?.Description
+                ?? Descriptions.GetValueOrDefault(property.Name, "");
 
         var type = TypeName(property.PropertyType, objects);
         if (member.IsDefined(typeof(JsonIgnoreAttribute)))

@@ -313,8 +313,9 @@ internal static class ReasonsPage
         ],
         [
             "DelayedDeletionPending",
-            "The change follows the [delayed deletion](../guides/deletion.md#deletion-delay) of another resource.",
-            "Wait, or end the delay of that resource.",
+            "The change follows the [delayed](../guides/deletion.md#deletion-delay) or blocked deletion of "
+                + "another resource.",
+            "See the status of that resource.",
         ],
         [
             "DeletionDelayed",
@@ -348,14 +349,13 @@ internal static class ReasonsPage
         [
             "EmptyRevision",
             "The commit has no manifests, so no resource is deleted.",
-            "Restore the manifests. To remove all resources, delete them individually.",
+            "Restore the manifests. To remove all resources, approve the commit.",
         ],
         [
             "FinalizeNotApproved",
             "All nodes run the new Kafka version, but `spec.upgrade.finalize` is `Manual`, so the metadata "
                 + "version is not raised yet. The end of a migration or of a permissive phase can wait in the same way.",
-            "Set the annotation `gitopskafka.io/finalize` as the message says. See [Kafka "
-                + "upgrades](../guides/upgrades.md#delay-finalization).",
+            "Approve it as the message says. See [Kafka " + "upgrades](../guides/upgrades.md#delay-finalization).",
         ],
         [
             "HandoverPending",
@@ -493,8 +493,8 @@ internal static class ReasonsPage
         ],
         [
             "TooManyDeletes",
-            "The commit deletes more resources than the limit allows, so none of them is deleted.",
-            "Delete them in several commits, or raise `--maximum-deletes` of the reconciler or "
+            "The commit deletes more resources than the limit allows, so none of them is deleted. Users do not count.",
+            "Approve the commit, or raise `--maximum-deletes` of the reconciler or "
                 + "`spec.maximumDeletes` of the GitSource.",
         ],
         [

@@ -6,16 +6,9 @@ internal static class TeamReasonRows
     public static string[][] All { get; } =
     [
         [
-            "DataLossNotAcknowledged",
-            "A policy requires that this change with the risk data loss is acknowledged. A change from another "
-                + "repository stays blocked after the guard is removed, until its author acknowledges or reverts it.",
-            "Add the [line](../guides/deletion.md#guard-against-data-loss) that the message or `gitopskafka plan` "
-                + "gives, or revert the change.",
-        ],
-        [
             "ApprovalRequired",
-            "An operation waits for a person, usually because it may have run before.",
-            "[Approve it](../guides/operations.md#approve-or-cancel-an-operation), or remove its request.",
+            "A change would destroy records, or an operation may have run before.",
+            "[Approve it](../guides/deletion.md#approve-a-change) as the message describes, or revert it.",
         ],
         [
             "GroupActive",

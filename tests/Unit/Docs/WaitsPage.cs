@@ -41,12 +41,6 @@ internal static class WaitsPage
             "A KafkaRestore is writing a topic that the resource needs.",
             "Let the [restore](../guides/restore.md) finish.",
         ],
-        [Blocker.Guard] =
-        [
-            "data loss guard",
-            "The change can lose data, and a policy has `acknowledgeDataLoss`.",
-            "Acknowledge the loss as the message describes, or revert the commit.",
-        ],
         [Blocker.Approval] = ["approval", "The operation needs an approval.", "Approve it as the message describes."],
         [Blocker.Pause] = ["pause", "The cluster has `gitopskafka.io/paused`.", "Remove the annotation."],
         [Blocker.Hold] = ["hold", "`gitopskafka.io/hold` names the pod.", "Remove the pod from the annotation."],

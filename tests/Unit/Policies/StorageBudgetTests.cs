@@ -95,12 +95,16 @@ public sealed class StorageBudgetTests
     }
 
     [Fact]
-    public void Removed_topic_makes_room_in_the_same_commit()
+    public void Approved_removal_of_a_topic_makes_room_in_the_same_commit()
     {
         var prices = LimitedTopic("shop.prices");
         var platform = new PolicyPlatform().Has(Budget(18), "other").Has(Carts + prices);
+        var commit = prices + LimitedTopic("shop.orders", 2);
+        Assert.Equal("PolicyViolated", platform.ChangeOf("shop.orders", commit).Blocked?.Code);
 
-        Assert.Null(platform.ChangeOf("shop.orders", prices + LimitedTopic("shop.orders", 2)).Blocked);
+        platform.World.ApprovesDeletionOf(PolicyManifests.Desired(Carts));
+
+        Assert.Null(platform.ChangeOf("shop.orders", commit).Blocked);
     }
 
     [Theory]

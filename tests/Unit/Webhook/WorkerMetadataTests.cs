@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -19,7 +20,7 @@ namespace GitOpsKafka.Tests.Unit.Webhook;
 public sealed class WorkerMetadataTests
 {
     [Fact]
-    public void User_can_keep_each_record_and_remove_all_but_the_security_phase_but_cannot_write_it()
+    public void User_can_keep_each_record_and_remove_those_that_guard_nothing_but_cannot_write_it()
     {
         foreach (var kind in ResourceKinds.All)
         {
@@ -34,24 +35,22 @@ public sealed class WorkerMetadataTests
                 Assert.Contains(name, Reviews.Submit(Reviews.Create(annotated, kind.Name)).Message());
                 Assert.Contains(name, Reviews.Submit(Reviews.Update(plain, annotated, kind.Name)).Message());
                 Assert.True(Reviews.Submit(Reviews.Update(annotated, annotated, kind.Name)).IsAllowed());
-                Assert.Equal(
-                    name != MetadataKeys.Security,
-                    Reviews.Submit(Reviews.Update(annotated, plain, kind.Name)).IsAllowed()
-                );
+                var isGuard =
+                    name == MetadataKeys.Security
+                    || (name == MetadataKeys.AppliedSpec && kind.Category != KindCategory.ServerObject);
+                Assert.Equal(!isGuard, Reviews.Submit(Reviews.Update(annotated, plain, kind.Name)).IsAllowed());
             }
         }
     }
 
     [Theory]
-    [InlineData("shop", true, true, "/metadata/annotations/gitopskafka.io~1applied-spec")]
-    [InlineData("system:masters", true, false, "/metadata/annotations")]
-    [InlineData("shop", false, true, null)]
-    public void Applied_spec_with_a_guard_outlasts_a_replacement(string group, bool guards, bool hasMap, string? path)
+    [InlineData("shop", true, "/metadata/annotations/gitopskafka.io~1applied-spec")]
+    [InlineData("system:masters", false, "/metadata/annotations")]
+    public void Applied_spec_of_a_cluster_outlasts_a_replacement(string group, bool hasMap, string path)
     {
-        var policy = new JsonObject { ["name"] = "guard", ["acknowledgeDataLoss"] = guards };
-        var spec = new JsonObject { ["policies"] = new JsonArray(policy) }.ToJsonString();
+        const string Spec = """{"config": {"log.retention.ms": -1}}""";
         var (old, replacement) = (JsonNode.Parse(Reviews.Prod)!, JsonNode.Parse(Reviews.Prod)!);
-        old["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.AppliedSpec] = spec };
+        old["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.AppliedSpec] = Spec };
         if (hasMap)
             replacement["metadata"]!["annotations"] = new JsonObject { ["owner"] = "shop" };
         var review = JsonNode.Parse(Reviews.Update(old.ToJsonString(), replacement.ToJsonString(), "KafkaCluster"))!;
@@ -71,33 +70,28 @@ public sealed class WorkerMetadataTests
             $"{edit!["path"]}".StartsWith("/metadata", StringComparison.Ordinal)
         );
         var value = hasMap ? restored?["value"] : restored?["value"]?[MetadataKeys.AppliedSpec];
-        Assert.Equal((path, guards ? spec : null), ((string?)restored?["path"], (string?)value));
+        Assert.Equal((path, Spec), ((string?)restored?["path"], (string?)value));
         // The validation denies a user's request that was not mutated.
-        Assert.Equal(!guards || group == "system:masters", Reviews.Submit(review.ToJsonString()).IsAllowed());
+        Assert.Equal(group == "system:masters", Reviews.Submit(review.ToJsonString()).IsAllowed());
     }
 
     [Theory]
-    [InlineData("shop", true, true, false)]
-    [InlineData("shop", false, false, true)]
-    [InlineData("system:masters", true, false, false)]
-    [InlineData("system:masters", true, true, true)]
-    public void Only_an_administrator_with_an_acknowledgment_can_remove_a_guard_that_Git_declares(
-        string group,
-        bool guards,
-        bool acknowledges,
+    [InlineData(MetadataKeys.DeleteAt, "2027-02-02T09:30:00Z", true)]
+    [InlineData(MetadataKeys.DeleteAt, "2027-01-31T09:30:00Z", false)]
+    [InlineData(MetadataKeys.DeleteAt, "now", false)]
+    [InlineData(MetadataKeys.ApprovedBy, "delete until 2027-02-01:root", false)]
+    public void User_can_postpone_a_deadline_but_neither_shorten_it_nor_name_an_approver(
+        string name,
+        string value,
         bool isAllowed
     )
     {
-        var edited = JsonNode.Parse(Reviews.Prod)!;
-        edited["metadata"]!["labels"] = new JsonObject { [MetadataKeys.Source] = "platform" };
-        var old = edited.DeepClone();
-        old["spec"]!["policies"] = new JsonArray(
-            new JsonObject { ["name"] = "guard", ["acknowledgeDataLoss"] = guards }
-        );
-        if (acknowledges)
-            edited["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.AcknowledgeDataLoss] = "incident-7" };
-        var review = JsonNode.Parse(Reviews.Update(old.ToJsonString(), edited.ToJsonString(), "KafkaCluster"))!;
-        review["request"]!["userInfo"]!["groups"] = new JsonArray(group);
+        var old = JsonNode.Parse(Reviews.Orders)!;
+        old["metadata"]!["annotations"] = new JsonObject { [MetadataKeys.DeleteAt] = "2027-02-01T09:30:00Z" };
+        var edited = old.DeepClone();
+        edited["metadata"]!["annotations"]![name] = value;
+        var review = JsonNode.Parse(Reviews.Update(old.ToJsonString(), edited.ToJsonString(), "KafkaTopic"))!;
+        review["request"]!["userInfo"]!["groups"] = new JsonArray("shop");
 
         Assert.Equal(isAllowed, Reviews.Submit(review.ToJsonString()).IsAllowed());
     }
@@ -152,13 +146,14 @@ public sealed class WorkerMetadataTests
     [Theory]
     [InlineData("", false)]
     [InlineData($"{MetadataKeys.DeleteAt}: '2099-01-31T09:30:00Z'", true)]
-    public void User_can_move_a_deadline_but_cannot_add_one(string annotations, bool isAllowed)
+    [InlineData($"{MetadataKeys.DeleteAt}: '2099-03-31T09:30:00Z'", false)]
+    public void User_can_postpone_a_deadline_but_cannot_add_or_shorten_one(string annotations, bool isAllowed)
     {
         var response = new PolicyPlatform()
             .Has(PolicyManifests.Cluster(policy: null))
             .Review(
                 PolicyManifests.Topic("shop.carts", annotations: annotations),
-                PolicyManifests.Topic("shop.carts", annotations: $"{MetadataKeys.DeleteAt}: now")
+                PolicyManifests.Topic("shop.carts", annotations: $"{MetadataKeys.DeleteAt}: '2099-02-28T09:30:00Z'")
             );
 
         Assert.Equal(isAllowed, response.IsAllowed());

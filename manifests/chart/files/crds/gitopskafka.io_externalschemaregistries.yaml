@@ -215,10 +215,6 @@ spec:
                 items:
                   type: object
                   properties:
-                    acknowledgeDataLoss:
-                      description: If true, a change with the risk data loss must be acknowledged explicitly.
-                      default: false
-                      type: boolean
                     action:
                       description: Either Deny, which rejects a violation, or Warn, which reports it.
                       default: Deny
@@ -350,11 +346,30 @@ spec:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
               acceptedIdLosses:
-                description: The last 100 values of the annotation gitopskafka.io/accept-schema-id-loss, oldest first. None of them accepts another loss.
+                description: The last 100 approvals of a loss of schema IDs, oldest first. None of them accepts another loss.
                 type: array
                 items:
                   type: string
                 x-kubernetes-list-type: atomic
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               commit:
                 description: The commit that was last applied.
                 type: string
@@ -403,7 +418,7 @@ spec:
                   type: object
                   properties:
                     acceptedIdLoss:
-                      description: Value of the annotation gitopskafka.io/accept-schema-id-loss when the ID was recorded.
+                      description: The registry's last approval of a loss of IDs when the ID was recorded.
                       type: string
                     fingerprint:
                       description: Hash of the schema that the registry returned for this ID.
@@ -441,10 +456,6 @@ spec:
                     description: Time since which a change of the resource has been blocked.
                     type: string
                     format: date-time
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
         required:
         - spec
     subresources:

@@ -58,6 +58,9 @@ spec:
             description: Desired state of the resource.
             type: object
             properties:
+              allowDataLoss:
+                description: If true, removing the cluster or its topics from Git, and settings that delete records, need no approval. Use it only for throwaway clusters. Adding it to an existing cluster needs an approval itself.
+                type: boolean
               authorization:
                 description: "Required. Either {type: simple} for ACLs, or {type: none} to allow all clients all operations."
                 type: object
@@ -1547,7 +1550,7 @@ spec:
                         maxItems: 16
                         x-kubernetes-list-type: atomic
               deletionDelay:
-                description: How long a topic, subject or connector is kept after Git has removed it, such as 24h. A revert in that time cancels the deletion. If omitted, there is no delay.
+                description: How long a topic, subject or connector is kept after its removal from Git is approved, such as 24h. A revert in that time cancels the deletion. If omitted, there is no delay.
                 type: string
                 minLength: 2
                 maxLength: 32
@@ -2233,10 +2236,6 @@ spec:
                 items:
                   type: object
                   properties:
-                    acknowledgeDataLoss:
-                      description: If true, a change with the risk data loss must be acknowledged explicitly.
-                      default: false
-                      type: boolean
                     action:
                       description: Either Deny, which rejects a violation, or Warn, which reports it.
                       default: Deny
@@ -2821,14 +2820,14 @@ spec:
                     maxItems: 16
                     x-kubernetes-list-type: atomic
                   finalize:
-                    description: When to raise the metadata version, which prevents a downgrade. Auto raises it when all nodes run the new version and are healthy. Manual also waits until the gitopskafka.io/finalize annotation is set to that version.
+                    description: When to raise the metadata version, which prevents a downgrade. Auto raises it when all nodes run the new version and are healthy. Manual also waits for an approval of the result finalize=VERSION.
                     default: Auto
                     type: string
                     enum:
                     - Auto
                     - Manual
                   migrationSoak:
-                    description: "How long a migration from ZooKeeper to KRaft stays in dual-write mode, such as 72h. The annotation gitopskafka.io/finalize: kraft ends that time. If omitted, the migration waits for the annotation."
+                    description: How long a migration from ZooKeeper to KRaft stays in dual-write mode, such as 72h. An approval of the result finalize=kraft ends that time. If omitted, the migration waits for that approval.
                     type: string
                     minLength: 2
                     maxLength: 16
@@ -3346,6 +3345,25 @@ spec:
               accepted:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               automation:
                 description: The actions of self-healing, volume growth and automatic rebalancing.
                 type: object
@@ -3701,10 +3719,6 @@ spec:
                   window:
                     description: Period that the figures cover, such as 30d.
                     type: string
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
               version:
                 description: Lowest Kafka version that any node runs. If the version that the brokers report conflicts with spec.version and the image tag, only the release line is shown, such as 4.2. The patch number comes from the image tag or spec.version, and is not verified.
                 type: string

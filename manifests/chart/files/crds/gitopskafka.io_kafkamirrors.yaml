@@ -197,6 +197,25 @@ spec:
               accepted:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               checkedAt:
                 description: The minute in which the last measurement of the lag began. It does not advance while no worker runs.
                 type: string
@@ -365,7 +384,7 @@ spec:
                   - topic
                 x-kubernetes-list-type: atomic
               gapsId:
-                description: The value of the annotation gitopskafka.io/accept-gaps that accepts all current gaps. It changes whenever a gap appears or grows.
+                description: The result that an approval must name to accept all current gaps. It changes whenever a gap appears or grows.
                 type: string
               groups:
                 description: Up to 100 consumer groups, starting with those that are not synced.
@@ -451,10 +470,6 @@ spec:
                 x-kubernetes-list-type: map
                 x-kubernetes-list-map-keys:
                 - name
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
               waitingSince:
                 description: Since when records have been waiting without a change of the position.
                 type: string

@@ -90,7 +90,7 @@ spec:
                   maxProperties: 0
                   x-kubernetes-preserve-unknown-fields: true
               deletionPolicy:
-                description: With Delete, deleting this resource with any tool, such as kubectl, Argo CD or Flux, deletes the topic and its records. With Retain, the topic is always kept. If omitted, the topic is deleted only when GitOpsKafka prunes a manifest that was removed from Git.
+                description: With Delete, deleting this resource with any tool, such as kubectl, Argo CD or Flux, deletes the topic and its records, and its removal from Git needs no approval. With Retain, the topic is always kept. If omitted, the topic is deleted only when its removal from Git is approved.
                 type: string
                 enum:
                 - Delete
@@ -161,6 +161,25 @@ spec:
               accepted:
                 description: An opaque record of the version that has passed the worker's checks of rules and policies.
                 type: string
+              approval:
+                description: The approval that a change of this resource waits for.
+                type: object
+                properties:
+                  commit:
+                    description: The commit that has requested the change. Absent for drift, and outside Git.
+                    type: string
+                  historyRewritten:
+                    description: True for a deletion that a rewritten Git history has caused. No standing approval covers it.
+                    type: boolean
+                  manifestHash:
+                    description: The hash of the manifest that waits. Absent for a deletion.
+                    type: string
+                  reason:
+                    description: Why the change needs an approval.
+                    type: string
+                  result:
+                    description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
+                    type: string
               commit:
                 description: The commit that was last applied.
                 type: string
@@ -237,10 +256,6 @@ spec:
                 description: Current number of replicas of each partition.
                 type: integer
                 format: int32
-              unacknowledgedSince:
-                description: Time since which an update has been blocked, if its loss of data is not acknowledged.
-                type: string
-                format: date-time
         required:
         - spec
     subresources:

@@ -15,11 +15,11 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Migration;
 /// </summary>
 public static class MigrationPlanning
 {
-    /// <summary>The value of <see cref="MetadataKeys.Finalize"/> that approves the finalization.</summary>
-    public const string Approval = "kraft";
+    /// <summary>The target of the <see cref="FinalizationOperation"/>.</summary>
+    public const string Target = "kraft";
 
-    /// <summary>The value of <see cref="MetadataKeys.Finalize"/> that lets a rollback skip its checks.</summary>
-    public const string ForcedRollback = "zookeeper";
+    /// <summary>The result whose approval lets a rollback skip its checks.</summary>
+    public const string ForcedRollback = "rollback=zookeeper";
 
     private const string PhasePath = "status.migration.phase";
 
@@ -101,17 +101,12 @@ public static class MigrationPlanning
 
     private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
-        if (
-            cluster.Spec.Upgrade.MigrationSoak is not null
-            || FinalizationOperation.IsApproved(Approval, live, observed)
-        )
+        if (cluster.Spec.Upgrade.MigrationSoak is not null || FinalizationOperation.IsApproved(Target, live, observed))
             return null;
         var missing =
             "all nodes run in KRaft mode, and the controllers still write to ZooKeeper: until the migration is "
             + "finalized, you can revert it in Git. "
-            + $"To finalize it, set the annotation {MetadataKeys.Finalize}: {Approval} in Git, or run: "
-            + $"kubectl annotate --overwrite kafkacluster {cluster.Metadata.Name} -n "
-            + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={Approval}";
+            + $"To finalize it, {FinalizationOperation.DescribeApproval(Target)}";
         var denial = EffectGate.Decide(EffectClass.MigrationFinalization, new() { MissingApproval = missing });
         return denial?.ToBlock(FinalizePlanning.NotApproved);
     }

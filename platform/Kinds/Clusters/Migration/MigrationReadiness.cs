@@ -1,4 +1,5 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
@@ -73,7 +74,7 @@ public static class MigrationReadiness
     {
         if (isApproved)
             return null;
-        var annotation = $"annotation {MetadataKeys.Finalize}={MigrationPlanning.Approval}";
+        var annotation = $"the annotation {FinalizationOperation.LineFor(MigrationPlanning.Target)}";
         if (record.Since + DurationText.TryParse(cluster.Spec.Upgrade.MigrationSoak) is not { } end)
             return annotation;
         return end > now ? $"the soak time in dual-write mode to end at {end:u}, or for {annotation}" : null;

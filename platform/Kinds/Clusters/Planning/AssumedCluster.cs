@@ -88,7 +88,7 @@ internal static class AssumedCluster
         if (
             KafkaVersions.IsOlder(cluster.Spec.Version, previous.Spec.Version)
             || previous.Spec.Upgrade.Finalize != cluster.Spec.Upgrade.Finalize
-            || Edits(MetadataKeys.Finalize)
+            || change.Deltas.Any(delta => $"{delta.After}".Contains("finalize=", StringComparison.Ordinal))
         )
             yield return "whether the last upgrade is finalized, as this plan assumes";
         if (cluster.Spec.Upgrade.After.Count > 0 && Has<ClusterEffect.UpgradeVersion>())

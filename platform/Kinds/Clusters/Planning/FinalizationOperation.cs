@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Objects;
@@ -9,8 +10,8 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
 /// <summary>
-/// Makes an upgrade or a migration final, or enforces ACLs. The target is the value of the annotation that approves it:
-/// the Kafka version, <see cref="MigrationPlanning.Approval"/> or <see cref="SecurityPlanning.Approval"/>.
+/// Makes an upgrade or a migration final, or enforces ACLs. The target is
+/// the Kafka version, <see cref="MigrationPlanning.Target"/> or <see cref="SecurityPlanning.Target"/>.
 /// </summary>
 public sealed class FinalizationOperation : OperationType
 {
@@ -19,66 +20,44 @@ public sealed class FinalizationOperation : OperationType
 
     public static FinalizationOperation Instance { get; } = new();
 
-    /// <summary>Returns whether a person has approved a target, with the annotation or in its record.</summary>
+    /// <summary>Returns whether a person has approved a target. Only a worker can <see cref="FindExpired"/>.</summary>
     public static bool IsApproved(string target, KubeObject live, ObservedState observed) =>
-        live.Annotation(MetadataKeys.Finalize) == target
-        || Instance
-            .RecordsOf(live, observed)
-            .Any(record =>
-                record is { IsFinished: false, Status.ApprovedBy: not null, HasApproval: true }
-                && record.Spec.Target == target
-            );
+        Covers(Approval.Of(live), target) || IsApprovedInRecord(target, live, observed);
 
-    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
-    {
-        var cluster = ReadableClusters.Read(live);
-        var approved = live.Annotation(MetadataKeys.Finalize);
-        if (cluster.Spec.Zookeeper is null && LiveMigration.Of(cluster, observed)?.Phase == MigrationPhase.DualWrite)
-        {
-            var needsApproval = cluster.Spec.Upgrade.MigrationSoak is null && approved != MigrationPlanning.Approval;
-            yield return new DueOperation(MigrationPlanning.Approval, "finalize the migration to KRaft")
-            {
-                ApprovalReason = needsApproval ? "the cluster can then no longer return to ZooKeeper" : null,
-            };
-        }
+    /// <summary>Returns whether an approval names a target, whatever its end is.</summary>
+    public static bool Covers(Approval? approval, string target) => approval?.Covers(ResultOf(target)) == true;
 
-        if (SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true } conversion)
-        {
-            var needsApproval = conversion.NeedsApproval && approved != SecurityPlanning.Approval;
-            yield return new DueOperation(SecurityPlanning.Approval, "enforce the ACLs")
-            {
-                ApprovalReason = needsApproval ? "spec.authorization.permissiveUntilApproved is true" : null,
-            };
-        }
+    /// <summary>Returns the line that approves a target.</summary>
+    public static string LineFor(string target) => Approval.LineFor(ResultOf(target));
 
-        if (
-            KafkaVersions.Find(cluster.Spec.Version) is { } version
-            && FinalizePlanning.TargetMetadataVersion(version, live) is { } metadataVersion
-        )
-        {
-            var needsApproval = cluster.Spec.Upgrade.Finalize != FinalizePolicy.Auto && approved != version.Text;
-            yield return new DueOperation(
-                version.Text,
-                $"finalize the upgrade to Kafka {version.Text}, which prevents a downgrade"
+    /// <summary>Returns the expired approval of the cluster if a finalization depends on it; otherwise null.</summary>
+    public static Approval? FindExpired(KubeObject live, ObservedState observed, DateTimeOffset now) =>
+        Approval.Of(live) is { } approval
+        && approval.End <= now
+        && FindFinalizations(live, observed)
+            .Any(due =>
+                due.ApprovalReason is not null
+                && Covers(approval, due.Target)
+                && !IsApprovedInRecord(due.Target, live, observed)
             )
-            {
-                ApprovalReason = needsApproval ? "spec.upgrade.finalize is Manual" : null,
-                State = new Goal(metadataVersion),
-            };
-        }
-    }
+            ? approval
+            : null;
+
+    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed) =>
+        FindFinalizations(live, observed)
+            .Select(due => Covers(Approval.Of(live), due.Target) ? due with { ApprovalReason = null } : due);
 
     public override OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
     {
         var cluster = ReadableClusters.Read(live);
-        if (record.Spec.Target == MigrationPlanning.Approval)
+        if (record.Spec.Target == MigrationPlanning.Target)
         {
             return LiveMigration.Of(cluster, observed) is { IsFinal: true }
                 ? OperationResult.Succeeded
                 : OperationResult.Withdrawn("the spec declares ZooKeeper again");
         }
 
-        if (record.Spec.Target == SecurityPlanning.Approval)
+        if (record.Spec.Target == SecurityPlanning.Target)
         {
             return SecurityPhases.OfLive(cluster) == SecurityPhase.Enforced
                 ? OperationResult.Succeeded
@@ -98,10 +77,61 @@ public sealed class FinalizationOperation : OperationType
     internal override string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
         operation.Target switch
         {
-            MigrationPlanning.Approval => new MigrationOperation().FindUnfinished(live, observed)?.Spec.Commit,
-            SecurityPlanning.Approval => new SecurityOperation().FindUnfinished(live, observed)?.Spec.Commit,
+            MigrationPlanning.Target => new MigrationOperation().FindUnfinished(live, observed)?.Spec.Commit,
+            SecurityPlanning.Target => new SecurityOperation().FindUnfinished(live, observed)?.Spec.Commit,
             _ => base.FindCommit(operation, live, observed),
         };
+
+    /// <summary>Returns the ways to approve a target, as a phrase in the imperative.</summary>
+    internal static string DescribeApproval(string target) =>
+        $"approve its record, which 'gitopskafka operations' lists, or set the annotation {LineFor(target)}";
+
+    private static string ResultOf(string target) => Approval.OfSetting("finalize", target);
+
+    private static bool IsApprovedInRecord(string target, KubeObject live, ObservedState observed) =>
+        Instance
+            .RecordsOf(live, observed)
+            .Any(record =>
+                record is { IsFinished: false, Status.ApprovedBy: not null, HasApproval: true }
+                && record.Spec.Target == target
+            );
+
+    private static IEnumerable<DueOperation> FindFinalizations(KubeObject live, ObservedState observed)
+    {
+        var cluster = ReadableClusters.Read(live);
+        if (cluster.Spec.Zookeeper is null && LiveMigration.Of(cluster, observed)?.Phase == MigrationPhase.DualWrite)
+        {
+            var needsApproval = cluster.Spec.Upgrade.MigrationSoak is null;
+            yield return new DueOperation(MigrationPlanning.Target, "finalize the migration to KRaft")
+            {
+                ApprovalReason = needsApproval ? "the cluster can then no longer return to ZooKeeper" : null,
+            };
+        }
+
+        if (SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true } conversion)
+        {
+            yield return new DueOperation(SecurityPlanning.Target, "enforce the ACLs")
+            {
+                ApprovalReason = conversion.NeedsApproval ? "spec.authorization.permissiveUntilApproved is true" : null,
+            };
+        }
+
+        if (
+            KafkaVersions.Find(cluster.Spec.Version) is { } version
+            && FinalizePlanning.TargetMetadataVersion(version, live) is { } metadataVersion
+        )
+        {
+            var needsApproval = cluster.Spec.Upgrade.Finalize != FinalizePolicy.Auto;
+            yield return new DueOperation(
+                version.Text,
+                $"finalize the upgrade to Kafka {version.Text}, which prevents a downgrade"
+            )
+            {
+                ApprovalReason = needsApproval ? "spec.upgrade.finalize is Manual" : null,
+                State = new Goal(metadataVersion),
+            };
+        }
+    }
 
     private sealed record Goal(string MetadataVersion);
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -86,9 +87,8 @@ public static class FinalizePlanning
         // A patch release has the metadata version of its release line.
         var isNewLine =
             KafkaVersions.IsOlder(from, version) && KafkaVersions.LineOf(from) != KafkaVersions.LineOf(version);
-        var approved = cluster.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Finalize)
-            ?? live.Annotation(MetadataKeys.Finalize);
-        return isNewLine && (cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto || approved == version);
+        var isApproved = FinalizationOperation.Covers(Approval.Of(cluster) ?? Approval.Of(live), version);
+        return isNewLine && (cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto || isApproved);
     }
 
     /// <summary>
@@ -117,9 +117,7 @@ public static class FinalizePlanning
         var missing =
             $"all nodes run Kafka {version.Text}, and spec.upgrade.finalize is Manual: "
             + "until the upgrade is finalized, you can revert it in Git. "
-            + $"To finalize it, set the annotation {MetadataKeys.Finalize}: "
-            + $"\"{version.Text}\" in Git, or run: kubectl annotate --overwrite kafkacluster {cluster.Metadata.Name} -n "
-            + $"{cluster.Metadata.Namespace} {MetadataKeys.Finalize}={version.Text}";
+            + $"To finalize it, {FinalizationOperation.DescribeApproval(version.Text)}";
         return EffectGate.Decide(EffectClass.Finalization, new() { MissingApproval = missing })?.ToBlock(NotApproved);
     }
 }

@@ -2,10 +2,8 @@ using System.Globalization;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
-using GitOpsKafka.Platform.Kinds.Clusters.Migration;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
-using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -39,13 +37,6 @@ internal static class ClusterAnnotationRules
             "must be a comma-separated list of this cluster's pods, such as orders-brokers-1"
         ),
         (MetadataKeys.Cascade, (value, _) => value is "true" or "false", "must be \"true\" or \"false\""),
-        (
-            MetadataKeys.Finalize,
-            (value, _) =>
-                value is MigrationPlanning.Approval or MigrationPlanning.ForcedRollback or SecurityPlanning.Approval
-                || (System.Version.TryParse(value, out var version) && version is { Build: >= 0, Revision: < 0 }),
-            "must be a version such as 4.3.1, authorization, or kraft or zookeeper for a migration"
-        ),
         (
             RotationRequests.Annotation,
             (value, _) =>

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -153,13 +155,14 @@ internal static class VersionRules
             && status.Version == cluster.Spec.Version
             && KafkaVersions.Find(status.Version) is { } running
             && MetadataVersions.LevelOf(status.MetadataVersion) < MetadataSupport.HighestLevel(running, status.Releases)
-            && cluster.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Finalize) != running.Text
+            && !FinalizationOperation.Covers(Approval.Of(cluster), running.Text)
         )
         {
             yield return Finding.Remark(
                 Path,
                 $"metadata version {status.MetadataVersion} is behind Kafka {running.Text}; "
-                    + $"after you have verified the upgrade, set annotation {MetadataKeys.Finalize}: {running.Text}"
+                    + $"after you have verified the upgrade, set annotation "
+                    + FinalizationOperation.LineFor(running.Text)
             );
         }
     }

@@ -14,8 +14,8 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
 /// </summary>
 public static class SecurityPlanning
 {
-    /// <summary>The value of <see cref="MetadataKeys.Finalize"/> that approves the enforcement.</summary>
-    public const string Approval = "authorization";
+    /// <summary>The target of the <see cref="FinalizationOperation"/>.</summary>
+    public const string Target = "authorization";
 
     private const string PhasePath = "status.security.phase";
 
@@ -120,13 +120,11 @@ public static class SecurityPlanning
 
     private static BlockReason? CheckApproval(SecurityConversion conversion, KubeObject live, ObservedState observed)
     {
-        if (!conversion.NeedsApproval || FinalizationOperation.IsApproved(Approval, live, observed))
+        if (!conversion.NeedsApproval || FinalizationOperation.IsApproved(Target, live, observed))
             return null;
         var missing =
             "every client may still do everything, because spec.authorization.permissiveUntilApproved is true. "
-            + "To enforce the ACLs, remove that field in Git, or run: "
-            + $"kubectl annotate --overwrite kafkacluster {live.Key.Name} -n "
-            + $"{live.Key.Namespace} {MetadataKeys.Finalize}={Approval}";
+            + $"To enforce the ACLs, remove that field in Git, {FinalizationOperation.DescribeApproval(Target)}";
         var denial = EffectGate.Decide(EffectClass.Finalization, new() { MissingApproval = missing });
         return denial?.ToBlock(FinalizePlanning.NotApproved);
     }

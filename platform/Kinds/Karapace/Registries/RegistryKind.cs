@@ -38,7 +38,7 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
 
     public override ImmutableArray<ResourceType> GeneratedTypes => ClusterRenderer.Types;
 
-    public override ImmutableArray<string> AllowedAnnotations { get; } = [MetadataKeys.AcceptSchemaIdLoss];
+    public override ImmutableArray<string> AllowedAnnotations => [];
 
     public bool StaysReadyWhileHeld => true;
 

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -8,14 +9,11 @@ namespace GitOpsKafka.Platform.Kinds.Users.Rules;
 /// <summary>KU-01, KU-04, KU-05, KU-06, KU-16 and KU-33: validates how a KafkaUser authenticates.</summary>
 internal static class CredentialRules
 {
-    /// <summary>
-    /// The annotation that confirms a change of <c>spec.authentication.type</c>. Its value is the new type or
-    /// <c>none</c>, so it does not also confirm a later change. After mTLS, <see cref="KeepCertificate"/> follows.
-    /// </summary>
-    public const string AllowChangeAnnotation = MetadataKeys.Prefix + "allow-credential-change";
-
     /// <summary>The consent to a certificate that keeps its access, which no other type needs.</summary>
     public const string KeepCertificate = ",keep-certificate";
+
+    /// <summary>The start of the result that approves a change of type. The new type or <c>none</c> follows.</summary>
+    private const string ResultPrefix = "authentication=";
 
     private const int MinIterations = 4096;
 
@@ -23,7 +21,7 @@ internal static class CredentialRules
 
     private const string ConfirmationRequired =
         "changing the type revokes a password, but only another spec.userName ends the access of a certificate; "
-        + $"to confirm, set annotation {AllowChangeAnnotation}: ";
+        + "to approve it, set the annotation ";
 
     private const string MustBeSetTogether = "validityDays and renewalDays must be set together";
 
@@ -101,20 +99,20 @@ internal static class CredentialRules
         Rule.Transition<KafkaUser>(
                 "KU-16",
                 Severity.Deny,
-                "A change of authentication type is confirmed with an annotation",
+                "A change of authentication type has an approval",
                 "Clients that still use the old password can no longer connect. Kafka cannot revoke a certificate, so "
-                    + $"a change from mtls is denied unless the value ends with {KeepCertificate}.",
+                    + $"a change from mtls is denied unless the approved result ends with {KeepCertificate}.",
                 CheckTypeChangeIsConfirmed
             )
             .InPolicy(
                 new CelConstraint(
                     "spec.authentication.type",
                     $"!has(oldSelf.spec.authentication) || {TypeExpression("oldSelf")} == {TypeExpression("self")}"
-                        + $" || has(self.metadata.annotations) && '{AllowChangeAnnotation}' in "
-                        + $"self.metadata.annotations && self.metadata.annotations['{AllowChangeAnnotation}'] == "
-                        + ConfirmationExpression,
+                        + $" || has(self.metadata.annotations) && '{MetadataKeys.Approve}' in "
+                        + $"self.metadata.annotations && (' ' + self.metadata.annotations['{MetadataKeys.Approve}'])"
+                        + $".contains(' {ResultPrefix}' + {ConfirmationExpression} + ' ')",
                     FieldErrorType.Forbidden,
-                    $"{ConfirmationRequired}%s"
+                    ConfirmationRequired + Approval.LineFor($"{ResultPrefix}%s")
                 )
                 {
                     Value = ConfirmationExpression,
@@ -135,14 +133,15 @@ internal static class CredentialRules
         $"({TypeExpression("self")} + ({TypeExpression("oldSelf")} == 'mtls' ? '{KeepCertificate}' : ''))";
 
     /// <summary>Returns the message for a change of type that is not confirmed, or null.</summary>
-    public static string? FindMissingConfirmation(KafkaUser old, KafkaUser user)
+    /// <param name="now">Null if the end of the approval has been checked at admission.</param>
+    public static string? FindMissingConfirmation(KafkaUser old, KafkaUser user, DateTimeOffset? now = null)
     {
         if (old.Spec.Authentication is not { Type: var oldType } || TypeOf(old) == TypeOf(user))
             return null;
         var value = oldType == ListenerAuthenticationType.Mtls ? TypeOf(user) + KeepCertificate : TypeOf(user);
-        return user.Metadata.Annotations.GetValueOrDefault(AllowChangeAnnotation) == value
+        return Approval.Of(user)?.Covers(ResultPrefix + value, now ?? DateTimeOffset.MinValue) == true
             ? null
-            : ConfirmationRequired + value;
+            : ConfirmationRequired + Approval.LineFor(ResultPrefix + value);
     }
 
     private static IEnumerable<Finding> CheckAuthentication(
@@ -226,7 +225,7 @@ internal static class CredentialRules
 
     private static IEnumerable<Finding> CheckTypeChangeIsConfirmed(KafkaUser old, KafkaUser user, RuleInput input)
     {
-        if (FindMissingConfirmation(old, user) is { } message)
+        if (FindMissingConfirmation(old, user, input.Time) is { } message)
             yield return Finding.Forbidden(AuthenticationPath.Field("type"), message);
     }
 

@@ -94,6 +94,7 @@ internal sealed record DesiredPlatform(bool HasDedicatedControllers)
               {{(CaRotations == 0 ? "" : $"annotations: {{gitopskafka.io/rotate-ca: 'cluster:{CaRotations}'}}")}}
             spec:
               version: {{Version}}
+              allowDataLoss: true
               {{(IsFinalizationHeld ? "upgrade: {finalize: Manual}" : "")}}
               {{(HasDedicatedControllers ? $"controllers: {{replicas: 3, {NodeSettings(0)} }}" : "")}}
               brokers: {replicas: {{DefaultPoolSize}}, {{NodeSettings(BrokerVolume)}} }

@@ -7,7 +7,7 @@ namespace GitOpsKafka.Tests.Simulation.Generated.Crashes;
 /// <summary>Commits that must not take effect, each followed by one that must not release it either.</summary>
 internal static class BlockedWorkloads
 {
-    private const string Guard = """{"spec": {"policies": [{"name": "guard", "acknowledgeDataLoss": true}]}}""";
+    private const string Guard = """{"spec": {"allowDataLoss": false}}""";
 
     private static readonly ResourceKey Cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
     private static readonly ResourceKey Topic = ResourceKey.Of("KafkaTopic", "streaming", "orders.v1");

@@ -1,5 +1,7 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 
 namespace GitOpsKafka.Tests.Support.Generated.Platform;
@@ -10,17 +12,27 @@ namespace GitOpsKafka.Tests.Support.Generated.Platform;
 /// </summary>
 internal static class SimulatedApprover
 {
+    /// <summary>Approves the change of a resource that waits, as <c>operations approve</c> does.</summary>
+    public static Task ApproveAsync(SimulatedKubernetes api, ResourceKey key)
+    {
+        var live = api.Store.Find(ResourceKinds.ObjectOf(key))!.Object;
+        var needed = NeededApproval.Of(live) ?? throw new InvalidOperationException($"{key} waits for no approval");
+        var annotations = new JsonObject { [MetadataKeys.Approve] = $"{needed.Result} until 2099-01-01" };
+        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+        return api.PatchAsync(live.Key, patch, "kubectl", default);
+    }
+
     public static void Reconcile(SimulatedKubernetes api)
     {
         foreach (var record in api.Store.List(ResourceType.KafkaOperations, null).Items)
         {
-            var attempt = record.At("status", "attempt")?.GetRawText();
+            var approval = $"attempt={record.At("status", "attempt")} until 2099-01-01";
             if (
                 record.At("status")?.Text("approvalReason")?.EndsWith("a rebuild", StringComparison.Ordinal) == true
-                && record.Annotation("gitopskafka.io/approve") != attempt
+                && record.Annotation("gitopskafka.io/approve") != approval
             )
                 api.Verbs.Update(record.Key, new WriteRequest("kubectl-annotate", "", SimulatedUser.Person), json =>
-                    json["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/approve"] = attempt }
+                    json["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/approve"] = approval }
                 );
         }
     }

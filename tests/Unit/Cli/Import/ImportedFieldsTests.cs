@@ -10,7 +10,7 @@ public sealed class ImportedFieldsTests
     [Theory]
     [InlineData(
         "ExternalKafkaCluster",
-        "allowDeletion clusterId lockoutCheck monitoring ownership policies principal provider tenants "
+        "allowDataLoss allowDeletion clusterId lockoutCheck monitoring ownership policies principal provider tenants "
             + "undeclaredChanges"
     )]
     [InlineData("ExternalKafkaConnect", "allowDeletion ownership tenants undeclaredChanges")]
@@ -21,8 +21,8 @@ public sealed class ImportedFieldsTests
     [InlineData("KafkaConnector", "autoRestart deletionProtection offsets")]
     [InlineData(
         "KafkaCluster",
-        "deletionProtection driftDetection exceptions image isolateInternalPrincipals monitoring pluginImages "
-            + "policies profile rebalance retiredBrokers rolling selfHealing tenants upgrade zookeeper"
+        "allowDataLoss deletionProtection driftDetection exceptions image isolateInternalPrincipals monitoring "
+            + "pluginImages policies profile rebalance retiredBrokers rolling selfHealing tenants upgrade zookeeper"
     )]
     [InlineData("KafkaConnect", "deletionProtection driftDetection image pluginImages plugins schemaRegistryRef")]
     [InlineData("KafkaMirror", "deletionProtection")]

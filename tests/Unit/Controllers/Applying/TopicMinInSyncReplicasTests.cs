@@ -26,7 +26,7 @@ public sealed class TopicMinInSyncReplicasTests
             foreach (var broker in Enumerable.Range(0, 3))
                 await _platform.DeletePodAsync($"orders-brokers-{broker}");
 
-            var change = ApplyAsync(World.Topic(config: """{"min.insync.replicas": 2, "retention.ms": 1000}"""));
+            var change = ApplyAsync(World.Topic(config: """{"min.insync.replicas": 2, "retention.ms": -1}"""));
             await _platform.WaitAsync(2);
 
             Assert.Equal(["retention.ms"], (await DescribeTopicAsync()).Config.Keys);

@@ -60,7 +60,7 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
         var (gaps, doubt) = await _tracker.UpdateAsync(_mirror, reading: null, default);
         Assert.Null(doubt);
         var id = MirrorGaps.IdOf(gaps!)!;
-        var annotations = new Dictionary<string, string> { [MirrorGaps.AcceptAnnotation] = id };
+        var annotations = new Dictionary<string, string> { ["gitopskafka.io/approve"] = $"{id} until 2099-01-01" };
         _mirror = _mirror with { Metadata = _mirror.Metadata with { Annotations = annotations } };
         await UpdateAsync();
         Restart();

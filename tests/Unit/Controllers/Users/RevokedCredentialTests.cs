@@ -120,7 +120,10 @@ public sealed class RevokedCredentialTests
         {
             var json = User(Scram, gracePeriod: null).Manifest.ToNode();
             json["metadata"]!["name"] = "renamed";
-            json["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/allow-credential-change"] = consent };
+            json["metadata"]!["annotations"] = new JsonObject
+            {
+                ["gitopskafka.io/approve"] = $"authentication={consent} until 2099-01-01",
+            };
             json["spec"]!["userName"] = "checkout";
             var successor = World.Desired(json.ToJsonString());
             await Users.ApplyObjectAsync(successor.Manifest);

@@ -26,7 +26,6 @@ public sealed class EffectGateTests
             UnreadSource = key,
             Doubt = "Git may have changed",
             Restore = new Hold(key, "a restore is running"),
-            UnacknowledgedLoss = "acknowledge the loss",
             MissingApproval = "approve the operation",
             IsPaused = true,
             HeldPods = [Pod],

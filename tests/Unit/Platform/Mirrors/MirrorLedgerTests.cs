@@ -1,4 +1,5 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Tests.Support.Rules;
@@ -171,15 +172,17 @@ public sealed class MirrorLedgerTests
     {
         Check(_mirror.Produce(100).Copy().Stop());
         Check(_mirror.Produce(100).RemoveBefore(150));
-        var outdated = MirrorGaps.IdOf(_ledger.Gaps);
+        var now = DateTimeOffset.UnixEpoch;
+        var outdated = new Approval(MirrorGaps.IdOf(_ledger.Gaps)!, now.AddDays(1));
         Check(_mirror.RemoveBefore(160));
-        var current = MirrorGaps.IdOf(_ledger.Gaps);
+        var current = outdated with { Result = MirrorGaps.IdOf(_ledger.Gaps)! };
 
-        Assert.NotEmpty(_ledger.Accept(outdated).Gaps);
-        _ledger = _ledger.Accept(current);
+        Assert.NotEmpty(_ledger.Accept(outdated, now).Gaps);
+        Assert.NotEmpty(_ledger.Accept(current, current.End).Gaps);
+        _ledger = _ledger.Accept(current, now);
         Assert.Empty(Check(_mirror));
         Assert.Equal(["160-169 Skipped"], Check(_mirror.RemoveBefore(170)));
-        Assert.NotEmpty(_ledger.Accept(current).Gaps);
+        Assert.NotEmpty(_ledger.Accept(current, now).Gaps);
     }
 
     [Fact]

@@ -156,7 +156,7 @@ public sealed class MirrorProgressTests
         var condition = status.Conditions.Single(each => each.Type == MirrorChecks.CaughtUp);
         Assert.Equal((expected, reason), (condition.Status, condition.Reason));
         Assert.Contains("offsets 5 to 9 of orders.v1-0; check 101 ranges", condition.Message, StringComparison.Ordinal);
-        Assert.EndsWith($"accept-gaps={status.GapsId}", condition.Message, StringComparison.Ordinal);
+        Assert.EndsWith($"approve: {status.GapsId} until YYYY-MM-DD", condition.Message, StringComparison.Ordinal);
     }
 
     [Fact]

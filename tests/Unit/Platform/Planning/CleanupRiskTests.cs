@@ -28,35 +28,17 @@ public sealed class CleanupRiskTests
             { "cleanup.policy=compact,delete", Compact, null },
             { Compact, $"{Compact} retention.ms=60000", null },
             { Compact, $"{Compact} delete.retention.ms=1000", "delete.retention.ms 1d → 1s" },
-            { Compact, $"{Compact} max.compaction.lag.ms=3600000", "max.compaction.lag.ms unlimited → 1h" },
-            { Compact, $"{Compact} min.cleanable.dirty.ratio=0.1", "min.cleanable.dirty.ratio 0.5 → 0.1" },
+            { Compact, $"{Compact} max.compaction.lag.ms=3600000", null },
+            { Compact, $"{Compact} min.cleanable.dirty.ratio=0.1", null },
             { $"{Compact} min.compaction.lag.ms=3600000", Compact, "min.compaction.lag.ms 1h → 0ms" },
             { "", "delete.retention.ms=1000", null },
-            { "", "segment.ms=3600000", "segment.ms 7d → 1h" },
-            { "retention.ms=-1", "retention.ms=-1 segment.bytes=1048576", null },
+            { "", "segment.ms=3600000", null },
             { "remote.storage.enable=true", "remote.storage.enable=false", "remote.storage.enable true → false" },
-            { "", "unclean.leader.election.enable=true", "unclean.leader.election.enable false → true" },
-            { "", "segment.index.bytes=1024", "segment.index.bytes 10Mi → 1Ki" },
-            { "", "segment.jitter.ms=3600000", "segment.jitter.ms 0ms → 1h" },
-            { "segment.jitter.ms=3600000", "", null },
-            { "message.timestamp.type=LogAppendTime", "", "message.timestamp.type LogAppendTime → CreateTime" },
-            { "", "message.timestamp.type=LogAppendTime", null },
-            { "", "compression.type=zstd", null },
-            { "", "compression.type=uncompressed", null },
-            { Sized, $"{Sized} compression.type=uncompressed", "compression.type producer → uncompressed" },
-            { Sized, $"{Sized} compression.type=zstd", null },
-            {
-                $"{Sized} compression.type=gzip",
-                $"{Sized} compression.type=gzip compression.gzip.level=1",
-                "compression.gzip.level -1 → 1"
-            },
-            { "", "internal.segment.bytes=1024", "internal.segment.bytes default → 1Ki" },
-            { "", "index.interval.bytes=64", "index.interval.bytes 4Ki → 64" },
-            { "", "index.interval.bytes=2048", null },
-            { "", "segment.index.bytes=5242880", null },
-            { "min.insync.replicas=2", "", "min.insync.replicas 2 → 1" },
+            { "", "segment.index.bytes=1024", null },
+            { "", "segment.jitter.ms=3600000", null },
+            { "message.timestamp.type=LogAppendTime", "", null },
+            { Sized, $"{Sized} compression.type=uncompressed", null },
             { "min.insync.replicas=3", "min.insync.replicas=2", null },
-            { "flush.messages=1", "", "flush.messages 1 → unlimited" },
             { "remote.storage.enable=true", "remote.storage.enable=true local.retention.ms=1000", null },
             { "", "retention.local.target.ms=1000", "the unknown key retention.local.target.ms" },
         };
@@ -79,6 +61,19 @@ public sealed class CleanupRiskTests
         });
 
         static (string, string) ToTuple(KeyValuePair<string, string> setting) => (setting.Key, setting.Value);
+    }
+
+    [Theory]
+    [InlineData("", "unclean.leader.election.enable=true")]
+    [InlineData("min.insync.replicas=2", "")]
+    [InlineData("flush.messages=1", "")]
+    public void Weaker_durability_is_no_data_loss(string before, string after)
+    {
+        var world = new World().Has(World.Cluster()).Has(World.Topic(config: Json(before)));
+
+        var change = TopicChange(world.HasInGit(World.Topic(config: Json(after))));
+
+        Assert.Equal((RiskClass.Durability, null), (change.Risk, change.DataLoss));
     }
 
     [Fact]

@@ -18,7 +18,10 @@ public sealed class HandoverPlanningTests
     private static readonly DesiredResource OldTopic = Topic("old");
     private static readonly DesiredResource NewTopic = Topic("new");
 
-    private readonly World _world = new World().Has(OldCluster, Connected("c1")).Has(OldTopic, Ready);
+    private readonly World _world = new World()
+        .Has(OldCluster, Connected("c1"))
+        .Has(OldTopic, Ready)
+        .ApprovesDeletionOf(OldTopic);
 
     [Fact]
     public void Move_to_another_namespace_waits_for_the_cluster_ID_and_the_successor_and_deletes_no_topic()
@@ -126,7 +129,10 @@ public sealed class HandoverPlanningTests
         var old = Dependent("KafkaUser", "old", "anna", """ "authentication":{"type":"mtls"} """);
         var successor = Dependent("KafkaUser", "old", "renamed", $""" "userName":"anna",{Password} """)
             .Manifest.ToNode();
-        successor["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/allow-credential-change"] = consent };
+        successor["metadata"]!["annotations"] = new JsonObject
+        {
+            ["gitopskafka.io/approve"] = $"authentication={consent} until 2099-01-01",
+        };
 
         _world.Has(old, json => json["status"] = new JsonObject { ["userName"] = "anna" });
         _world.HasInGit(OldCluster, OldTopic, World.Desired(successor.ToJsonString()));
@@ -153,7 +159,8 @@ public sealed class HandoverPlanningTests
             .Has(Cluster("old", "127.0.0.1:9092", """ ,"deletionDelay":"24h" """), Connected("c1"))
             .Has(OldTopic, Ready)
             .Has(Topic("old", name: "abandoned"), (Action<JsonObject>)Ready + Newer)
-            .HasInGit(OldCluster);
+            .HasInGit(OldCluster)
+            .ApprovesDeletionOf(OldTopic);
 
         var changes = world.Plan().Changes.ToDictionary(change => change.Key);
 
@@ -169,7 +176,8 @@ public sealed class HandoverPlanningTests
             .Has(Cluster("old", "127.0.0.1:9092", """ ,"deletionDelay":"24h" """), Connected("c1"))
             .Has(OldTopic, Ready)
             .Has(kept, (Action<JsonObject>)Ready + Newer)
-            .HasInGit(Cluster("other", "localhost:9093"));
+            .HasInGit(Cluster("other", "localhost:9093"))
+            .ApprovesDeletionOf(OldTopic);
 
         var changes = world.Plan().Changes.ToDictionary(change => change.Key);
 

@@ -16,9 +16,12 @@ public sealed class PruneTests
     private static World OtherPlatform => new World().HasInGit(Payments).Has(Payments).HasNodesOf(Payments);
 
     [Fact]
-    public void Plan_deletes_a_topic_that_was_removed_from_Git()
+    public void Plan_deletes_a_topic_that_was_removed_from_Git_once_that_is_approved()
     {
-        var change = Assert.Single(Platform.Has(World.Topic()).HasTopic("orders.v1", 6).Plan().Changes);
+        var world = Platform.Has(World.Topic()).HasTopic("orders.v1", 6);
+        Assert.Equal("ApprovalRequired", Assert.Single(world.Plan().Changes).Blocked?.Code);
+
+        var change = Assert.Single(world.ApprovesDeletionOf(World.Topic()).Plan().Changes);
 
         Assert.Equal(ChangeOperation.Delete, change.Operation);
         Assert.Equal(
@@ -100,14 +103,14 @@ public sealed class PruneTests
     [InlineData("KafkaTopic", null, "orders.v1", "ManifestIgnored")]
     [InlineData("KafkaTopic", null, null, "ManifestIgnored")]
     [InlineData(null, null, null, "ManifestIgnored")]
-    [InlineData("KafkaTopic", "staging", "orders.v1", null)]
-    [InlineData("KafkaTopic", "streaming", "orders", null)]
-    [InlineData("KafkaUser", null, null, null)]
+    [InlineData("KafkaTopic", "staging", "orders.v1", "ApprovalRequired")]
+    [InlineData("KafkaTopic", "streaming", "orders", "ApprovalRequired")]
+    [InlineData("KafkaUser", null, null, "ApprovalRequired")]
     public void Plan_blocks_the_deletion_of_a_resource_that_an_ignored_manifest_may_describe(
         string? kind,
         string? @namespace,
         string? name,
-        string? code
+        string code
     )
     {
         var world = Platform.Has(World.Topic());
@@ -120,9 +123,9 @@ public sealed class PruneTests
 
     [Theory]
     [InlineData("streaming", "orders.v1", "ManifestIgnored")]
-    [InlineData("streaming", null, null)]
-    [InlineData("billing", "orders.v1", null)]
-    public void Ignored_manifest_of_another_source_blocks_within_its_scope(string scope, string? name, string? code)
+    [InlineData("streaming", null, "ApprovalRequired")]
+    [InlineData("billing", "orders.v1", "ApprovalRequired")]
+    public void Ignored_manifest_of_another_source_blocks_within_its_scope(string scope, string? name, string code)
     {
         var world = Platform.Has(World.Topic());
         var other = new World().Revision with
@@ -205,7 +208,12 @@ public sealed class PruneTests
     [Fact]
     public void Plan_deletes_topics_before_their_cluster()
     {
-        var changes = OtherPlatform.Has(World.Cluster()).Has(World.Topic()).Plan().Changes;
+        var changes = OtherPlatform
+            .Has(World.Cluster())
+            .Has(World.Topic())
+            .ApprovesDeletionOf(World.Cluster())
+            .Plan()
+            .Changes;
 
         Assert.Equal([World.OrdersTopic, World.OrdersCluster], changes.Select(change => change.Key));
         Assert.All(changes, change => Assert.Null(change.Blocked));
@@ -262,6 +270,7 @@ public sealed class PruneTests
             OtherPlatform
                 .Has(World.Cluster())
                 .Has(user, json => json["metadata"]!["deletionTimestamp"] = "2026-01-01T00:00:00Z")
+                .ApprovesDeletionOf(World.Cluster())
                 .Plan()
                 .Changes,
             change => change.Key == World.OrdersCluster

@@ -234,12 +234,14 @@ public sealed class RiskTests
     }
 
     [Fact]
-    public void Single_replica_can_lose_records()
+    public void Single_replica_weakens_durability_and_needs_no_approval()
     {
         var world = new World().Has(World.Topic()).HasInGit(World.Topic(replicas: 1));
 
-        Assert.Equal("replicationFactor 3 → 1", RatedChange(world, World.Topic()).DataLoss);
-        Assert.Equal("replicationFactor 3 → 1", RatedChange(world.HasTopic("orders.v1", 6), World.Topic()).DataLoss);
+        var change = RatedChange(world, World.Topic());
+
+        Assert.Equal((RiskClass.Durability, null), (change.Risk, change.NeededApproval));
+        Assert.Equal(RiskClass.Durability, RatedChange(world.HasTopic("orders.v1", 6), World.Topic()).Risk);
     }
 
     [Fact]

@@ -55,14 +55,11 @@ public sealed class SettingCatalogRiskTests
                 lossy.Add(setting.Name);
         }
 
-        // Kafka groups the settings that delete records under these prefixes of their broker settings.
-        Assert.All(edits.Select(edit => edit.Setting).Where(IsCleanupSetting), setting =>
-            Assert.Contains(setting.Name, lossy)
+        Assert.Equal(
+            ["cleanup.policy", "delete.retention.ms", "min.compaction.lag.ms", "retention.bytes", "retention.ms"],
+            lossy.Order(StringComparer.Ordinal)
         );
     }
-
-    private static bool IsCleanupSetting(SettingDefinition setting) =>
-        setting.BrokerName!.Split('.') is ["log", "cleaner" or "cleanup" or "retention" or "roll", ..];
 
     private static IEnumerable<string> NamesOf(SettingScope scope) =>
         KafkaVersions.All.SelectMany(version => SettingTable.NamesOf(scope, version)).Distinct();

@@ -86,7 +86,11 @@ public sealed class TenantPlanningTests
     [InlineData("", false)]
     public void Pruning_deletes_the_topic_only_with_a_grant(string grant, bool isDeleted)
     {
-        var world = new World().HasUnmanaged(Cluster(grant)).Has(Carts).HasInGit(World.Topic());
+        var world = new World()
+            .HasUnmanaged(Cluster(grant))
+            .Has(Carts)
+            .HasInGit(World.Topic())
+            .ApprovesDeletionOf(Carts);
 
         var change = ChangeOf(world, Carts);
 
@@ -97,8 +101,8 @@ public sealed class TenantPlanningTests
 
     [Theory]
     [InlineData(Grant, "InUse")]
-    [InlineData("", null)]
-    public void Only_a_granted_topic_keeps_the_cluster_from_being_pruned(string grant, string? reason)
+    [InlineData("", "ApprovalRequired")]
+    public void Only_a_granted_topic_keeps_the_cluster_from_being_pruned(string grant, string reason)
     {
         var world = new World().Has(Cluster(grant)).HasUnmanaged(Carts).HasInGit(World.Topic());
 
@@ -109,15 +113,22 @@ public sealed class TenantPlanningTests
     public void Manifest_without_a_grant_does_not_prevent_a_deletion()
     {
         var own = Topic("payments", "streaming");
-        var world = new World().HasUnmanaged(Cluster(Grant)).Has(own).HasInGit(Topic("payments"));
+        var world = new World()
+            .HasUnmanaged(Cluster(Grant))
+            .Has(own)
+            .HasInGit(Topic("payments"))
+            .ApprovesDeletionOf(own);
 
         Assert.Null(ChangeOf(world, own).Blocked);
     }
 
     [Fact]
-    public void Revocation_waits_for_the_deletions_of_its_commit()
+    public void Revocation_waits_only_for_the_approved_deletions_of_its_commit()
     {
         var world = new World().Has(Cluster(Grant)).Has(Carts).HasInGit(Cluster(""));
+        Assert.Null(ChangeOf(world, Cluster("")).Blocked);
+
+        world.ApprovesDeletionOf(Carts);
         Assert.Equal("TenantDeletionPending", ChangeOf(world, Cluster("")).Blocked?.Code);
         Assert.True(DeletesTopic(ChangeOf(world, Carts)));
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -15,6 +16,7 @@ namespace GitOpsKafka.Tests.Unit.Platform.Planning;
 internal sealed partial class World
 {
     private readonly SortedDictionary<ResourceKey, DesiredResource> _desired = [];
+    private Consent _consent = Consent.None;
 
     public static Commit Commit { get; } =
         new(
@@ -61,6 +63,15 @@ internal sealed partial class World
         return this;
     }
 
+    /// <summary>Adds approvals of deletions that the reconciler has seen arrive.</summary>
+    public World ApprovesDeletionOf(params DesiredResource[] resources)
+    {
+        var approval = new GrantedApproval("delete until 2099-01-01", "ada");
+        foreach (var resource in resources)
+            _consent = _consent with { Approvals = _consent.Approvals.SetItem(resource.Key, approval) };
+        return this;
+    }
+
     public Revision Revision => new(Commit, _desired.ToImmutableSortedDictionary(), [], []);
 
     public ObservedState Observed
@@ -71,7 +82,7 @@ internal sealed partial class World
                 type => type,
                 type => _objects.Values.Where(live => live.Key.Type == type).ToImmutableDictionary(live => live.Key)
             );
-            var observed = new ObservedState(objects) { Deleted = _deleted.ToImmutableDictionary() }
+            var observed = new ObservedState(objects) { Deleted = _deleted.ToImmutableDictionary(), Consent = _consent }
                 .WithViews(_topics.ToImmutableDictionary())
                 .WithViews(_users.ToImmutableDictionary())
                 .WithViews(_connectors.ToImmutableDictionary());

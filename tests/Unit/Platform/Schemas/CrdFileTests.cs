@@ -57,7 +57,7 @@ public sealed class CrdFileTests
 
     [Theory]
     [InlineData("removal:")]
-    [InlineData("unacknowledgedSince:")]
+    [InlineData("manifestHash:")]
     public void Every_kind_declares_the_status_fields_of_a_block(string field) =>
         Assert.All(
             GeneratedFiles.Where(file =>

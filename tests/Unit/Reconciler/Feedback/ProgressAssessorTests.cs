@@ -98,7 +98,7 @@ public sealed class ProgressAssessorTests
     public void Delayed_deletion_is_scheduled_and_has_no_deadline()
     {
         HasTopic("Stalled", "RefusedByKafka");
-        var plan = _world.RemoveFromGit(World.OrdersTopic).Plan();
+        var plan = _world.RemoveFromGit(World.OrdersTopic).ApprovesDeletionOf(World.Topic()).Plan();
         var delay = new BlockReason(DeletionDelays.Reason, "the topic is deleted tomorrow; group billing reads it");
         var deletion = Assert.Single(plan.Changes) with { Blocked = delay };
         var follower = deletion with { Key = World.OrdersCluster, Blocked = new(DeletionDelays.Pending, "later") };

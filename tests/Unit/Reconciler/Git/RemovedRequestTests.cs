@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Manifests;
-using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Reconciler;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Tests.Support.Git;
@@ -37,28 +36,22 @@ public sealed class RemovedRequestTests
         Assert.Equal(hasReturned ? group : null, revision.ReturnedRequests.SingleOrDefault()?.Name);
     }
 
-    [Theory]
-    [InlineData("'cleanup'", false)]
-    [InlineData("\"cleanup\"", false)]
-    [InlineData("cleanup", true)]
-    public async Task Acknowledgement_that_was_removed_before_the_start_is_marked_as_used(
-        string scalar,
-        bool isFirstHead
-    )
+    [Fact]
+    public async Task Head_that_does_not_descend_from_the_active_commit_names_that_commit()
     {
         using var folder = new TemporaryFolder();
         using var origin = new OriginRepository(folder.Folder("platform.git"));
-        origin.Commit("main", ("carts.yaml", Topic(scalar)));
-        origin.Commit("main", ("carts.yaml", Topic("cleanup (2)")));
+        origin.Commit("main", ("carts.yaml", Group("carts", "first")));
         using var source = SourceOf(origin, folder);
-        if (!isFirstHead)
-            Assert.Empty((await source.ReadAsync(default)).Errors);
+        var older = (await source.ReadAsync(default)).Commit.Sha;
+        origin.Commit("main", ("refunds.yaml", Group("refunds", "first")));
+        var newer = await source.ReadAsync(default);
 
-        origin.Commit("main", ("carts.yaml", Topic(scalar)));
-        var desired = Assert.Single((await source.ReadAsync(default)).Resources.Values);
+        using var repository = new LibGit2Sharp.Repository(origin.Path);
+        repository.Refs.UpdateTarget("refs/heads/main", older);
 
-        Assert.False(Acknowledgements.IsUnused("cleanup", live: null, desired));
-        Assert.True(Acknowledgements.IsUnused("cleanup (3)", live: null, desired));
+        Assert.Null(newer.Replaces);
+        Assert.Equal(newer.Commit.Sha, (await source.ReadAsync(default)).Replaces);
     }
 
     private static GitDesiredSource<ManifestFile> SourceOf(OriginRepository origin, TemporaryFolder folder) =>
@@ -69,17 +62,6 @@ public sealed class RemovedRequestTests
             TimeProvider.System,
             new MemoryLog<GitDesiredSource<ManifestFile>>()
         );
-
-    private static string Topic(string acknowledgement) =>
-        $$"""
-            apiVersion: gitopskafka.io/v1alpha1
-            kind: KafkaTopic
-            metadata:
-              name: carts
-              namespace: streaming
-              annotations: {gitopskafka.io/acknowledge-data-loss: {{acknowledgement}} }
-            spec: {clusterRef: {name: main}, partitions: 1}
-            """;
 
     private static string Group(string name, string id) =>
         $$"""

@@ -83,7 +83,7 @@ public sealed class PlanCacheTests
     [Fact]
     public void Pruned_resource_that_returns_to_Git_is_created_instead_of_restored_as_drift()
     {
-        var live = new World().Has(World.Topic()).HasTopic("orders.v1", 6);
+        var live = new World().Has(World.Topic()).HasTopic("orders.v1", 6).ApprovesDeletionOf(World.Topic());
         var deleted = new World()
             .Has(World.Topic())
             .HasTopic("orders.v1", 6)
@@ -107,7 +107,7 @@ public sealed class PlanCacheTests
     [Fact]
     public void Resource_that_returns_to_Git_during_a_pending_deletion_is_requested_once_even_if_unchanged()
     {
-        var live = new World().Has(World.Topic()).HasTopic("orders.v1", 6).Observed;
+        var live = new World().Has(World.Topic()).HasTopic("orders.v1", 6).ApprovesDeletionOf(World.Topic()).Observed;
         Assert.Empty(_plans.GetPlan(Revision, live).Changes);
 
         _plans.RecordRequested(_plans.GetPlan(RevisionWithoutTopic, live).Changes);

@@ -32,6 +32,9 @@ internal static class Baselines
     {
         var key = ((string)resource["key"]!).Split('/');
         var spec = resource["spec"]!.DeepClone();
+        // The generated histories delete topics and shorten retentions, which the tests of approvals cover.
+        if (key[0] is "KafkaCluster" or "ExternalKafkaCluster")
+            spec["allowDataLoss"] ??= true;
         return new JsonObject
         {
             ["apiVersion"] = "gitopskafka.io/v1alpha1",

@@ -9,7 +9,11 @@ internal static class InvisibleEdits
 {
     private static readonly Entry[] Entries =
     [
-        new(@"\w+", "deletionProtection|deletionDelay|allowDeletion", "It acts when a resource is deleted."),
+        new(
+            @"\w+",
+            "deletionProtection|deletionDelay|allowDeletion|allowDataLoss",
+            "It acts when a resource is deleted."
+        ),
         new(@"\w+", "exceptions", "It acts in the validation of a commit."),
         new("KafkaCluster|External.*", "policies", "It decides which later changes of other resources are accepted."),
         new("KafkaGroup", "offsetReset", "Each ID is applied once, and rule KG-05 warns about an edit that keeps it.")

@@ -77,7 +77,12 @@ public sealed class FinalizePlanningTests
     {
         var world = Upgraded(Manual, "4.2-IV1");
         if (approved is not null)
-            world.Annotate(Manual.Manifest.Key.Type, "orders", MetadataKeys.Finalize, approved);
+            world.Annotate(
+                Manual.Manifest.Key.Type,
+                "orders",
+                MetadataKeys.Approve,
+                $"finalize={approved} until 2099-01-01"
+            );
 
         var change = Assert.Single(world.Plan().Changes);
 
@@ -85,7 +90,7 @@ public sealed class FinalizePlanningTests
         Assert.Equal(isBlocked ? "FinalizeNotApproved" : null, change.Blocked?.Code);
         if (isBlocked)
             Assert.Contains(
-                "kubectl annotate --overwrite kafkacluster orders -n streaming gitopskafka.io/finalize=4.3.1",
+                "gitopskafka.io/approve: finalize=4.3.1 until",
                 change.Blocked!.Explanation,
                 StringComparison.Ordinal
             );

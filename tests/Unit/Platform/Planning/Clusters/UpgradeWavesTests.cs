@@ -104,8 +104,14 @@ public sealed class UpgradeWavesTests
     {
         var canary = Cluster("canary", "4.3.1", "{}");
 
-        Assert.Null(BlockOf(new World().HasInGit(canary).Has(canary).Has(Old)));
-        Assert.Null(Assert.Single(Upgrading().Has(canary).Plan().Changes, change => change.Key == canary.Key).Blocked);
+        Assert.Null(BlockOf(new World().HasInGit(canary).Has(canary).Has(Old).ApprovesDeletionOf(Old)));
+        Assert.Null(
+            Assert
+                .Single(Upgrading().Has(canary).ApprovesDeletionOf(canary).Plan().Changes, change =>
+                    change.Key == canary.Key
+                )
+                .Blocked
+        );
     }
 
     [Theory]

@@ -1,0 +1,51 @@
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
+
+namespace GitOpsKafka.Controllers.Approvals;
+
+/// <summary>
+/// Checks a loss that a worker has found just before its write. The planner may not have seen Kafka, or only an earlier
+/// state of it, so the risks in the request prove nothing. Thread-safe.
+/// </summary>
+internal sealed class ApprovalGuard(UncachedObserver observer, ApprovalReporter reporter, StatusWriter status)
+{
+    /// <summary>Reports a missing approval in the status, where the reconciler finds it.</summary>
+    /// <returns>Why the write must not be sent, or null if it may be.</returns>
+    public async Task<BlockReason?> CheckAsync(
+        ChangeRun run,
+        NeededApproval needed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (run.Request.Approval?.Covers(needed.Result) == true)
+            return null;
+        var cluster = ResourceKinds.ParentOf(run.Desired.Manifest) ?? run.Desired.Key;
+        if (ThrowawayClusters.AllowsLoss(await observer.GetLiveAsync(cluster, cancellationToken)))
+            return null;
+        if (await observer.GetLiveAsync(run.Desired.Key, cancellationToken) is not { } live)
+            return needed.ToBlock(run.Desired.Key, status.Now, current: null);
+
+        var block = await reporter.DescribeAsync(live, needed, cancellationToken);
+        await ReportAsync(run, live, needed, block, cancellationToken);
+        return block;
+    }
+
+    private async Task ReportAsync(
+        ChangeRun run,
+        KubeObject live,
+        NeededApproval needed,
+        BlockReason block,
+        CancellationToken cancellationToken
+    )
+    {
+        var cause = run.Request.Cause;
+        var condition = Conditions.Blocked(Removals.BlockOf(live), block, live.Generation, status.Now);
+        var waiting = needed with { Commit = cause.IsCausedByCommit ? cause.Commit.Sha : null };
+        var written = await status.WriteBlockAsync(live, new BlockStatus(condition, null, waiting), cancellationToken);
+        await reporter.UpdateRecordAsync(written, cancellationToken);
+    }
+}

@@ -1,0 +1,40 @@
+using GitOpsKafka.Controllers.Operations;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Approvals;
+
+/// <summary>Describes the wait for an approval, and keeps its record. Thread-safe.</summary>
+internal sealed class ApprovalReporter(IEnumerable<ILossReader> losses, ResourceRecords records, TimeProvider time)
+{
+    /// <summary>Returns the block that says what would be lost, and how to approve that.</summary>
+    public async Task<BlockReason> DescribeAsync(
+        KubeObject live,
+        NeededApproval needed,
+        CancellationToken cancellationToken
+    )
+    {
+        string? loss = null;
+        foreach (var reader in losses)
+            loss ??= await reader.DescribeAsync(live, cancellationToken);
+        var key = ResourceKinds.ResourceOf(live.Key);
+        return needed.ToBlock(key, time.GetUtcNow(), live.Annotation(MetadataKeys.Approve), loss);
+    }
+
+    /// <summary>Opens or withdraws the record, after the status of the resource has changed.</summary>
+    public Task UpdateRecordAsync(KubeObject live, CancellationToken cancellationToken) =>
+        records.UpdateAsync(ApprovalOperation.Instance, live, records.Cached, cancellationToken);
+
+    /// <summary>
+    /// Finishes the record. Call it before the block ends, because a deletion then removes the resource.
+    /// </summary>
+    public async Task RecordAsync(KubeObject live, GrantedApproval? granted, CancellationToken cancellationToken)
+    {
+        if (granted is null || NeededApproval.Of(live) is null)
+            return;
+        var observed = records.Cached.WithView(ResourceKinds.ResourceOf(live.Key), granted);
+        await records.UpdateAsync(ApprovalOperation.Instance, live, observed, cancellationToken);
+    }
+}

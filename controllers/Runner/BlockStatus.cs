@@ -1,0 +1,11 @@
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Runner;
+
+/// <summary>
+/// The parts of a status that report a blocked change. They are written and removed together. Immutable.
+/// </summary>
+/// <param name="Removal">Null unless a deletion is blocked.</param>
+/// <param name="Approval">Null unless an approval would end the block.</param>
+internal sealed record BlockStatus(Condition? Condition, RemovalStatus? Removal, NeededApproval? Approval);

@@ -1,0 +1,140 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Approvals;
+
+/// <summary>Blocks the changes that destroy records until they are approved. Pure. See decision 0091.</summary>
+internal sealed class ApprovalGate(Revision revision, ObservedState observed)
+{
+    private Consent Consent => observed.Consent;
+
+    /// <summary>Returns an update or a creation with its approval, or blocked until it has one.</summary>
+    /// <param name="change">A change with its risks.</param>
+    public Change CheckUpdate(Change change)
+    {
+        if (change is not { Desired: { } desired, Blocked: null })
+            return change;
+
+        var live = observed.Find(desired.Manifest.Key);
+        if (live is null && change.Operation == ChangeOperation.Create && Consent.InitialClusters.Contains(change.Key))
+            change = change with { MayBeRebuild = true };
+        var needed = FindNeeded(change, desired, live);
+        if (needed is null || AllowsLoss(desired.Manifest) || Consent.Covers(change.Key, needed.Result))
+            return WithApproval(change);
+
+        var current = desired.Manifest.Annotation(MetadataKeys.Approve) ?? live?.Annotation(MetadataKeys.Approve);
+        return change with
+        {
+            NeededApproval = needed,
+            Blocked = FindReported(needed, live) ?? needed.ToBlock(change.Key, revision.Commit.Time, current),
+        };
+    }
+
+    /// <summary>Returns whether a person has approved a deletion. That also lifts the limits of pruning.</summary>
+    public bool IsApproved(ResourceKey key)
+    {
+        if (Consent.Covers(key, Approval.Deletion))
+            return true;
+        // A preview cannot know the approvals of the reconciler, but a delay starts only after one.
+        var live = LiveOf(key);
+        return Consent.IsAssumed && DeletionDelays.HasStarted(live) && NeededApproval.Of(live) is null;
+    }
+
+    /// <summary>Returns the block of a deletion that needs an approval and lacks it, or null.</summary>
+    public BlockReason? CheckDeletion(Change deletion)
+    {
+        if (IsApproved(deletion.Key) || FindNeeded(deletion) is not { } needed)
+            return null;
+        return FindReported(needed, LiveOf(deletion.Key))
+            ?? needed.ToBlock(deletion.Key, revision.Commit.Time, current: null);
+    }
+
+    /// <summary>Adds the approval that a deletion has, or the one that would end its block.</summary>
+    public Change Describe(Change deletion)
+    {
+        if (IsApproved(deletion.Key))
+            return WithApproval(deletion);
+
+        var needed = deletion.Blocked?.Code switch
+        {
+            NeededApproval.Code => FindNeeded(deletion),
+            IgnoredManifest.Code or DeletionLimits.EmptyRevision or DeletionLimits.TooManyDeletes => FindNeeded(
+                deletion
+            ) ?? ForDeletion("a safeguard of pruning blocks the deletion"),
+            // An outage or a suspension does not end the wait for an approval.
+            not null when NeededApproval.Of(LiveOf(deletion.Key)) is not null => FindNeeded(deletion),
+            _ => null,
+        };
+        return needed is null ? deletion : deletion with { NeededApproval = needed };
+    }
+
+    private NeededApproval? FindNeeded(Change change, DesiredResource desired, KubeObject? live)
+    {
+        if (!ResourceKinds.Of(desired.Value).IsLossFoundByWorker)
+            return NeededApproval.ForUpdate(change.Hazards, desired);
+
+        var writesToServer = change.Effects.Any(effect => effect is not Effect.ApplyObject);
+        if (live is not null && NeededApproval.Of(live) is { } found && found.ManifestHash == desired.Hash)
+            return writesToServer ? found : null;
+        return Consent.IsAssumed && NeededApproval.ForUpdate(change.Hazards, desired) is { } predicted
+            ? predicted with
+            {
+                Reason = $"{predicted.Reason}, unless the topic is empty",
+            }
+            : null;
+    }
+
+    private NeededApproval? FindNeeded(Change deletion)
+    {
+        var live = LiveOf(deletion.Key);
+        if (revision.Replaces is not null || NeededApproval.Of(live)?.HistoryRewritten == true)
+        {
+            return ForDeletion("the Git history was rewritten, and no longer has this resource") with
+            {
+                HistoryRewritten = true,
+            };
+        }
+
+        var kind = ResourceKinds.Get(deletion.Key.Kind);
+        if (deletion.Risk != RiskClass.DataLoss || kind.PropagatesDeletion(live) || AllowsLoss(live))
+            return null;
+        return HasNoServer(live) ? null : ForDeletion("the deletion has the risk data loss");
+    }
+
+    /// <summary>Without its cluster, only the resource is deleted. A preview may merely lack that cluster.</summary>
+    private bool HasNoServer(KubeObject live) =>
+        !Consent.IsAssumed
+        && ResourceKinds.ParentOf(live) is { } parent
+        && observed.Find(ResourceKinds.ObjectOf(parent)) is null
+        && !revision.Resources.ContainsKey(parent)
+        && !observed.Others.Contain(parent);
+
+    /// <summary>Both versions of the cluster must agree, so that the commit that drops the field is guarded.</summary>
+    private bool AllowsLoss(KubeObject resource)
+    {
+        var cluster = ResourceKinds.ParentOf(resource) ?? ResourceKinds.ResourceOf(resource.Key);
+        if (!ThrowawayClusters.AllowsLoss(observed.Find(ResourceKinds.ObjectOf(cluster))))
+            return false;
+        return observed
+            .Others.Revisions.Prepend(revision)
+            .Select(source => source.Resources.GetValueOrDefault(cluster))
+            .All(desired => desired is null || ThrowawayClusters.IsSetIn(desired.Manifest));
+    }
+
+    /// <summary>The worker's message says what would be lost.</summary>
+    private static BlockReason? FindReported(NeededApproval needed, KubeObject? live) =>
+        live is not null
+        && NeededApproval.Of(live) is { } reported
+        && (reported.Result, reported.ManifestHash) == (needed.Result, needed.ManifestHash)
+        && ReportedBlock.Of(live)?.Reason is { Code: NeededApproval.Code } block
+            ? block
+            : null;
+
+    private static NeededApproval ForDeletion(string reason) => new() { Result = Approval.Deletion, Reason = reason };
+
+    private Change WithApproval(Change change) =>
+        Consent.Approvals.GetValueOrDefault(change.Key) is { } granted ? change with { Approval = granted } : change;
+
+    private KubeObject LiveOf(ResourceKey key) => observed.Find(ResourceKinds.ObjectOf(key))!;
+}

@@ -1,0 +1,44 @@
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Platform.Approvals;
+
+/// <summary>
+/// The wait of a change for its approval. Every kind can have it. A <see cref="GrantedApproval"/> in the views of the
+/// resource ends the wait.
+/// </summary>
+public sealed class ApprovalOperation : OperationType
+{
+    private ApprovalOperation()
+        : base("approval") { }
+
+    public static ApprovalOperation Instance { get; } = new();
+
+    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
+    {
+        if (NeededApproval.Of(live) is not { } needed || FindGranted(needed.Result, live, observed) is not null)
+            yield break;
+        var key = ResourceKinds.ResourceOf(live.Key);
+        var description = needed.ManifestHash is null ? $"delete {key}" : $"set {needed.Result} on {key}";
+        yield return new DueOperation(needed.Result, description);
+    }
+
+    public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed) =>
+        FindGranted(record.Spec.Target, live, observed) is { } granted
+            ? new(OperationPhase.Succeeded, $"{granted.By} approved it with {MetadataKeys.Approve}: {granted.Value}")
+            : OperationResult.Withdrawn($"no change of {record.Resource} waits for it any longer");
+
+    public override OperationResult ConcludeWithoutResource(KafkaOperation record) =>
+        OperationResult.Withdrawn($"{record.Resource} was deleted");
+
+    internal override string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
+        NeededApproval.Of(live)?.Commit;
+
+    private static GrantedApproval? FindGranted(string result, KubeObject live, ObservedState observed) =>
+        observed.ViewsOf<GrantedApproval>().GetValueOrDefault(ResourceKinds.ResourceOf(live.Key)) is { } granted
+        && granted.Covers(result)
+            ? granted
+            : null;
+}

@@ -1,0 +1,35 @@
+using System.Text.Json;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
+
+namespace GitOpsKafka.Platform.Approvals;
+
+/// <summary>Reads <c>spec.allowDataLoss</c>, the standing approval of a cluster. Pure.</summary>
+public static class ThrowawayClusters
+{
+    internal const string Description =
+        "If true, removing the cluster or its topics from Git, and settings that delete records, need no approval. "
+        + "Use it only for throwaway clusters. Adding it to an existing cluster needs an approval itself.";
+
+    private const string Field = "allowDataLoss";
+
+    /// <summary>
+    /// Returns whether a worker has applied the field. An edit with kubectl is live before it is approved.
+    /// </summary>
+    public static bool AllowsLoss(KubeObject? live)
+    {
+        if (!IsSetIn(live))
+            return false;
+        return UnmanagedResources.IsUnmanaged(live!)
+            ? IsSetIn(UnmanagedResources.LastApplied(live!))
+            : FieldOwners.Of(live!, [new FieldDelta($"spec.{Field}", null, null)]).IsEmpty;
+    }
+
+    internal static bool IsSetIn(KubeObject? cluster) => cluster?.At("spec", Field)?.ValueKind == JsonValueKind.True;
+
+    internal static IEnumerable<Hazard> Rate(bool allowedLoss, bool allowsLoss) =>
+        allowsLoss && !allowedLoss
+            ? [Hazard.Loss($"{Field}, which turns off the approvals", Approval.OfSetting(Field, "true"))]
+            : [];
+}

@@ -1,0 +1,48 @@
+using System.Globalization;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Platform.Kinds.Topics;
+
+/// <summary>Decides for a worker whether a write to a topic would delete its records. Pure.</summary>
+public static class TopicLosses
+{
+    private const string RetentionMs = "retention.ms";
+
+    /// <summary>Returns whether only Kafka knows the retention that the write replaces.</summary>
+    public static bool ReplacesInheritedRetention(TopicEffect.AlterTopicConfig alter, TopicView view) =>
+        alter.Changes.ContainsKey(RetentionMs) && !view.Config.ContainsKey(RetentionMs);
+
+    /// <param name="effective">The retentions that Kafka reports. A topic without one keeps its records.</param>
+    public static TopicView WithRetention(TopicView view, IReadOnlyDictionary<string, TimeSpan> effective)
+    {
+        var milliseconds = effective.TryGetValue(view.Name, out var retention) ? (long)retention.TotalMilliseconds : -1;
+        return view with { Config = view.Config.Add(RetentionMs, milliseconds.ToString(CultureInfo.InvariantCulture)) };
+    }
+
+    /// <param name="cluster">The live parent; null if it is unknown.</param>
+    /// <returns>Null if the write deletes nothing.</returns>
+    public static NeededApproval? Find(
+        TopicEffect.AlterTopicConfig alter,
+        TopicView view,
+        DesiredResource desired,
+        KubeObject? cluster
+    )
+    {
+        // While a cluster changes, its spec does not show which default a removed setting would get.
+        var isKnown = cluster is not null && (IsSettled(cluster) || !alter.Changes.ContainsValue(null));
+        var parent = isKnown ? LiveRelatedResources.Read(cluster!) : null;
+        var context = new RiskContext(ObservedState.Unknown, Revision: null)
+        {
+            Related = new RelatedResourceSet(parent is null ? [] : [parent], isComplete: false),
+        };
+        var hazards = TopicRisks.RateConfig((KafkaTopic)desired.Value, context, view.Config, alter.Changes);
+        return NeededApproval.ForUpdate(hazards, desired);
+    }
+
+    private static bool IsSettled(KubeObject cluster) =>
+        !ReconcileProgress.IsReconciling(cluster) && ReportedBlock.Of(cluster) is null;
+}

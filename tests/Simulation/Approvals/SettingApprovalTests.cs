@@ -1,0 +1,231 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Resources;
+using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
+
+namespace GitOpsKafka.Tests.Simulation.Approvals;
+
+/// <summary>A setting that deletes records waits for an approval of its result, whatever has caused it.</summary>
+public sealed class SettingApprovalTests
+{
+    private const string Required = "ApprovalRequired";
+
+    [Fact]
+    public void Typo_waits_with_what_would_be_lost_and_a_revert_cancels_it() =>
+        Run(async platform =>
+        {
+            var other = TopicYaml.Replace("ledger", "refunds", StringComparison.Ordinal);
+            await platform.PushAsync(Original.SetItem(TopicFile, TopicWith(Hour)).Add("refunds.yaml", other));
+
+            Assert.Equal(Month, platform.Retention);
+            Assert.NotNull(platform.Kafka.Topics.Find("refunds"));
+            Assert.Matches(
+                "retention.ms 30d → 1h.*topic ledger has .* of records, the oldest from 2026-01-01T.*\"billing\"",
+                platform.BlockOf(Topic)!.Explanation
+            );
+            Assert.Equal(platform.BlockOf(Topic)!.Explanation, Assert.Single(platform.Records).Status.Message);
+
+            await platform.CommitAsync(TopicFile, TopicYaml);
+
+            Assert.Null(platform.BlockOf(Topic));
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
+            Assert.Equal(OperationPhase.Withdrawn, Assert.Single(platform.Records).Status.Phase);
+        });
+
+    [Fact]
+    public void Line_that_the_plan_prints_approves_its_own_commit() =>
+        Run(async platform =>
+        {
+            var plan = await platform.Platform.PlanAsync(Original.SetItem(TopicFile, TopicWith(Day)));
+            Assert.Contains("retention.ms=86400000 until 20", JsonSerializer.Serialize(plan), StringComparison.Ordinal);
+
+            await platform.CommitAsync(TopicFile, WithApproval(TopicWith(Day), $"retention.ms={Day}{Until}"));
+
+            Assert.Equal(Day, platform.Retention);
+            var request = platform
+                .Platform.Events.OfType<PlatformEvent.ChangeRequested>()
+                .Last(found => found.Approval is not null);
+            Assert.StartsWith("Ada <ada@example.com> in commit", request.Approval!.By, StringComparison.Ordinal);
+        });
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Dropped_line_is_approved_afterward(bool isInGit) =>
+        Run(async platform =>
+        {
+            var dropped = TopicYaml[..TopicYaml.IndexOf("  config:", StringComparison.Ordinal)];
+            await platform.CommitAsync(TopicFile, dropped);
+            Assert.Equal(Month, platform.Retention);
+            var value = platform.SuggestionOf(Topic);
+            Assert.StartsWith("retention.ms=default until", value, StringComparison.Ordinal);
+
+            await (
+                isInGit
+                    ? platform.CommitAsync(TopicFile, WithApproval(dropped, value))
+                    : platform.AnnotateAsync(Topic, value)
+            );
+
+            Assert.Null(platform.Retention);
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
+            Assert.Equal(OperationPhase.Succeeded, Assert.Single(platform.Records).Status.Phase);
+        });
+
+    [Theory]
+    [InlineData($"retention.ms={Day}{Until}")]
+    [InlineData($"retention.ms={Hour} until 2025-12-31")]
+    [InlineData($"delete{Until}")]
+    public void Approval_of_another_result_or_an_expired_one_allows_nothing(string value) =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(TopicFile, WithApproval(TopicWith(Hour), value));
+
+            Assert.Equal((Month, Required), (platform.Retention, platform.BlockOf(Topic)?.Code));
+        });
+
+    [Fact]
+    public void Approval_counts_once_so_that_later_drift_waits() =>
+        Run(async platform =>
+        {
+            var approved = WithApproval(TopicWith(Day), $"retention.ms={Day}{Until}");
+            await platform.CommitAsync(TopicFile, approved);
+            platform.SetRetention("-1");
+            await platform.WaitAsync(10);
+            Assert.Equal(("-1", Required), (platform.Retention, platform.BlockOf(Topic)?.Code));
+
+            await platform.CommitAsync(TopicFile, TopicYaml.Replace(Month, "-1", StringComparison.Ordinal));
+            await platform.CommitAsync(TopicFile, approved);
+            Assert.Equal("-1", platform.Retention);
+
+            await platform.AnnotateAsync(Topic, platform.SuggestionOf(Topic));
+            Assert.Equal(Day, platform.Retention);
+        });
+
+    [Fact]
+    public void Renamed_manifest_does_not_renew_its_approval() =>
+        Run(async platform =>
+        {
+            var approved = WithApproval(TopicWith(Day), $"retention.ms={Day}{Until}");
+            await platform.CommitAsync(TopicFile, approved);
+            platform.SetRetention("-1");
+
+            var renamed = approved.Replace("name: ledger", "name: book", StringComparison.Ordinal);
+            await platform.CommitAsync(TopicFile, renamed + "  topicName: ledger\n");
+
+            Assert.Equal("-1", platform.Retention);
+        });
+
+    [Fact]
+    public void Approval_that_was_in_Git_before_the_start_approves_nothing() =>
+        Run(async platform =>
+        {
+            await platform.AnnotateAsync(Topic, "true", MetadataKeys.Suspend);
+            await platform.CommitAsync(TopicFile, WithApproval(TopicWith(Day), $"retention.ms={Day}{Until}"));
+            platform.Platform.Kill("reconciler");
+            await platform.WaitAsync();
+
+            await platform.AnnotateAsync(Topic, null, MetadataKeys.Suspend);
+
+            Assert.Equal((Month, Required), (platform.Retention, platform.BlockOf(Topic)?.Code));
+        });
+
+    [Theory]
+    [InlineData(0, Day)]
+    [InlineData(5, "-1")]
+    public void Adoption_waits_only_if_the_topic_has_records(int recordsPerSecond, string expected) =>
+        Run(async platform =>
+        {
+            var config = ImmutableDictionary<string, string>.Empty.Add("retention.ms", "-1");
+            var topic = platform.Kafka.Topics.Create("refunds", 2, 1, config);
+            if (recordsPerSecond > 0)
+                platform.Kafka.SetTraffic("refunds", recordsPerSecond, platform.Platform.Environment.Clock.GetUtcNow());
+            await platform.WaitAsync(1);
+
+            await platform.CommitAsync(
+                "refunds.yaml",
+                TopicWith(Day).Replace("ledger", "refunds", StringComparison.Ordinal)
+            );
+
+            Assert.Equal(expected, topic.Config["retention.ms"]);
+        });
+
+    [Fact]
+    public void Lower_default_of_the_cluster_waits() =>
+        Run(async platform =>
+        {
+            var dropped = ClusterYaml[..ClusterYaml.IndexOf("  config:", StringComparison.Ordinal)];
+            await platform.CommitAsync(ClusterFile, dropped);
+            Assert.NotNull(platform.Find(Cluster)!.At("spec", "config", "log.retention.ms"));
+            Assert.Matches(
+                "14d → 7d.*the topics of the cluster have .* of records",
+                platform.BlockOf(Cluster)!.Explanation
+            );
+
+            await platform.AnnotateAsync(Cluster, platform.SuggestionOf(Cluster));
+            await platform.WaitAsync();
+
+            Assert.Null(platform.Find(Cluster)!.At("spec", "config", "log.retention.ms"));
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
+        });
+
+    [Fact]
+    public void Turning_off_the_guard_needs_an_approval_and_does_not_release_its_own_commit() =>
+        Run(async platform =>
+        {
+            var throwaway = ClusterYaml + "  allowDataLoss: true\n";
+            await platform.PushAsync(Original.SetItem(ClusterFile, throwaway).SetItem(TopicFile, TopicWith(Hour)));
+            Assert.Equal((Month, Required), (platform.Retention, platform.BlockOf(Cluster)?.Code));
+
+            await platform.CommitAsync(ClusterFile, WithApproval(throwaway, $"allowDataLoss=true{Until}"));
+            Assert.Equal(Hour, platform.Retention);
+
+            await platform.PushAsync(platform.Head.SetItem(ClusterFile, ClusterYaml).Remove(TopicFile));
+            Assert.True(platform.HasTopic);
+        });
+
+    [Fact]
+    public void Field_that_kubectl_adds_to_the_cluster_turns_off_nothing() =>
+        Run(async platform =>
+        {
+            var patch = JsonNode.Parse("""{"spec": {"allowDataLoss": true}}""")!.AsObject();
+            await platform.Platform.Environment.Kubernetes.PatchAsync(
+                ResourceKinds.ObjectOf(Cluster),
+                patch,
+                "kubectl",
+                default
+            );
+
+            await platform.CommitAsync(TopicFile, TopicWith(Hour));
+
+            Assert.Equal(Month, platform.Retention);
+        });
+
+    [Fact]
+    public void Cluster_of_a_rebuild_waits_before_it_uses_existing_volumes() =>
+        Run(async platform =>
+        {
+            await platform.Platform.CreateAsync(
+                """
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: data-0-restored-brokers-0, namespace: streaming}
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+                """
+            );
+            var key = ResourceKey.Of(Cluster.Kind, Cluster.Namespace, "restored");
+            var restored = ClusterYaml.Replace("name: main", "name: restored", StringComparison.Ordinal);
+            platform.Platform.Kill("reconciler");
+            await platform.CommitAsync("restored.yaml", restored);
+            Assert.Null(platform.Find(key));
+            Assert.Contains(platform.Platform.Events, found =>
+                found is PlatformEvent.ChangeFailed { Reason: Required }
+            );
+
+            await platform.CommitAsync("restored.yaml", WithApproval(restored, $"reuse-volumes{Until}"));
+
+            Assert.NotNull(platform.Find(key));
+        });
+}
