@@ -114,7 +114,7 @@
   baselines: [dedicated]
 - fields: KafkaCluster.brokers.storage
   baselines: [dedicated]
-- fields: KafkaCluster.{brokers,brokerPools,controllers}.storage
+- fields: KafkaCluster.{brokers,brokerPools,controllers,zookeeper}.storage
   values: [{ephemeral: true}, {volumes: [{id: 0, size: 10Gi}]}]
 - fields: KafkaCluster.brokerPools.storage.*
   with: {brokerPools.storage.volumes: [{id: 0, size: 10Gi}]}
@@ -138,6 +138,8 @@
   values: [kubernetes.io/hostname]
 - fields: KafkaCluster.zookeeper*
   baselines: [zookeeper]
+- fields: KafkaCluster.zookeeper.storage
+  with: {zookeeper.replicas: 3}
 - fields: KafkaCluster.zookeeper.replicas
   values: [3]
 - fields: KafkaCluster.zookeeper.config
