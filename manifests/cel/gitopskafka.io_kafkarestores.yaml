@@ -225,6 +225,9 @@ spec:
                     description: A prefix in an S3-compatible bucket.
                     type: object
                     properties:
+                      allowCleartext:
+                        description: Whether the endpoint may use http://, which sends all records without TLS. Set it if, for example, a service mesh encrypts the connection. A loopback address does not need it.
+                        type: boolean
                       bucket:
                         description: Name of the bucket, which must exist.
                         type: string
@@ -472,6 +475,9 @@ spec:
                     description: A prefix in an S3-compatible bucket.
                     type: object
                     properties:
+                      allowCleartext:
+                        description: Whether the endpoint may use http://, which sends all records without TLS. Set it if, for example, a service mesh encrypts the connection. A loopback address does not need it.
+                        type: boolean
                       bucket:
                         description: Name of the bucket, which must exist.
                         type: string
@@ -1112,6 +1118,9 @@ spec:
                         description: A prefix in an S3-compatible bucket.
                         type: object
                         properties:
+                          allowCleartext:
+                            description: Whether the endpoint may use http://, which sends all records without TLS. Set it if, for example, a service mesh encrypts the connection. A loopback address does not need it.
+                            type: boolean
                           bucket:
                             description: Name of the bucket, which must exist.
                             type: string

@@ -31,6 +31,12 @@ public sealed record S3Storage
     )]
     public string? Endpoint { get; init; }
 
+    [Description(
+        "Whether the endpoint may use http://, which sends all records without TLS. Set it if, for example, a service "
+            + "mesh encrypts the connection. A loopback address does not need it."
+    )]
+    public bool? AllowCleartext { get; init; }
+
     [MinLength(1), MaxLength(64), Description("Region of the bucket, such as eu-central-1.")]
     public string? Region { get; init; }
 

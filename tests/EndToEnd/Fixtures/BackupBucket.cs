@@ -24,6 +24,7 @@ internal sealed class BackupBucket(SeaweedServer store, Kubectl kubectl, string 
               storage:
                 s3:
                   endpoint: {{store.Endpoint}}
+                  allowCleartext: true
                   bucket: {{store.Bucket}}
                   prefix: {{cluster}}
                   credentials:

@@ -151,6 +151,7 @@ internal sealed class VaultManifests(string endpoint, string bucket)
               storage:
                 s3:
                   endpoint: {{endpoint}}
+                  allowCleartext: true
                   bucket: {{bucket}}
                   prefix: {{prefix}}
                   credentials:

@@ -163,11 +163,29 @@ internal static class BackupCases
                     + "remove it, or set serverSideEncryption to aws:kms",
                 Create(InBucket(s3 => s3 with { KmsKeyId = "alias/kafka" }))
             ),
-            Warns(
-                "KB-04",
-                Create(InBucket(s3 => s3 with { Endpoint = "http://s3.example.com" })),
-                "spec.storage.s3.endpoint: uses plain HTTP; use https://, and set ca if the server has a private CA",
-                Create(InBucket(s3 => s3 with { Endpoint = "https://s3.example.com" }))
+            .. new[]
+            {
+                Bucket with
+                {
+                    Endpoint = "https://s3.example.com",
+                },
+                Bucket with
+                {
+                    Endpoint = "http://s3.example.com",
+                    AllowCleartext = true,
+                },
+                Bucket with
+                {
+                    Endpoint = "http://localhost:9000",
+                },
+            }.Select(allowed =>
+                Denies(
+                    "KB-18",
+                    Create(InBucket(s3 => s3 with { Endpoint = "http://s3.example.com" })),
+                    "spec.storage.s3.endpoint: Forbidden: would send the records without TLS; use https://, with ca "
+                        + "if the server has a private CA, or accept that with allowCleartext: true",
+                    Create(InBucket(_ => allowed))
+                )
             ),
             Warns(
                 "KB-04",

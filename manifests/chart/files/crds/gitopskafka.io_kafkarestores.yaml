@@ -216,6 +216,9 @@ spec:
                     description: A prefix in an S3-compatible bucket.
                     type: object
                     properties:
+                      allowCleartext:
+                        description: Whether the endpoint may use http://, which sends all records without TLS. Set it if, for example, a service mesh encrypts the connection. A loopback address does not need it.
+                        type: boolean
                       bucket:
                         description: Name of the bucket, which must exist.
                         type: string
@@ -463,6 +466,9 @@ spec:
                     description: A prefix in an S3-compatible bucket.
                     type: object
                     properties:
+                      allowCleartext:
+                        description: Whether the endpoint may use http://, which sends all records without TLS. Set it if, for example, a service mesh encrypts the connection. A loopback address does not need it.
+                        type: boolean
                       bucket:
                         description: Name of the bucket, which must exist.
                         type: string
@@ -1103,6 +1109,9 @@ spec:
                         description: A prefix in an S3-compatible bucket.
                         type: object
                         properties:
+                          allowCleartext:
+                            description: Whether the endpoint may use http://, which sends all records without TLS. Set it if, for example, a service mesh encrypts the connection. A loopback address does not need it.
+                            type: boolean
                           bucket:
                             description: Name of the bucket, which must exist.
                             type: string

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Resources;
@@ -5,7 +6,7 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Backups.Rules;
 
-/// <summary>KB-01 to KB-08 and KB-17: validates where a backup is stored.</summary>
+/// <summary>KB-01 to KB-08, KB-17 and KB-18: validates where a backup is stored.</summary>
 internal static class BackupStorageRules
 {
     public static IEnumerable<Rule> All { get; } =
@@ -37,8 +38,8 @@ internal static class BackupStorageRules
         Rule.State<Resource>(
                 "KB-04",
                 Severity.Warn,
-                "The bucket is reached with TLS and an identity",
-                "Plain HTTP exposes the records on the network, and pods without credentials are usually denied.",
+                "The bucket is reached with an identity",
+                "Pods without credentials are usually denied.",
                 (resource, _) =>
                     StorageField.CheckEach(resource, (root, storage) => CheckAccess(resource, root, storage))
             )
@@ -77,6 +78,14 @@ internal static class BackupStorageRules
                 "A KMS key needs encryption with KMS",
                 "The server rejects a write that requests both AES256 and a KMS key.",
                 (resource, _) => StorageField.CheckEach(resource, CheckKmsKey)
+            )
+            .ForBackupsAndRestores(),
+        Rule.State<Resource>(
+                "KB-18",
+                Severity.Deny,
+                "The bucket is reached with TLS, unless allowCleartext is set",
+                "Anyone on the network could read the records, and could repeat the signed requests.",
+                (resource, _) => StorageField.CheckEach(resource, CheckTls)
             )
             .ForBackupsAndRestores(),
     ];
@@ -167,18 +176,29 @@ internal static class BackupStorageRules
         }
     }
 
+    /// <summary>A live resource without TLS stays valid only while it keeps its endpoint.</summary>
+    private static IEnumerable<Finding> CheckTls(FieldPath root, BackupStorage? storage)
+    {
+        if (
+            storage?.S3 is { AllowCleartext: not true, Endpoint: { } endpoint }
+            && Uri.TryCreate(endpoint, UriKind.Absolute, out var url)
+            && CleartextCredentials.IsExposed(url)
+        )
+        {
+            yield return Finding
+                .Forbidden(
+                    root.Field("s3").Field("endpoint"),
+                    "would send the records without TLS; use https://, with ca if the server has a private CA, "
+                        + "or accept that with allowCleartext: true"
+                )
+                .WithHiddenValue(endpoint);
+        }
+    }
+
     private static IEnumerable<Finding> CheckAccess(Resource resource, FieldPath root, BackupStorage? storage)
     {
         if (storage?.S3 is not { } s3)
             yield break;
-
-        if (s3.Endpoint?.StartsWith("http://", StringComparison.OrdinalIgnoreCase) == true)
-        {
-            yield return Finding.FieldRemark(
-                root.Field("s3").Field("endpoint"),
-                "uses plain HTTP; use https://, and set ca if the server has a private CA"
-            );
-        }
 
         if (s3.Credentials is null && BackupIdentity.Of(resource).Spec.Template?.ServiceAccountName is null)
         {
