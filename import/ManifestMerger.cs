@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Import.Writing;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
+using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 
@@ -14,6 +15,8 @@ internal static class ManifestMerger
     private const string DeletionDelay = "deletionDelay";
     private const string PreservedConfig = "preservedConfig";
     private const string Principal = "principal";
+
+    private static readonly string[] ProxyAccessFields = ["authentication", "tls", "userRef"];
 
     public static ImportedManifest Merge(ImportedManifest imported, ImportedManifest existing)
     {
@@ -33,6 +36,19 @@ internal static class ManifestMerger
 
         // The delay is only a default for a new manifest.
         spec[DeletionDelay] = previous[DeletionDelay]?.DeepClone();
+
+        // A repeated import must not undo the user's choice of who may call a proxy or Connect.
+        if (
+            imported.Kind == RestProxy.KindName
+            && !previous.Deserialize<RestProxySpec>(ResourceJson.Options)!.IsAnonymous
+        )
+        {
+            foreach (var field in ProxyAccessFields)
+                spec[field] = previous[field]?.DeepClone();
+        }
+
+        if (previous["restApi"] is { } restApi)
+            spec["restApi"] = restApi.DeepClone();
 
         // A principal cannot be added to a user, and it excludes the credential that GitOpsKafka manages.
         if (imported.Kind == KafkaUser.KindName && previous[Principal] is null)

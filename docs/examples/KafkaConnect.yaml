@@ -7,6 +7,7 @@ metadata:
 spec:
   clusterRef: {name: orders}
   userRef: {name: connect}
+  restApi: {protection: networkPolicy}
   replicas: 2
   image: apache/kafka:4.3.1
   plugins:

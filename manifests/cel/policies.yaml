@@ -424,7 +424,7 @@ spec:
   validations:
   - expression: "(object.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')) || request.operation == 'UPDATE' && !(oldObject.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$'))"
     message: "metadata.name: Invalid value: must be a DNS-1035 label of at most 40 characters [GEN-01]"
-  - expression: "(!has(object.spec.authentication) || !has(object.spec.expose) || has(object.spec.tls)) || request.operation == 'UPDATE' && !(!has(oldObject.spec.authentication) || !has(oldObject.spec.expose) || has(oldObject.spec.tls))"
+  - expression: "(object.spec.?authentication.?type.orValue('none') == 'none' || !has(object.spec.expose) || has(object.spec.tls)) || request.operation == 'UPDATE' && !(oldObject.spec.?authentication.?type.orValue('none') == 'none' || !has(oldObject.spec.expose) || has(oldObject.spec.tls))"
     message: "spec.authentication: Forbidden: basic authentication on an exposed registry requires TLS; set spec.tls or remove spec.expose [SR-11]"
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -715,7 +715,7 @@ spec:
   validations:
   - expression: "(object.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$')) || request.operation == 'UPDATE' && !(oldObject.metadata.name.matches('^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$'))"
     message: "metadata.name: Invalid value: must be a DNS-1035 label of at most 40 characters [GEN-01]"
-  - expression: "(!has(object.spec.expose) || has(object.spec.authentication) || has(object.spec.tls) && object.spec.tls.clientCertificates == 'required') || request.operation == 'UPDATE' && !(!has(oldObject.spec.expose) || has(oldObject.spec.authentication) || has(oldObject.spec.tls) && oldObject.spec.tls.clientCertificates == 'required')"
+  - expression: "(!has(object.spec.expose) || object.spec.?authentication.?type.orValue('none') != 'none' || has(object.spec.tls) && object.spec.tls.clientCertificates == 'required') || request.operation == 'UPDATE' && !(!has(oldObject.spec.expose) || oldObject.spec.?authentication.?type.orValue('none') != 'none' || has(oldObject.spec.tls) && oldObject.spec.tls.clientCertificates == 'required')"
     message: "spec.expose: Forbidden: would expose the cluster without authentication; set spec.authentication or require client certificates [RP-03]"
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -1,5 +1,6 @@
 # A complete platform: a cluster with mTLS authentication, a topic, a user for the producing service, and a schema
-# registry with one schema.
+# registry with one schema. The registry needs the Secrets market-registry-tls and market-registry-users, which
+# docs/guides/schemas.md describes.
 apiVersion: gitopskafka.io/v1alpha1
 kind: KafkaCluster
 metadata:
@@ -83,6 +84,11 @@ metadata:
 spec:
   clusterRef: {name: market}
   userRef: {name: market-schemas}
+  tls: {secretName: market-registry-tls}
+  authentication:
+    type: basic
+    users:
+      secretKeyRef: {name: market-registry-users, key: users}
   replicas: 2
 ---
 apiVersion: gitopskafka.io/v1alpha1

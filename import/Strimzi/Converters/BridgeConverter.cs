@@ -36,6 +36,8 @@ internal static class BridgeConverter
                 ("sessionAffinity", spec["replicas"].Integer > 1 ? true : null),
                 ("port", spec["http"]["port"].Copy() ?? DefaultPort),
                 ("tls", spec["http"]["tls"]["certificateAndKey"].Copy()),
+                // Strimzi's bridge does not authenticate its clients.
+                ("authentication", Json.Object(("type", "none"))),
                 (
                     "producer",
                     Json.Object(("config", ConvertConfig(spec["producer"], KarapaceEnvironment.ProducerSettings)))
@@ -51,6 +53,10 @@ internal static class BridgeConverter
                 ("template", PodConverter.WithProbes(template, spec))
             );
         conversion.Add(RestProxy.KindName, bridge.Namespace, conversion.NameOf(bridge.Name), json, bridge);
+        conversion.Note(
+            $"{bridge} serves anonymous clients, and so does its RestProxy. To make them log in, set "
+                + "spec.tls, set spec.authentication.type to kafka, and remove spec.userRef."
+        );
         conversion.AddStep(
             $"Test the clients of {bridge} against its RestProxy, which implements Confluent's REST API v2. Strimzi's "
                 + "API is similar, but not the same."

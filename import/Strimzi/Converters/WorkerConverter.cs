@@ -35,6 +35,7 @@ internal sealed class WorkerConverter(Conversion conversion, StrimziResource sou
             ("configStorageTopic", ConvertName("configStorageTopic", "config.storage.topic") ?? $"{group}-configs"),
             ("offsetStorageTopic", ConvertName("offsetStorageTopic", "offset.storage.topic") ?? $"{group}-offsets"),
             ("statusStorageTopic", ConvertName("statusStorageTopic", "status.storage.topic") ?? $"{group}-status"),
+            ("restApi", new JsonObject { ["protection"] = "networkPolicy" }),
             ("plugins", PluginConverter.Convert(Spec)),
             ("pluginImages", Json.List(Spec["plugins"].Items().Select(PluginConverter.ConvertImage))),
             ("config", ConvertConfig()),

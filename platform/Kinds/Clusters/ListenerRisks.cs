@@ -26,7 +26,7 @@ internal static class ListenerRisks
             return "another bootstrap address or certificate";
         return
             AllowList.IsNarrowed(before.SourceRanges, after.SourceRanges)
-            || AllowList.IsNarrowed(PeersOf(old), PeersOf(listener))
+            || AllowList.IsNarrowed(HashesOf(old.NetworkPolicyPeers), HashesOf(listener.NetworkPolicyPeers))
             ? "fewer allowed sources"
             : null;
     }
@@ -55,10 +55,6 @@ internal static class ListenerRisks
         );
 
     /// <summary>Returns a hash of each peer, because records with lists are not compared by content.</summary>
-    private static List<string> PeersOf(Listener listener) =>
-        [
-            .. listener.NetworkPolicyPeers.Select(peer =>
-                CanonicalJson.Hash(JsonSerializer.SerializeToElement(peer, ResourceJson.Options))
-            ),
-        ];
+    public static List<string> HashesOf(IEnumerable<NetworkPolicyPeer> peers) =>
+        [.. peers.Select(peer => CanonicalJson.Hash(JsonSerializer.SerializeToElement(peer, ResourceJson.Options)))];
 }

@@ -46,6 +46,7 @@ public sealed class ConnectKind : StatelessKindDefinition<KafkaConnect>, IHeldKi
             .. WorkerHeapRules.All,
             .. ConnectGroupRules.All,
             .. ConnectAccessRules.All,
+            .. RestApiRules.All,
             .. WorkerSettingRules.All,
             .. ConnectPluginRules.All,
             .. ConnectVersionRules.All,

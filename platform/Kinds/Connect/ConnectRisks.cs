@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -18,6 +19,12 @@ internal static class ConnectRisks
             yield return new Hazard(RiskClass.Availability, $"the removal of Secret {secret.Name}");
         if (previous.BootstrapServers != spec.BootstrapServers || previous.UserRef != spec.UserRef)
             yield return new Hazard(RiskClass.Availability, "another connection to Kafka");
+        if (IsOpen(spec) && !IsOpen(previous))
+            yield return new Hazard(RiskClass.OpenAccess, "a REST API that every pod can call");
+        if (
+            !IsOpen(spec) && (IsOpen(previous) || PeersOf(previous).Except(PeersOf(spec), StringComparer.Ordinal).Any())
+        )
+            yield return new Hazard(RiskClass.AccessLoss, "fewer allowed sources for the REST API");
 
         var settings = new SettingComparison(
             SettingComparison.ConfigOf(previous.Config),
@@ -28,6 +35,11 @@ internal static class ConnectRisks
         if (ConnectorSettingRisks.SkipsOnReset(settings, OffsetReset))
             yield return new Hazard(RiskClass.SkippedRecords, settings.Describe(OffsetReset));
     }
+
+    private static bool IsOpen(KafkaConnectSpec spec) => spec.RestApi?.Protection == RestApiProtection.None;
+
+    private static List<string> PeersOf(KafkaConnectSpec spec) =>
+        ListenerRisks.HashesOf(spec.RestApi?.NetworkPolicyPeers ?? []);
 
     private static IEnumerable<string> PluginsOf(KafkaConnectSpec spec) =>
         spec.Plugins.Select(plugin => plugin.Name).Concat(spec.PluginImages?.Select(plugin => plugin.Name) ?? []);

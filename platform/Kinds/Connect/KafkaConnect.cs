@@ -79,6 +79,12 @@ public sealed record KafkaConnectSpec : StatelessPods
     [Description("Topic that stores connector and task status. Defaults to <groupId>-status. Immutable.")]
     public string? StatusStorageTopic { get; init; }
 
+    [Description(
+        "Who may call the REST API, which runs connectors with the workers' credentials. The field is required if "
+            + "the workers log in to Kafka or the cluster has an authorizer."
+    )]
+    public RestApiAccess? RestApi { get; init; }
+
     [Description("The SchemaRegistry that converters use.")]
     public ObjectRef? SchemaRegistryRef { get; init; }
 

@@ -17,8 +17,24 @@ public abstract record HttpService : StatelessPods
     [Description("Enables HTTPS. If omitted, the pods serve plain HTTP.")]
     public ServerTls? Tls { get; init; }
 
-    [Description("Client authentication. If omitted, clients are anonymous.")]
-    public HttpAuthentication? Authentication { get; init; }
+    [JsonPropertyName("authentication")]
+    [Description(
+        "Client authentication. With {type: none}, clients are anonymous. The field is required if the pods have "
+            + "a userRef or the cluster has an authorizer, unless tls requires client certificates."
+    )]
+    public HttpAuthentication? DeclaredAuthentication { get; init; }
+
+    /// <summary>How clients log in, or null if they need no password. Setting null declares the type none.</summary>
+    [JsonIgnore]
+    public HttpAuthentication? Authentication
+    {
+        get => DeclaredAuthentication is { Type: not HttpAuthenticationType.None } declared ? declared : null;
+        init => DeclaredAuthentication = value ?? new HttpAuthentication { Type = HttpAuthenticationType.None };
+    }
+
+    /// <summary>Whether a client needs neither a password nor a certificate.</summary>
+    [JsonIgnore]
+    public bool IsAnonymous => Authentication is null && Tls?.ClientCertificates != ClientCertificateUse.Required;
 
     [Description("Exposes the service outside the Kubernetes cluster. If omitted, the service is internal only.")]
     public HttpExposure? Expose { get; init; }
@@ -53,8 +69,9 @@ public sealed record HttpAuthentication
 {
     [DefaultValue(HttpAuthenticationType.Basic)]
     [Description(
-        "Authentication type. A SchemaRegistry requires basic, which checks passwords against the users "
-            + "field. A RestProxy requires kafka: clients log in with the password of a KafkaUser, whose ACLs apply."
+        "Authentication type. A SchemaRegistry supports basic, which checks passwords against the users "
+            + "field. A RestProxy supports kafka: clients log in with the password of a KafkaUser, whose ACLs apply. "
+            + "With none, both serve every client that can connect."
     )]
     public HttpAuthenticationType Type { get; init; }
 
@@ -79,6 +96,9 @@ public enum HttpAuthenticationType
 
     [JsonStringEnumMemberName("kafka")]
     Kafka,
+
+    [JsonStringEnumMemberName("none")]
+    None,
 }
 
 public sealed record HttpExposure

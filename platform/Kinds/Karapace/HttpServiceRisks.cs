@@ -14,6 +14,10 @@ internal static class HttpServiceRisks
             || (RequiresCertificate(service) && !RequiresCertificate(previous))
         )
             yield return new Hazard(RiskClass.AccessLoss, "another authentication");
+        if (service.IsAnonymous && !previous.IsAnonymous)
+            yield return new Hazard(RiskClass.OpenAccess, "anonymous clients");
+        if (service.Tls is null && previous.Tls is not null)
+            yield return new Hazard(RiskClass.OpenAccess, "plain HTTP");
         if (previous.Expose is { } exposure && LosesClients(exposure, service.Expose))
             yield return new Hazard(RiskClass.AccessLoss, "another external address or fewer allowed sources");
     }

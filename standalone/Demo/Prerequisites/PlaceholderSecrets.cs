@@ -57,8 +57,13 @@ internal sealed class PlaceholderSecrets(TimeProvider time)
 
     private Dictionary<string, string> CreateValue(string property, string key)
     {
-        var isCa = property is "Ca" or "CaSecretRef" or "TrustedCertificates" or "ClientAuthorities";
-        return new(StringComparer.Ordinal) { [key] = isCa ? CreateCa().CertificatesPem : CreateText() };
+        var value = property switch
+        {
+            "Ca" or "CaSecretRef" or "TrustedCertificates" or "ClientAuthorities" => CreateCa().CertificatesPem,
+            "Users" => $"admin:{CreateText()},admin",
+            _ => CreateText(),
+        };
+        return new(StringComparer.Ordinal) { [key] = value };
     }
 
     private Dictionary<string, string> CreateCredentials()

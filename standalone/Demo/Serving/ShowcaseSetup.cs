@@ -87,7 +87,11 @@ internal sealed class ShowcaseSetup(
     private Task<KubeObject> ApplyBlockedProxyAsync()
     {
         var key = new ObjectKey(ResourceKinds.Get(RestProxy.KindName).Type, Showcase.Orders.Namespace, "partners");
-        var spec = new JsonObject { ["clusterRef"] = new JsonObject { ["name"] = Showcase.Orders.Name } };
+        var spec = new JsonObject
+        {
+            ["clusterRef"] = new JsonObject { ["name"] = Showcase.Orders.Name },
+            ["authentication"] = new JsonObject { ["type"] = "none" },
+        };
         var proxy = DemoManifests.CreateObject(key, spec);
         return platform.ApplyAsUserAsync(proxy, new ApplyOptions("kubectl"), cancellationToken);
     }

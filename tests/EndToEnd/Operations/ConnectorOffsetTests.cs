@@ -119,6 +119,7 @@ public sealed class ConnectorOffsetTests(OperationsPlatform platform, ITestOutpu
             spec:
               clusterRef: {name: express}
               userRef: {name: courier}
+              restApi: {protection: networkPolicy}
               pluginImages: [{name: file, image: "{{Image}}", path: /plugins}]
               config: {offset.storage.partitions: 1, status.storage.partitions: 1, offset.flush.interval.ms: 500}
               resources: {requests: {cpu: 50m, memory: 384Mi} }

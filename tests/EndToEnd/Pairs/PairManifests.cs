@@ -201,6 +201,7 @@ internal sealed record PairManifests(Feature Features, string Namespace, string 
             "KafkaConnect",
             "archive",
             hasUser ? "userRef: {name: archivist}" : "",
+            "restApi: {protection: networkPolicy}",
             Plugin("file"),
             Size,
             "config: {offset.storage.partitions: 1, status.storage.partitions: 1, plugin.discovery: service_load}"

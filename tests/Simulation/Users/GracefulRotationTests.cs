@@ -17,12 +17,12 @@ public sealed class GracefulRotationTests
         apiVersion: gitopskafka.io/v1alpha1
         kind: KafkaConnect
         metadata: {name: shop, namespace: streaming}
-        spec: {clusterRef: {name: orders}, userRef: {name: checkout}, replicas: 1}
+        spec: {clusterRef: {name: orders}, userRef: {name: checkout}, restApi: {protection: networkPolicy}, replicas: 1}
         ---
         apiVersion: gitopskafka.io/v1alpha1
         kind: SchemaRegistry
         metadata: {name: schemas, namespace: streaming}
-        spec: {clusterRef: {name: orders}, userRef: {name: checkout}, replicas: 1}
+        spec: {clusterRef: {name: orders}, userRef: {name: checkout}, authentication: {type: none}, replicas: 1}
 
         """;
 

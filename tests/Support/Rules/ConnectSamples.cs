@@ -17,6 +17,7 @@ internal static class ConnectSamples
             Spec = new KafkaConnectSpec
             {
                 ClusterRef = new ObjectRef { Name = "prod" },
+                RestApi = new RestApiAccess(),
                 Secrets = [new ObjectRef { Name = "shop" }],
             },
         };

@@ -1,4 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connect;
+using GitOpsKafka.Platform.Kinds.Karapace;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
 using static GitOpsKafka.Tests.Support.Rules.Samples;
@@ -8,6 +10,12 @@ namespace GitOpsKafka.Tests.Support.Rules;
 internal static class ExplicitChoiceCases
 {
     private static readonly Authorization NoAuthorization = new() { Type = AuthorizationType.None };
+
+    private static readonly KafkaCluster Secured = UserCases.SecuredCluster;
+
+    private static readonly ObjectRef Checkout = new() { Name = "checkout" };
+
+    private static readonly NetworkPolicyPeer Office = new() { IpBlock = new IpBlock { Cidr = "10.0.0.0/8" } };
 
     public static IEnumerable<RuleCase> All { get; } =
     [
@@ -104,7 +112,66 @@ internal static class ExplicitChoiceCases
             "spec.listeners[0].authentication: Forbidden: the type none has no options; remove them, or choose "
                 + "another type"
         ),
+        Denies(
+            "RP-140",
+            Create(RegistrySamples.Partners.With(spec => spec with { UserRef = Checkout })),
+            "spec.authentication: Required value: write `authentication: {type: kafka}` with tls and without userRef "
+                + "so that clients log in as KafkaUsers, or `authentication: {type: none}` to serve every client that "
+                + "can connect",
+            Create(RegistrySamples.Partners.With(spec => spec with { UserRef = Checkout, Authentication = null }))
+        ),
+        Denies(
+            "RP-140",
+            Create(RegistrySamples.Shop, Secured),
+            "spec.authentication: Required value: write `authentication: {type: basic, users: {secretKeyRef: {name: "
+                + "registry-users, key: users}}}` with tls to require passwords, or `authentication: {type: none}` to "
+                + "serve every client that can connect",
+            Create(RegistrySamples.Shop, Prod)
+        ),
+        Denies(
+            "RP-140",
+            Create(
+                RegistrySamples.Shop.With(spec =>
+                    spec with
+                    {
+                        Authentication = RegistrySamples.BasicAuthentication with
+                        {
+                            Type = HttpAuthenticationType.None,
+                        },
+                    }
+                )
+            ),
+            "spec.authentication.users: Forbidden: the type none checks no password; remove one of them",
+            Create(RegistrySamples.Shop.With(spec => spec with { Authentication = null }))
+        ),
+        Denies(
+            "CN-30",
+            Create(Workers(null)),
+            "spec.restApi: Required value: write `restApi: {protection: networkPolicy}` to admit only the workers "
+                + "and GitOpsKafka, or `restApi: {protection: none}` to let every pod run connectors with the "
+                + "workers' credentials",
+            Create(Workers(new RestApiAccess()))
+        ),
+        Denies(
+            "CN-31",
+            Create(Workers(new RestApiAccess { Protection = RestApiProtection.None, NetworkPolicyPeers = [Office] })),
+            "spec.restApi.networkPolicyPeers: Forbidden: would not restrict any client; remove it, or set "
+                + "protection to networkPolicy",
+            Create(Workers(new RestApiAccess { NetworkPolicyPeers = [Office] }))
+        ),
+        Denies(
+            "CN-31",
+            Create(Workers(new RestApiAccess { NetworkPolicyPeers = [new NetworkPolicyPeer()] })),
+            "spec.restApi.networkPolicyPeers[0]: Required value: podSelector, namespaceSelector or ipBlock",
+            Create(Workers(new RestApiAccess { Protection = RestApiProtection.None }))
+        ),
     ];
+
+    private static KafkaConnect Workers(RestApiAccess? access) =>
+        ConnectSamples.Etl with
+        {
+            Spec = ConnectSamples.Etl.Spec with { UserRef = Checkout, RestApi = access },
+        };
 
     private static RuleCase Case(string id, KafkaClusterSpec spec, string message) =>
         Denies(id, Create(Prod with { Spec = spec }), message, Create(Prod));

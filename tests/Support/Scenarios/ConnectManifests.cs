@@ -22,6 +22,7 @@ internal static class ConnectManifests
             spec:
               clusterRef: {name: {{cluster}} }
               {{(user is null ? "" : $"userRef: {{name: {user}}}")}}
+              restApi: {protection: networkPolicy}
               plugins:
                 - name: file
                   artifacts: [{type: jar, url: "{{pluginUrl}}", sha512: "{{pluginSha512}}"}]

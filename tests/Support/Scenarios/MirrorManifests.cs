@@ -69,6 +69,7 @@ internal static class MirrorManifests
         spec:
           clusterRef: {name: payments}
           userRef: {name: mover}
+          restApi: {protection: networkPolicy}
           secrets: [{name: legacy-mirror}]
           config: {offset.flush.interval.ms: 5000, offset.storage.partitions: 1, status.storage.partitions: 1}
           resources: {requests: {cpu: 50m, memory: 384Mi}}

@@ -414,7 +414,7 @@ public sealed class PlanBaseTests : IDisposable
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaConnect
             metadata: {name: shop, namespace: streaming}
-            spec: {clusterRef: {name: main}, userRef: {name: pipes}, replicas: 2}
+            spec: {clusterRef: {name: main}, userRef: {name: pipes}, restApi: {protection: networkPolicy}, replicas: 2}
             """;
         var listener = "{name: scram, port: 9094, tls: true, authentication: {type: scram-sha-512}}";
         Edit(ClusterFile, OpenCluster.Listener, listener);

@@ -443,6 +443,126 @@ spec:
                         maxLength: 32
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
+              restApi:
+                description: Who may call the REST API, which runs connectors with the workers' credentials. The field is required if the workers log in to Kafka or the cluster has an authorizer.
+                type: object
+                properties:
+                  networkPolicyPeers:
+                    description: Further sources that are allowed to connect, as in a NetworkPolicy.
+                    type: array
+                    items:
+                      type: object
+                      properties:
+                        ipBlock:
+                          description: Selects an IP address range. Cannot be combined with the selectors.
+                          type: object
+                          properties:
+                            cidr:
+                              description: IP address range in CIDR notation, such as 10.0.0.0/8.
+                              type: string
+                              minLength: 1
+                              maxLength: 64
+                            except:
+                              description: CIDR ranges within cidr that are excluded.
+                              type: array
+                              items:
+                                type: string
+                              maxItems: 64
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - cidr
+                        namespaceSelector:
+                          description: Selects namespaces by label. Without podSelector, it selects all pods in those namespaces.
+                          type: object
+                          properties:
+                            matchExpressions:
+                              description: Label selector requirements. An object must meet all of them.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  key:
+                                    description: Key of the label.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 317
+                                  operator:
+                                    description: "Relationship of the label to the values: In, NotIn, Exists or DoesNotExist."
+                                    type: string
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                  values:
+                                    description: Label values for the In and NotIn operators.
+                                    type: array
+                                    items:
+                                      type: string
+                                    maxItems: 64
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                              maxItems: 64
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              description: Labels that an object must have.
+                              type: object
+                              additionalProperties:
+                                type: string
+                              maxProperties: 64
+                        podSelector:
+                          description: Selects pods by label. Without namespaceSelector, it selects pods in the namespace of the KafkaCluster.
+                          type: object
+                          properties:
+                            matchExpressions:
+                              description: Label selector requirements. An object must meet all of them.
+                              type: array
+                              items:
+                                type: object
+                                properties:
+                                  key:
+                                    description: Key of the label.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 317
+                                  operator:
+                                    description: "Relationship of the label to the values: In, NotIn, Exists or DoesNotExist."
+                                    type: string
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                  values:
+                                    description: Label values for the In and NotIn operators.
+                                    type: array
+                                    items:
+                                      type: string
+                                    maxItems: 64
+                                    x-kubernetes-list-type: atomic
+                                required:
+                                - key
+                                - operator
+                              maxItems: 64
+                              x-kubernetes-list-type: atomic
+                            matchLabels:
+                              description: Labels that an object must have.
+                              type: object
+                              additionalProperties:
+                                type: string
+                              maxProperties: 64
+                    maxItems: 64
+                    x-kubernetes-list-type: atomic
+                  protection:
+                    description: With networkPolicy, only the workers, GitOpsKafka and the networkPolicyPeers can connect, provided that the network plugin enforces NetworkPolicies. With none, every pod can.
+                    type: string
+                    enum:
+                    - networkPolicy
+                    - none
+                required:
+                - protection
               schemaRegistryRef:
                 description: The SchemaRegistry that converters use.
                 type: object

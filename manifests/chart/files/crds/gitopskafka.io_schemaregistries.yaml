@@ -62,19 +62,20 @@ spec:
             type: object
             properties:
               authentication:
-                description: Client authentication. If omitted, clients are anonymous.
+                description: "Client authentication. With {type: none}, clients are anonymous. The field is required if the pods have a userRef or the cluster has an authorizer, unless tls requires client certificates."
                 type: object
                 properties:
                   allowCleartext:
                     description: Whether clients may send their passwords without TLS, for example if a service mesh encrypts the connections.
                     type: boolean
                   type:
-                    description: "Authentication type. A SchemaRegistry requires basic, which checks passwords against the users field. A RestProxy requires kafka: clients log in with the password of a KafkaUser, whose ACLs apply."
+                    description: "Authentication type. A SchemaRegistry supports basic, which checks passwords against the users field. A RestProxy supports kafka: clients log in with the password of a KafkaUser, whose ACLs apply. With none, both serve every client that can connect."
                     default: basic
                     type: string
                     enum:
                     - basic
                     - kafka
+                    - none
                   users:
                     description: Users for basic authentication, one name:password,role entry per line, with any further roles separated by commas. All users can read, the write role can also register schemas, and the admin role has full access. The operator logs in as the first admin.
                     type: object

@@ -142,7 +142,7 @@ internal static class NetworkPolicyRenderer
         where port.GetProperty("containerPort").TryGetInt32(out _)
         select port.GetProperty("containerPort").GetInt32();
 
-    private static V1NetworkPolicyPeer Peer(NetworkPolicyPeer peer) =>
+    public static V1NetworkPolicyPeer Peer(NetworkPolicyPeer peer) =>
         new()
         {
             PodSelector = LabelSelectors.Of(peer.PodSelector),

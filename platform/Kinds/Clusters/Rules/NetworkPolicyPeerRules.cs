@@ -19,8 +19,14 @@ internal static class NetworkPolicyPeerRules
 
     private static IEnumerable<Finding> CheckPeers(KafkaCluster cluster, RuleInput input) =>
         from entry in ListenerRules.ListenersOf(cluster, listener => listener.NetworkPolicyPeers is not null)
-        from peer in entry.Listener.NetworkPolicyPeers.Index().Where(indexed => indexed.Item is not null)
-        from finding in Check(peer.Item, entry.Path.Field("networkPolicyPeers").Index(peer.Index))
+        from finding in CheckAll(entry.Listener.NetworkPolicyPeers, entry.Path.Field("networkPolicyPeers"))
+        select finding;
+
+    /// <summary>Checks a list of peers that has the given path.</summary>
+    public static IEnumerable<Finding> CheckAll(IReadOnlyList<NetworkPolicyPeer>? peers, FieldPath path) =>
+        from peer in (peers ?? []).Index()
+        where peer.Item is not null
+        from finding in Check(peer.Item, path.Index(peer.Index))
         select finding;
 
     private static IEnumerable<Finding> Check(NetworkPolicyPeer peer, FieldPath path)

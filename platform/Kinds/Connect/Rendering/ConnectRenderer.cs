@@ -106,8 +106,8 @@ public static class ConnectRenderer
     }
 
     /// <summary>
-    /// Restricts the REST API to the workers and GitOpsKafka. The API is unauthenticated, so any client that reaches it
-    /// can run the installed plugins with the workers' credentials.
+    /// Restricts the REST API to the workers, GitOpsKafka and the declared peers. The API is unauthenticated, so any
+    /// client that reaches it can run the installed plugins with the workers' credentials.
     /// </summary>
     private static KubeObject NetworkPolicy(ConnectIdentity identity)
     {
@@ -115,6 +115,13 @@ public static class ConnectRenderer
         {
             PodSelector = new V1LabelSelector { MatchLabels = identity.Selector() },
         };
+        var access = identity.Connect.Spec.RestApi ?? new RestApiAccess();
+        V1NetworkPolicyPeer[] peers =
+        [
+            workers,
+            NetworkPolicyRenderer.OperatorPeer(),
+            .. access.NetworkPolicyPeers.Select(NetworkPolicyRenderer.Peer),
+        ];
         var publicPorts = NetworkPolicyRenderer
             .SidecarPorts(identity.Connect.Spec.Template)
             .Concat(identity.ServesMetrics ? [JmxExporter.Port] : [])
@@ -125,7 +132,9 @@ public static class ConnectRenderer
             identity.Metadata(identity.Name),
             identity.Selector(),
             [
-                NetworkPolicyRenderer.Rule([ConnectIdentity.Port], workers, NetworkPolicyRenderer.OperatorPeer()),
+                access.Protection == RestApiProtection.None
+                    ? NetworkPolicyRenderer.Rule([ConnectIdentity.Port])
+                    : NetworkPolicyRenderer.Rule([ConnectIdentity.Port], peers),
                 .. publicPorts.Length == 0
                     ? Array.Empty<V1NetworkPolicyIngressRule>()
                     : [NetworkPolicyRenderer.Rule(publicPorts)],

@@ -46,6 +46,7 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
         [
             .. RegistryRules.All,
             .. HttpServerRules.All,
+            .. HttpAccessRules.All,
             .. HttpOptionRules.All,
             .. KarapaceRules.All,
             .. KarapaceConfigRules.All,

@@ -41,6 +41,7 @@ public sealed class RestProxyKind : StatelessKindDefinition<RestProxy>
     internal override IEnumerable<Rule> Rules =>
         [
             .. HttpServerRules.All,
+            .. HttpAccessRules.All,
             .. HttpOptionRules.All,
             .. ProxyAccessRules.All,
             .. ProxyClientRules.All,

@@ -4,6 +4,7 @@ metadata: {name: shop, namespace: streaming}
 spec:
   clusterRef: {name: orders}
   userRef: {name: shop-connect}
+  restApi: {protection: networkPolicy}
   replicas: 2
   resources: {requests: {cpu: 500m, memory: 2Gi}, limits: {memory: 2Gi}}
   jvm: {heap: 1Gi}

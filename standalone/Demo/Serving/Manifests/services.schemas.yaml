@@ -4,6 +4,11 @@ metadata: {name: shop, namespace: streaming}
 spec:
   clusterRef: {name: orders}
   userRef: {name: schema-registry}
+  tls: {secretName: shop-registry-tls}
+  authentication:
+    type: basic
+    users:
+      secretKeyRef: {name: shop-registry-users, key: users}
   replicas: 2
 ---
 apiVersion: gitopskafka.io/v1alpha1

@@ -24,7 +24,10 @@ public sealed class ImportedFieldsTests
         "allowDataLoss deletionProtection driftDetection exceptions image isolateInternalPrincipals monitoring "
             + "pluginImages policies profile rebalance retiredBrokers rolling selfHealing tenants upgrade zookeeper"
     )]
-    [InlineData("KafkaConnect", "deletionProtection driftDetection image pluginImages plugins schemaRegistryRef")]
+    [InlineData(
+        "KafkaConnect",
+        "deletionProtection driftDetection image pluginImages plugins restApi schemaRegistryRef"
+    )]
     [InlineData("KafkaMirror", "deletionProtection")]
     [InlineData(
         "RestProxy",

@@ -67,7 +67,8 @@ internal static class RegistryRules
             .InPolicy(
                 new CelConstraint(
                     "spec.authentication",
-                    "!has(self.spec.authentication) || !has(self.spec.expose) || has(self.spec.tls)",
+                    "self.spec.?authentication.?type.orValue('none') == 'none' || "
+                        + "!has(self.spec.expose) || has(self.spec.tls)",
                     FieldErrorType.Forbidden,
                     TlsRequired
                 )

@@ -21,8 +21,8 @@ internal static class ProxyAccessRules
             .InPolicy(
                 new CelConstraint(
                     "spec.expose",
-                    "!has(self.spec.expose) || has(self.spec.authentication) || has(self.spec.tls) && "
-                        + "self.spec.tls.clientCertificates == 'required'",
+                    "!has(self.spec.expose) || self.spec.?authentication.?type.orValue('none') != 'none' || "
+                        + "has(self.spec.tls) && self.spec.tls.clientCertificates == 'required'",
                     FieldErrorType.Forbidden,
                     AuthenticationRequired
                 )
@@ -39,10 +39,7 @@ internal static class ProxyAccessRules
     private static IEnumerable<Finding> CheckExposureIsSecure(RestProxy proxy, RuleInput input)
     {
         var path = FieldPath.Spec.Field("expose");
-        if (
-            proxy.Spec is
-            { Expose: not null, Authentication: null, Tls: not { ClientCertificates: ClientCertificateUse.Required } }
-        )
+        if (proxy.Spec is { Expose: not null, IsAnonymous: true })
             yield return Finding.Forbidden(path, AuthenticationRequired);
         else if (proxy.Spec is { Expose: not null, Tls: null })
             yield return Finding

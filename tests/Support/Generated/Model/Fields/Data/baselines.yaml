@@ -197,10 +197,10 @@ resources:
     spec: {clusterRef: {name: orders}}
   secured-connect:
     key: KafkaConnect/streaming/pipes
-    spec: &client {clusterRef: {name: orders}, userRef: {name: checkout}}
+    spec: {clusterRef: {name: orders}, userRef: {name: checkout}, restApi: {protection: networkPolicy}}
   bootstrap-connect:
     key: KafkaConnect/streaming/pipes
-    spec: {bootstrapServers: "kafka.test:9092"}
+    spec: {bootstrapServers: "kafka.test:9092", restApi: {protection: networkPolicy}}
   connector:
     key: KafkaConnector/streaming/export
     spec:
@@ -235,7 +235,9 @@ resources:
   second-registry:
     key: SchemaRegistry/streaming/drafts
     spec: {clusterRef: {name: orders}, topic: _drafts}
-  secured-registry: {key: SchemaRegistry/streaming/schemas, spec: *client}
+  secured-registry:
+    key: SchemaRegistry/streaming/schemas
+    spec: &client {clusterRef: {name: orders}, userRef: {name: checkout}, authentication: {type: none}}
   schema:
     key: Schema/streaming/orders.v1-value
     spec:

@@ -8,9 +8,9 @@
 - fields: RestProxy.consumer.maxInstances
   rule: RP-103
   reason: Karapace cannot limit the number of consumers.
-- fields: "{RestProxy,SchemaRegistry}.authentication.type"
+- fields: SchemaRegistry.authentication.type
   rule: RP-103
-  reason: Each kind supports only one of the two types.
+  reason: A registry does not support the type kafka, and the type none comes only with the removal of the users.
 - fields: KafkaCluster.*.storage.ephemeral
   rule: KC-192
   reason: It changes only together with the volumes.

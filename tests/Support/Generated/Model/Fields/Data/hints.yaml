@@ -201,9 +201,9 @@
   values: [1]
 - fields: KafkaCluster.listeners.external.brokerHost
   values: ["broker-{id}.first.test", "broker-{id}.second.test"]
-- fields: KafkaCluster.listeners.networkPolicyPeers.ipBlock.cidr
+- fields: "*.networkPolicyPeers.ipBlock.cidr"
   values: [10.0.0.0/8, 10.0.0.0/12]
-- fields: KafkaCluster.listeners.networkPolicyPeers.ipBlock.except
+- fields: "*.networkPolicyPeers.ipBlock.except"
   values: [[10.1.0.0/16], [10.2.0.0/16]]
 - fields: KafkaCluster.rolling.windows.timeZone
   values: [Europe/Berlin, Asia/Tokyo]
@@ -319,6 +319,10 @@
   with:
     authentication: {type: mtls, certificateAndKey: {secretName: first-secret}}
     trustedCertificates: {secretKeyRef: {name: first-secret, key: ca.crt}}
+- fields: KafkaConnect.restApi*
+  baselines: [connect-secured]
+- fields: KafkaConnect.restApi
+  values: [{protection: none}]
 - fields: KafkaConnect.config
   values: [{offset.flush.interval.ms: 10000, exactly.once.source.support: enabled}, {offset.flush.interval.ms: 20000}]
 - fields: KafkaConnect.version
@@ -358,6 +362,8 @@
   with: {userRef: null, authentication: {type: kafka}}
 - fields: "{SchemaRegistry,RestProxy}.authentication*"
   with: {tls: {secretName: first-secret}}
+- fields: SchemaRegistry.authentication.type
+  values: [kafka]
 - fields: RestProxy.expose*
   with: {tls: {secretName: first-secret}}
 - fields: "*.expose"
