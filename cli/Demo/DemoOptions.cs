@@ -28,7 +28,7 @@ internal sealed class DemoOptions
     public Option<bool> Cluster { get; } =
         CommonOptions.Flag(
             "--cluster",
-            "Run real brokers on the cluster of the kubeconfig. The demo connects to them through node ports."
+            "Run real brokers on the cluster of the kubeconfig. The demo connects to them through forwarded ports."
         );
 
     public Option<string> Namespace { get; } =

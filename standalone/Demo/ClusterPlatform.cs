@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Adapters.PortForwarding;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Loop;
@@ -10,7 +11,7 @@ namespace GitOpsKafka.Standalone.Demo;
 
 /// <summary>
 /// Runs the demo on a real Kubernetes cluster with real brokers, in a dedicated namespace. The demo connects to the
-/// brokers through node ports.
+/// brokers through forwarded ports, because their NetworkPolicies do not admit its machine.
 /// </summary>
 internal sealed class ClusterPlatform(
     string? kubeconfig,
@@ -67,5 +68,6 @@ internal sealed class ClusterPlatform(
             .Services.AddKubernetes(options =>
                 (options.Kubeconfig, options.Context, options.Namespace) = (kubeconfig, context, @namespace)
             )
-            .AddKafkaAdmins(options => options.Listener = DemoManifests.ExternalListener);
+            .AddPortForwarding(PortForwardMode.Always)
+            .AddKafkaAdmins();
 }

@@ -5,20 +5,13 @@ namespace GitOpsKafka.Standalone.Demo;
 
 /// <summary>Generates the manifests that the demo commits. Immutable.</summary>
 /// <param name="NodeSpec">The fields that controllers and brokers share, as entries of a YAML flow mapping.</param>
-/// <param name="Listeners">The listeners, as a YAML flow sequence.</param>
-internal sealed record DemoManifests(string Namespace, string NodeSpec, string Listeners)
+internal sealed record DemoManifests(string Namespace, string NodeSpec)
 {
-    /// <summary>The listener through which the demo connects to the brokers on a real cluster.</summary>
-    public const string ExternalListener = "demo";
-
-    private const string PlainListener = "{name: plain, port: 9092, tls: false, authentication: {type: none}}";
-
     public static DemoManifests Embedded { get; } =
         new(
             "streaming",
             "storage: {volumes: [{id: 0, size: 100Gi}]}, resources: {requests: {cpu: 500m, memory: 4Gi}, "
-                + "limits: {memory: 4Gi}}, jvm: {heap: 2Gi}",
-            $"[{PlainListener}]"
+                + "limits: {memory: 4Gi}}, jvm: {heap: 2Gi}"
         );
 
     /// <summary>Returns the manifests for a real cluster, with nodes that are small enough for a laptop.</summary>
@@ -26,8 +19,7 @@ internal sealed record DemoManifests(string Namespace, string NodeSpec, string L
         new(
             @namespace,
             "storage: {volumes: [{id: 0, size: 1Gi}], reclaimPolicy: Delete}, resources: {requests: {cpu: "
-                + "50m, memory: 384Mi}}, jvm: {heap: 256Mi}",
-            $"[{PlainListener}, {{name: {ExternalListener}, port: 9094, type: nodeport, tls: false, authentication: {{type: none}}}}]"
+                + "50m, memory: 384Mi}}, jvm: {heap: 256Mi}"
         );
 
     /// <summary>Builds an object that the demo sends to the API server instead of committing it.</summary>
@@ -56,9 +48,10 @@ internal sealed record DemoManifests(string Namespace, string NodeSpec, string L
             metadata: {name: orders, namespace: {{Namespace}}}
             spec:
               version: {{version}}
-              internalTls: false
-              authorization: {type: none}
-              listeners: {{Listeners}}
+              internalTls: true
+              authorization: {type: simple}
+              listeners:
+                - {name: tls, port: 9093, tls: true, authentication: {type: mtls} }
               controllers: {replicas: 3, {{NodeSpec}}}
               brokers: {replicas: {{brokers}}, {{NodeSpec}}}
               config:

@@ -82,10 +82,13 @@ internal class EmbeddedPlatform : DemoPlatform
         _stop.Dispose();
     }
 
-    protected override void Configure(HostApplicationBuilder builder) =>
+    protected override void Configure(HostApplicationBuilder builder)
+    {
+        var certificates = new ServedCertificates(Simulated);
         builder
             .Services.AddSingleton<IKubernetesApi>(Simulated)
-            .AddSingleton<IKafkaAdminProvider>(SimulatedKafka)
+            .AddSingleton<ITlsProbe>(certificates)
+            .AddSingleton<IKafkaAdminProvider>(new DemoKafka(Simulated, SimulatedKafka, certificates))
             .AddSingleton<ICanaryClientFactory>(SimulatedKafka)
             .AddSingleton<IConnectApiProvider>(Connects)
             .AddSingleton(provider => new WatchCaches(
@@ -95,4 +98,5 @@ internal class EmbeddedPlatform : DemoPlatform
                 new Random(3),
                 provider.GetRequiredService<ILoggerFactory>()
             ));
+    }
 }

@@ -11,7 +11,6 @@ using GitOpsKafka.Queries.History;
 using GitOpsKafka.Queries.Sources;
 using GitOpsKafka.Reconciler.Sources;
 using GitOpsKafka.Simulation.Backups;
-using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Standalone.Demo.Prerequisites;
 using GitOpsKafka.Webhook.Serving;
 using Microsoft.Extensions.Configuration;
@@ -82,12 +81,9 @@ internal abstract class ServedPlatform : EmbeddedPlatform
     {
         base.Configure(builder);
         builder.Configuration.AddInMemoryCollection([new("EventCluster:Namespace", InstallationNamespace)]);
-        var certificates = new ServedCertificates(Simulated);
         builder
             .Services.AddSingleton<IBackupApi>(Backups)
             .AddSingleton(new WorkerImage { Name = "gitopskafka:demo" })
-            .AddSingleton<ITlsProbe>(certificates)
-            .AddSingleton<IKafkaAdminProvider>(new DemoKafka(Simulated, SimulatedKafka, certificates))
             .AddSingleton(SourceRestriction.Demo);
     }
 

@@ -14,9 +14,10 @@ spec:
     resources: {requests: {cpu: "2", memory: 8Gi}, limits: {memory: 8Gi}}
     jvm: {heap: 2Gi}
   rack: {topologyKey: topology.kubernetes.io/zone}
-  internalTls: false
-  authorization: {type: none}
-  listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none}}]
+  internalTls: true
+  listeners:
+    - {name: clients, port: 9093, tls: true, authentication: {type: mtls}}
+  authorization: {type: simple}
   config:
     default.replication.factor: 3
     min.insync.replicas: 2

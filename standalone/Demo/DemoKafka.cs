@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
 using GitOpsKafka.Simulation.Kubernetes;
 
-namespace GitOpsKafka.Standalone.Demo.Serving;
+namespace GitOpsKafka.Standalone.Demo;
 
 /// <summary>
 /// Provides the simulated Kafka clusters to the reconciler and the worker. An empty cluster stands in for each external
