@@ -14,6 +14,9 @@
 - fields: KafkaCluster.*.storage.ephemeral
   rule: KC-192
   reason: It changes only together with the volumes.
+- fields: "*.s3.allowCleartext"
+  rule: KB-18
+  reason: It acts only with an http:// endpoint, which requires it.
 - fields: KafkaConnector.offsets.action
   rule: CT-15
   reason: The action changes only together with the list of offsets.

@@ -362,6 +362,8 @@
   with: {userRef: null, authentication: {type: kafka}}
 - fields: "{SchemaRegistry,RestProxy}.authentication*"
   with: {tls: {secretName: first-secret}}
+- fields: RestProxy.authentication
+  values: [{type: none}]
 - fields: SchemaRegistry.authentication.type
   values: [kafka]
 - fields: RestProxy.expose*
@@ -414,6 +416,17 @@
   values: [{volume: {claimName: first-claim}}]
 - fields: KafkaRestore.journal.s3*
   with: {journal.s3: {bucket: kafka-journals, endpoint: "https://s3.test"}}
+- fields: KafkaRestore.journal.s3
+  values: [{bucket: kafka-journals, endpoint: "https://s3.test", region: eu-central-1}]
+- fields: KafkaRestore.storage
+  values: [{s3: {bucket: kafka-backups, endpoint: "https://s3.test", region: eu-central-1}}]
+- fields: "{KafkaBackup,KafkaRestore}.storage.s3"
+  values: [{bucket: kafka-backups, endpoint: "https://s3.test", region: eu-central-1}]
+- fields: "*.s3.allowCleartext"
+  with: {.endpoint: "http://s3.test", .allowCleartext: true}
+- fields: "*.s3.endpoint"
+  with: {.allowCleartext: true}
+  values: ["http://first.test", "https://second.test"]
 - fields: KafkaRestore.journal.volume*
   with: {journal.volume.claimName: first-claim}
 
