@@ -88,7 +88,7 @@ internal sealed class ApplyObjectsStep(
     }
 
     /// <summary>
-    /// Corrects the truststores, which the certificate loop would do too late for the first node that restarts. The
+    /// Updates the certificates, which the certificate loop would do too late for the first node that restarts. The
     /// Secrets are not cached, so they are read again only if other pods or revisions are due.
     /// </summary>
     private async Task PrepareRestartsAsync(

@@ -44,12 +44,16 @@ internal sealed class CachedReader(WatchCaches caches, IKubernetesApi kubernetes
     /// Returns whether a parent has been created. A cached parent has been, however old the cache is. Never use the
     /// result to decide a deletion, because the parent may have been deleted since.
     /// </summary>
-    public async Task<bool> WasCreatedAsync(ResourceKey parent, CancellationToken cancellationToken)
+    public async Task<bool> WasCreatedAsync(ResourceKey parent, CancellationToken cancellationToken) =>
+        await FindAsync(parent, cancellationToken) is not null;
+
+    /// <summary>Returns a parent from the cache, however old that is, or else from the API server.</summary>
+    public Task<KubeObject?> FindAsync(ResourceKey parent, CancellationToken cancellationToken)
     {
         var key = ResourceKinds.ObjectOf(parent);
-        if (TryGet(key, out var cached) && cached is { IsTerminating: false })
-            return true;
-        return await GetLiveAsync(key, cancellationToken) is not null;
+        return TryGet(key, out var cached) && cached is { IsTerminating: false }
+            ? Task.FromResult<KubeObject?>(cached)
+            : GetLiveAsync(key, cancellationToken);
     }
 
     private Task<KubeObject?> GetLiveAsync(ObjectKey key, CancellationToken cancellationToken) =>

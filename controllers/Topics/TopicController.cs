@@ -3,6 +3,7 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -79,10 +80,7 @@ internal sealed class TopicController(
         var topic = (KafkaTopic)run.Desired.Value;
         // Kafka comes first, so that a failure names its own cause instead of the cluster's status.
         var views = await kafka.For(topic.ClusterKey).DescribeTopicsAsync([topic.TopicName], cancellationToken);
-        return (await policies.ObserveAsync(run, topic.ClusterKey, cancellationToken)).WithView(
-            topic.ClusterKey,
-            views
-        );
+        return (await ObserveClusterAsync(run, cancellationToken)).WithView(topic.ClusterKey, views);
     }
 
     /// <summary>Reuses the topic's description, so that a change needs no further request to Kafka.</summary>
@@ -93,7 +91,7 @@ internal sealed class TopicController(
     )
     {
         var cluster = ParentOf(run.Desired);
-        var observed = await policies.ObserveAsync(run, cluster, cancellationToken);
+        var observed = await ObserveClusterAsync(run, cancellationToken);
         return observed.WithView(cluster, earlier.Topics[cluster]);
     }
 
@@ -221,6 +219,55 @@ internal sealed class TopicController(
             cancellationToken
         );
 
+    private async Task<ObservedState> ObserveClusterAsync(ChangeRun run, CancellationToken cancellationToken)
+    {
+        var key = ParentOf(run.Desired);
+        var observed = await policies.ObserveAsync(run, key, cancellationToken);
+        return await FindManagedClusterAsync(key, cancellationToken) is { } cluster
+            ? observed.WithView(key, ReplicationDefaults.Of(cluster))
+            : observed;
+    }
+
+    /// <returns>Null if the cluster is external, missing or unreadable.</returns>
+    private async Task<KafkaCluster?> FindManagedClusterAsync(ResourceKey key, CancellationToken cancellationToken) =>
+        key.Kind == KafkaCluster.KindName
+        && await Cache.FindAsync(key, cancellationToken) is { } live
+        && ReadableClusters.Contains(live)
+            ? ReadableClusters.Read(live)
+            : null;
+
+    /// <returns>Null if the topic was created; otherwise what it waits for.</returns>
+    private async Task<StepResult?> CreateAsync(
+        ChangeRun run,
+        TopicEffect.CreateTopic creation,
+        CancellationToken cancellationToken
+    )
+    {
+        var key = ParentOf(run.Desired);
+        // Wait until the KafkaCluster exists, even if the brokers already respond. Otherwise a later delete would
+        // assume that the cluster is gone and orphan the topic.
+        if (await FindManagedClusterAsync(key, cancellationToken) is not { } cluster)
+            return new StepResult.Requeue(
+                "ClusterNotFound",
+                $"{key} does not exist yet; its topics are created after it"
+            );
+        // Kafka places the partitions only on the brokers that have registered.
+        if (cluster.Status?.HasStarted != true)
+        {
+            var running = (await kafka.For(key).DescribeClusterAsync(cancellationToken)).Brokers;
+            if (cluster.BrokerIds().Except(running.Select(broker => broker.Id)) is { IsEmpty: false } missing)
+                return new StepResult.Requeue(
+                    "WaitingForBrokers",
+                    $"waiting for the first start of {string.Join(", ", missing.Select(cluster.PodOf))}, so that "
+                        + "the partitions are spread over all brokers"
+                );
+        }
+
+        await topics.WriteAsync(key, ReplicationDefaults.Of(cluster).AddTo(creation), cancellationToken);
+        run.Record(creation);
+        return null;
+    }
+
     /// <returns>Null if the topic is up to date; otherwise the result of the step.</returns>
     private async Task<StepResult?> AlterInKafkaAsync(
         ChangeRun run,
@@ -230,14 +277,8 @@ internal sealed class TopicController(
     )
     {
         var cluster = ParentOf(run.Desired);
-        // Wait until the KafkaCluster exists, even if the brokers already respond. Otherwise a later delete would
-        // assume that the cluster is gone and orphan the topic.
-        var isNew = planned.Any(effect => effect is TopicEffect.CreateTopic);
-        if (isNew && !await Cache.WasCreatedAsync(cluster, cancellationToken))
-            return new StepResult.Requeue(
-                "ClusterNotFound",
-                $"{cluster} does not exist yet; its topics are created after it"
-            );
+        if (planned.OfType<TopicEffect.CreateTopic>().SingleOrDefault() is { } creation)
+            return await CreateAsync(run, creation, cancellationToken);
         var (due, offline) = SelectDueEffects(planned, observed.Topics[cluster]);
         var effects = due.ToLookup(effect => effect is TopicEffect.AddPartitions);
         await WriteAsync(run, cluster, effects[false], cancellationToken);

@@ -18,3 +18,5 @@ spec:
     timestamp.column.name: changed_at
     table.whitelist: customers
     topic.prefix: shop.
+    topic.creation.default.partitions: -1
+    topic.creation.default.replication.factor: -1

@@ -1680,7 +1680,7 @@ spec:
                 description: Required. If true, traffic between brokers and controllers is encrypted, and only nodes of this cluster can connect to the internal listeners. A change restarts each node five times, and needs KRaft.
                 type: boolean
               isolateInternalPrincipals:
-                description: If true, the nodes and the operator have principals that no OAuth token can claim. Set it on a cluster that may get an OAuth listener. Immutable.
+                description: If true, a cluster from before 0.3.0 gives the nodes and the operator principals that no OAuth token can claim, with two rolling restarts. A new cluster always has such principals.
                 type: boolean
               listeners:
                 description: Client listeners. At least one is required.
@@ -2827,7 +2827,7 @@ spec:
                 maxItems: 256
                 x-kubernetes-list-type: atomic
               tieredStorage:
-                description: Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default. Brokers list the remote segments in the topic __remote_log_metadata, which has three replicas unless offsets.topic.replication.factor is lower. Keys with the prefix rlmm.config. in spec.config override that.
+                description: Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default. Brokers list the remote segments in the topic __remote_log_metadata, which has up to three replicas unless offsets.topic.replication.factor is lower. Keys with the prefix rlmm.config. in spec.config override that.
                 type: object
                 properties:
                   className:
@@ -3591,6 +3591,16 @@ spec:
                     description: The ID of the volume.
                     type: integer
                     format: int32
+              hasStarted:
+                description: True if all brokers have been ready at the same time. Until then, new topics wait for them.
+                type: boolean
+              internalPrincipals:
+                description: The phase of spec.isolateInternalPrincipals. Absent if the internal principals are isolated.
+                type: string
+                enum:
+                - Shared
+                - Isolating
+                - Isolated
               internalTopics:
                 description: Kafka's own topics, such as __consumer_offsets, as they were when all replicas were last in sync.
                 type: array

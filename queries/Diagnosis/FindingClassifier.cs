@@ -116,6 +116,7 @@ internal sealed class FindingClassifier(Func<ResourceKey, KubeObject?> find, Dat
                 or "KafkaClusterNotFound"
                 or "KafkaUserNotFound"
                 or "SchemaRegistryNotFound"
+                or "WaitingForBrokers"
                 or "WaitingForCluster"
                 or "WaitingForSecret";
 

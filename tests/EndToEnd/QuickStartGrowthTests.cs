@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Confluent.Kafka;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using k8s;
@@ -84,6 +85,13 @@ public sealed class QuickStartGrowthTests(ITestOutputHelper output)
             Assert.Equal(written.Count, (await plain.ReadAsGroupAsync("checkout")).Count);
             var identity = await DescribeIdentityAsync(cluster);
             await InstallOverlay.ApplyAsync(cluster, Checkout.Root, ProductImage.Tag, eventBroker.BootstrapServers);
+            // The upgrade restarts the only broker, which interrupts its clients.
+            await cluster.WaitUntilAsync(
+                () => AreNodesUpgradedAsync(cluster),
+                "the restart of the upgrade",
+                StepTimeout
+            );
+            await cluster.WaitForReadyAsync("kafkacluster/shop", Namespace);
             cluster.LogStep("upgraded");
 
             List<string> later =
@@ -108,6 +116,12 @@ public sealed class QuickStartGrowthTests(ITestOutputHelper output)
             Assert.False(await secured.IsRefusedAsync());
             cluster.LogStep($"{written.Count} records and the positions of the group verified");
         });
+    }
+
+    private static async Task<bool> AreNodesUpgradedAsync(EmptyCluster cluster)
+    {
+        var pods = (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Namespace)).Items;
+        return pods.Count(pod => pod.Metadata.Annotations?.ContainsKey(NodeAnnotations.Isolation) == true) == 2;
     }
 
     /// <returns>The manifests of that release's quick start.</returns>

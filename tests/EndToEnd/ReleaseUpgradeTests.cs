@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Scenarios;
@@ -63,7 +64,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
     [InlineData("33c02610")]
     [InlineData("d2f827eb")]
     [InlineData("71dfeb77")]
-    public async Task Upgrade_under_load_restarts_no_Kafka_pod_reports_no_drift_and_continues_the_audit_log(
+    public async Task Upgrade_under_load_restarts_each_node_once_reports_no_drift_and_continues_the_audit_log(
         string commit
     )
     {
@@ -74,7 +75,6 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
             var events = eventBroker.BootstrapServers;
             await InstallAsync(cluster, previous, events);
             var heads = await SaveAuditHeadsAsync(cluster, previous, events);
-            var before = await DescribeKafkaAsync(cluster);
             var credentials = await HashSecretsAsync(cluster);
             var client = new Kcat(
                 new ClientConfig { BootstrapServers = "orders-bootstrap.streaming.svc:9092" },
@@ -83,9 +83,16 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
             );
             await client.WaitForTopicAsync();
 
-            var written = await client.WriteWhileAsync(() => UpgradeAsync(cluster, events));
+            string[] restarts = [];
+            var written = await client.WriteWhileAsync(async () =>
+                restarts = await CountRestartsAsync(cluster, () => UpgradeAsync(cluster, events))
+            );
 
-            Assert.Equal(before, await DescribeKafkaAsync(cluster));
+            Assert.Equal(
+                ["orders-brokers-0: 1", "orders-brokers-1: 1", "orders-brokers-2: 1", "orders-controllers-0: 1"],
+                restarts
+            );
+            Assert.True(await AreNodesUpgradedAsync(cluster));
             Assert.Contains(credentials, line => line.StartsWith("shop/user.key ", StringComparison.Ordinal));
             Assert.Empty(credentials.Except(await HashSecretsAsync(cluster), StringComparer.Ordinal));
             Assert.Equal(
@@ -105,7 +112,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
     }
 
     [SkippableFact]
-    public async Task Volume_change_of_the_previous_release_resumes_without_an_extra_restart()
+    public async Task Volume_change_of_the_previous_release_resumes_with_at_most_one_more_restart()
     {
         var previous = await PreviousRelease.BuildAsync("71dfeb77");
         await EmptyCluster.RunAsync(output, async cluster =>
@@ -119,27 +126,15 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
                 cluster.Nodes
             );
             await client.WaitForTopicAsync();
-            var pods = new Dictionary<string, string>(StringComparer.Ordinal);
 
+            string[] restarts = [];
             var written = await client.WriteWhileAsync(async () =>
-            {
-                var change = ChangeVolumeDuringUpgradeAsync(cluster, events);
-                for (; !change.IsCompleted; await Task.Delay(TimeSpan.FromSeconds(1)))
-                {
-                    foreach (var pod in await ListKafkaPodsAsync(cluster))
-                        pods[pod.Uid()] = pod.Name();
-                }
-
-                await change;
-            });
-
-            // The restarts mount the new volume, remove the old log directory, and release the old volume.
-            Assert.Equal(
-                ["orders-brokers-0: 3", "orders-brokers-1: 3", "orders-brokers-2: 3", "orders-controllers-0: 0"],
-                pods.Values.CountBy(name => name)
-                    .Select(pod => $"{pod.Key}: {pod.Value - 1}")
-                    .Order(StringComparer.Ordinal)
+                restarts = await CountRestartsAsync(cluster, () => ChangeVolumeDuringUpgradeAsync(cluster, events))
             );
+
+            // Three restarts mount the new volume, remove the old log directory, and release the old volume.
+            Assert.Equal(4, restarts.Length);
+            Assert.All(restarts, count => Assert.Matches(@"^orders-(brokers-\d: [34]|controllers-0: 1)$", count));
             Assert.Equal(
                 written.Order(StringComparer.Ordinal),
                 (await client.ReadAsync(written.Count)).Order(StringComparer.Ordinal)
@@ -207,14 +202,21 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
     private static async Task UpgradeAsync(EmptyCluster cluster, string events)
     {
         (await cluster.RunCliAsync("validate", cluster.WorkingCopy.Folder)).EnsureSuccess();
-        // The command exits with 1 if the new release would change anything.
-        (await cluster.RunCliAsync("plan", cluster.WorkingCopy.Folder)).EnsureSuccess();
+        var plan = await cluster.RunCliAsync("plan", cluster.WorkingCopy.Folder);
+        Assert.Contains("KafkaCluster/streaming/orders", plan.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("KafkaUser/", plan.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("KafkaTopic/", plan.Output, StringComparison.Ordinal);
         await InstallOverlay.ApplyAsync(cluster, Checkout.Root, ProductImage.Tag, events);
         cluster.LogStep("upgraded");
 
         await cluster.PushAsync("refunds.yaml", OrdersManifests.Topic("refunds.v1"));
         await cluster.WaitForReadyAsync("kafkatopic/refunds.v1", Namespace);
         cluster.LogStep("a new commit applied");
+        await cluster.WaitUntilAsync(
+            () => AreNodesUpgradedAsync(cluster),
+            "the rolling restart of the upgrade",
+            TimeSpan.FromMinutes(10)
+        );
         await Task.Delay(ObservationTime);
         foreach (var resource in Resources)
             await cluster.WaitForReadyAsync(resource, Namespace);
@@ -261,23 +263,41 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         return file;
     }
 
-    /// <summary>
-    /// Returns what a restart of a Kafka pod would change. A StatefulSet's revision also shows a restart that is still
-    /// pending.
-    /// </summary>
-    private static async Task<List<string>> DescribeKafkaAsync(EmptyCluster cluster)
+    /// <summary>Returns how often each Kafka node has restarted during the work.</summary>
+    private static async Task<string[]> CountRestartsAsync(EmptyCluster cluster, Func<Task> start)
     {
-        var lines = new List<string>();
-        foreach (var pod in (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Namespace)).Items)
+        var pods = new Dictionary<string, V1Pod>(StringComparer.Ordinal);
+        await ListAsync();
+        var work = start();
+        while (!work.IsCompleted)
         {
-            var restarts = pod.Status.ContainerStatuses.Sum(container => container.RestartCount);
-            lines.Add($"{pod.Name()} {pod.Uid()} with {restarts} restarts");
+            await Task.Delay(TimeSpan.FromSeconds(1));
+            await ListAsync();
         }
 
-        Assert.Equal(4, lines.Count);
-        foreach (var set in (await cluster.Kubernetes.AppsV1.ListNamespacedStatefulSetAsync(Namespace)).Items)
-            lines.Add($"{set.Name()} {set.Uid()} at {set.Status.UpdateRevision}");
-        return lines;
+        await work;
+        var counts = pods.Values.GroupBy(pod => pod.Name(), StringComparer.Ordinal);
+        return [.. counts.Select(node => $"{node.Key}: {node.Sum(CountStarts) - 1}").Order(StringComparer.Ordinal)];
+
+        async Task ListAsync()
+        {
+            foreach (var pod in await ListKafkaPodsAsync(cluster))
+                pods[pod.Uid()] = pod;
+        }
+
+        static int CountStarts(V1Pod pod) =>
+            1 + (pod.Status.ContainerStatuses?.Sum(container => container.RestartCount) ?? 0);
+    }
+
+    /// <summary>Returns whether every node runs the newest template, which this release has rendered.</summary>
+    private static async Task<bool> AreNodesUpgradedAsync(EmptyCluster cluster)
+    {
+        var sets = (await cluster.Kubernetes.AppsV1.ListNamespacedStatefulSetAsync(Namespace)).Items;
+        var upgraded = (await ListKafkaPodsAsync(cluster)).Where(pod =>
+            pod.GetAnnotation(NodeAnnotations.Isolation) is not null
+            && sets.Any(set => set.Status.UpdateRevision == pod.GetLabel("controller-revision-hash"))
+        );
+        return upgraded.Count() == sets.Sum(set => set.Spec.Replicas);
     }
 
     /// <summary>Returns a hash for each key of each Secret, so that a failure prints no credential.</summary>

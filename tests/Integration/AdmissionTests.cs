@@ -255,42 +255,6 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
             }
         });
 
-    [SkippableFact]
-    public Task Cluster_created_with_kubectl_gets_replication_defaults() =>
-        RunOnPlatformAsync(async () =>
-        {
-            await ApplyAsync(Platform.Webhook.MutatingConfiguration, mustPass: true);
-            try
-            {
-                // The API server picks up a webhook configuration through a watch, with a delay.
-                await Eventually.TrueAsync(
-                    async () =>
-                        await DryRunConfigAsync() == """{"default.replication.factor":3,"min.insync.replicas":2}""",
-                    "defaults to be added"
-                );
-            }
-            finally
-            {
-                (
-                    await Platform.Kubectl.RunAsync(default, "delete", "mutatingwebhookconfiguration", "gitopskafka")
-                ).EnsureSuccess();
-            }
-
-            async Task<string> DryRunConfigAsync() =>
-                (
-                    await Platform.Kubectl.RunAsync(
-                        Cluster("credits", "3"),
-                        default,
-                        "create",
-                        "--dry-run=server",
-                        "-f",
-                        "-",
-                        "-o",
-                        "jsonpath={.spec.config}"
-                    )
-                ).Output;
-        });
-
     private static Attempt[] InvalidAttempts { get; } =
     [
         new(

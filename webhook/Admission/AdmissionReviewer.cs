@@ -48,7 +48,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
         );
 
     /// <summary>
-    /// Returns the defaults to add to the object before it is validated and persisted. Errors are handled as in
+    /// Returns the edits to make to the object before it is validated and persisted. Errors are handled as in
     /// <see cref="Review(ReadOnlySequence{byte})"/>.
     /// </summary>
     public static ReviewResponse ReviewForDefaults(ReadOnlySequence<byte> review) =>
@@ -171,7 +171,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
 
     private static ReviewResponse Mutate(ReviewRequest request, List<JsonObject> reverts)
     {
-        var patch = AdmissionDefaults.PatchFor(request);
+        JsonArray? patch = null;
         foreach (
             var edit in reverts.Concat(WorkerMetadata.RestoreSpec(request)).Concat(DecisionRecords.RecordUser(request))
         )

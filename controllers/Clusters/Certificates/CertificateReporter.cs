@@ -20,10 +20,7 @@ internal sealed class CertificateReporter(
     )
     {
         var expiries = CertificateExpiry.InUse(result.State, result.Desired, times, time.GetUtcNow());
-        metrics.Set(
-            cluster,
-            new CertificateHealth(expiries, result.Plan.Problems) { PendingFixes = result.Plan.PendingFixes }
-        );
+        metrics.Set(cluster, new CertificateHealth(expiries, result.Plan.Problems));
         await warnings.WarnAsync(
             cluster,
             result,

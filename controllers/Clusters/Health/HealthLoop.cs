@@ -59,8 +59,8 @@ internal sealed class HealthLoop(
         );
         if (await sla.EvaluateAsync(live, cluster, cancellationToken) is { } serviceLevel)
             results = results.Add(serviceLevel);
-        if (ConfigurationCheck.Evaluate(cluster, nodes, certificates.Get(cluster.Key), observed) is { } pendingFixes)
-            results = results.Add(pendingFixes);
+        if (ConfigurationCheck.Evaluate(cluster) is { } configuration)
+            results = results.Add(configuration);
         disks.Record(live.Uid, nodes, view);
         metrics.Set(cluster.Key, HealthMeasurements.Of(cluster, nodes, view, disks.TrendsOf(live.Uid)), results);
         await reporter.ReportAsync(live, results, cancellationToken);

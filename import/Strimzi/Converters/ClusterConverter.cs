@@ -48,8 +48,6 @@ internal sealed class ClusterConverter(Conversion conversion, StrimziResource ka
             ("rack", ConvertRack(Spec["rack"])),
             // Strimzi encrypts and authenticates the traffic between nodes by default.
             ("internalTls", true),
-            // Otherwise a token whose subject is the name of an internal user would be a super user.
-            ("isolateInternalPrincipals", hasForeignNames ? true : null),
             ("listeners", listeners),
             ("authorization", new AuthorizationConverter(conversion, kafka, hasForeignNames).Convert()),
             ("config", ConvertConfig(version)),
@@ -63,8 +61,8 @@ internal sealed class ClusterConverter(Conversion conversion, StrimziResource ka
         ReporterConverter.AddToCluster(conversion, spec, Spec);
         kafka.Spec["entityOperator"].Drop("the worker manages topics and users, so no other operator is needed");
         conversion.Note(
-            "New clusters keep the defaults of GitOpsKafka for the shutdown time, the probes, the rebalance throttle "
-                + "and the lifetime of CAs; see 'gitopskafka docs guides/migration.md#defaults'."
+            "New clusters keep the defaults of GitOpsKafka for automatic topics, the shutdown time, the probes, the "
+                + "rebalance throttle and the lifetime of CAs; see 'gitopskafka docs guides/migration.md#defaults'."
         );
         conversion.Add(KafkaCluster.KindName, kafka.Namespace, conversion.NameOf(kafka.Name), spec, kafka);
     }

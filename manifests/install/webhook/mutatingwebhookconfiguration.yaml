@@ -1,5 +1,4 @@
-# Adds replication defaults to a KafkaCluster that is created outside Git, and drops the worker's annotations from
-# exported resources. It also records who approves or cancels an operation.
+# Drops the worker's annotations from exported resources, and records who approves or cancels an operation.
 # To disable all of that, delete this object. See docs/guides/kubectl.md.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
@@ -33,7 +32,7 @@ webhooks:
         operations: [UPDATE]
         scope: Namespaced
       # END generated
-    # If the webhook is unavailable, the cluster is created unchanged, and rule KC-016 warns about the missing settings.
+    # If the webhook is unavailable, the resource is stored unchanged.
     failurePolicy: Ignore
     matchPolicy: Equivalent
     reinvocationPolicy: IfNeeded

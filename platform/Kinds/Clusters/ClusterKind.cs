@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Migration;
@@ -32,7 +30,6 @@ public sealed class ClusterKind
         IWorkloadKind,
         IProfiledKind,
         IRevertibleKind,
-        IDefaultingKind,
         IPreviewedKind,
         IRecognizingKind,
         IMultiTenantKind,
@@ -258,23 +255,6 @@ public sealed class ClusterKind
 
     public bool Recognizes(string resourceName, KubeObject live) =>
         SecretOwnership.HasOnlyGeneratedCa(resourceName, live);
-
-    /// <summary>Returns the missing settings of <see cref="SafeReplication"/>.</summary>
-    public IEnumerable<(string Path, JsonNode Value)> MissingDefaultsOf(Resource resource, JsonElement spec)
-    {
-        var config = new JsonObject();
-        var hasConfig = spec.TryGetProperty("config", out _);
-        foreach (var (name, value) in SafeReplication.MissingFrom((KafkaCluster)resource))
-        {
-            if (hasConfig)
-                yield return ($"/spec/config/{name}", value);
-            else
-                config[name] = value;
-        }
-
-        if (config.Count > 0)
-            yield return ("/spec/config", config);
-    }
 
     public ImmutableArray<Effect> PreviewUpdate(KubeObject live, KubeObject updated, ObservedState observed) =>
         UpdateForecast.Of(live, updated, observed);

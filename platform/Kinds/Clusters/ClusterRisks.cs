@@ -10,10 +10,7 @@ internal static class ClusterRisks
 {
     public static IEnumerable<Hazard> Between(KafkaCluster previous, KafkaCluster cluster)
     {
-        var settings = new SettingComparison(
-            SettingComparison.ConfigOf(previous.DeclaredConfig()),
-            SettingComparison.ConfigOf(cluster.DeclaredConfig())
-        );
+        var settings = new SettingComparison(ConfigWithDefaults(previous), ConfigWithDefaults(cluster));
         return BrokerSettingRisks
             .Of(settings, previous.VersionOrNewest(), cluster.VersionOrNewest())
             .Concat(
@@ -41,6 +38,12 @@ internal static class ClusterRisks
             from hazard in BrokerSettingRisks.Of(new SettingComparison(active, desired), version, version)
             select hazard;
     }
+
+    private static Dictionary<string, string> ConfigWithDefaults(KafkaCluster cluster) =>
+        SettingComparison
+            .ConfigOf(cluster.DeclaredConfig())
+            .Concat(BrokerDefaults.FixedOf(cluster))
+            .ToDictionary(StringComparer.Ordinal);
 
     private static IEnumerable<string> FindInterruptions(KafkaCluster previous, KafkaCluster cluster) =>
         (previous.Spec.Controllers?.Replicas, cluster.Spec.Controllers?.Replicas) switch

@@ -6,7 +6,10 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters;
 
-/// <summary>Resolves the effective settings of a cluster: the configured value, or else Kafka's default.</summary>
+/// <summary>
+/// Resolves the effective settings of a cluster: the configured value, or else that of <see cref="BrokerDefaults"/>, or
+/// else Kafka's default.
+/// </summary>
 public static class ClusterSettings
 {
     /// <summary>
@@ -32,7 +35,7 @@ public static class ClusterSettings
         cluster.Spec.Zookeeper is null ? KafkaVersions.Find(cluster.Spec.Version) : null;
 
     internal static long? EffectiveNumber(this KafkaCluster cluster, string name) =>
-        cluster.Settings().Number(name) ?? Default(cluster, name);
+        cluster.Settings().Number(name) ?? BrokerDefaults.Number(cluster, name) ?? Default(cluster, name);
 
     /// <summary>
     /// Returns the retention of topics that do not override it, or -1 for unlimited retention. As with Kafka's

@@ -145,8 +145,8 @@ public sealed record KafkaClusterSpec
     }
 
     [Description(
-        "If true, the nodes and the operator have principals that no OAuth token can claim. Set it on a cluster "
-            + "that may get an OAuth listener. Immutable."
+        "If true, a cluster from before 0.3.0 gives the nodes and the operator principals that no OAuth token can "
+            + "claim, with two rolling restarts. A new cluster always has such principals."
     )]
     public bool? IsolateInternalPrincipals { get; init; }
 
@@ -166,9 +166,9 @@ public sealed record KafkaClusterSpec
 
     [Description(
         "Enables tiered storage, which topics use if they set remote.storage.enable. Disabled by default. "
-            + "Brokers list the remote segments in the topic __remote_log_metadata, which has three replicas unless "
-            + "offsets.topic.replication.factor is lower. Keys with the prefix rlmm.config. in spec.config override "
-            + "that."
+            + "Brokers list the remote segments in the topic __remote_log_metadata, which has up to three replicas "
+            + "unless offsets.topic.replication.factor is lower. Keys with the prefix rlmm.config. in spec.config "
+            + "override that."
     )]
     public TieredStorageSpec? TieredStorage { get; init; }
 
@@ -383,6 +383,9 @@ public sealed record KafkaClusterStatus
     [Description("Number of desired brokers that are ready.")]
     public int ReadyBrokers { get; init; }
 
+    [Description("True if all brokers have been ready at the same time. Until then, new topics wait for them.")]
+    public bool? HasStarted { get; init; }
+
     [Description("Number of desired controllers that are ready.")]
     public int ReadyControllers { get; init; }
 
@@ -460,6 +463,9 @@ public sealed record KafkaClusterStatus
 
     [Description("The change of internalTls or authorization. Absent if none is in progress.")]
     public SecurityStatus? Security { get; init; }
+
+    [Description("The phase of spec.isolateInternalPrincipals. Absent if the internal principals are isolated.")]
+    public IsolationPhase? InternalPrincipals { get; init; }
 
     [Description("The migration from ZooKeeper to KRaft, or its rollback. Absent if neither is in progress.")]
     public MigrationStatus? Migration { get; init; }

@@ -13,7 +13,8 @@ internal static class TopicConfigs
     public static ImmutableSortedDictionary<string, string?> FindChanges(
         KafkaTopic topic,
         TopicView view,
-        ServerPolicy policy
+        ServerPolicy policy,
+        ReplicationDefaults? defaults
     )
     {
         return topic
@@ -22,7 +23,12 @@ internal static class TopicConfigs
             .Where(key => !policy.AllowsReplicaMoves || !IsManagedSetting(key, topic, view))
             .ToImmutableSortedDictionary(key => key, DesiredValue, StringComparer.Ordinal);
 
-        string? DesiredValue(string key) => topic.Spec.Config.GetValueOrDefault(key)?.Text;
+        string? DesiredValue(string key) => topic.Spec.Config.GetValueOrDefault(key)?.Text ?? DefaultValue(key);
+
+        string? DefaultValue(string key) =>
+            key == MoveThrottle.MinInSyncReplicas && view.Config.TryGetValue(key, out var current)
+                ? defaults?.MinIsrFor(topic.Spec.ReplicationFactor ?? view.ReplicationFactor, current)
+                : null;
     }
 
     private static bool IsSameValue(string name, string? desired, string? actual) =>

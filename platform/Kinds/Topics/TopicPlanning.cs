@@ -23,14 +23,18 @@ internal static class TopicPlanning
         var (cluster, name) = (topic.ClusterKey, topic.TopicName);
         var policy = ServerPolicy.Of(cluster, observed);
         var listing = observed.ViewsOf<TopicListing>().GetValueOrDefault(cluster);
-        return policy.IsKnown && (listing?.Topics ?? observed.Topics.GetValueOrDefault(cluster)) is { } topics
-            ? new TopicState(policy, topics.GetValueOrDefault(name), listing?.FailureOf(name))
-            : null;
+        if (!policy.IsKnown || (listing?.Topics ?? observed.Topics.GetValueOrDefault(cluster)) is not { } topics)
+            return null;
+        var view = topics.GetValueOrDefault(name);
+        // The defaults affect only this setting, so a change of the cluster does not plan the other topics again.
+        var needsDefaults = view?.Config.ContainsKey(BrokerDefaults.MinIsrName) == true;
+        var defaults = needsDefaults ? ReplicationDefaults.Find(cluster, observed) : null;
+        return new TopicState(policy, view, listing?.FailureOf(name), defaults);
     }
 
     public static Change? Plan(ResourceDifference difference, KafkaTopic topic, ObservedState observed)
     {
-        if (StateOf(topic, observed) is not var (policy, view, failure))
+        if (StateOf(topic, observed) is not var (policy, view, failure, _))
         {
             var unknown = Comparison.Unknown with { Block = CheckReportedPartitionCount(difference, topic) };
             return ServerPolicy.ForKindOf(topic.ClusterKey).Plan(difference, unknown);
@@ -63,7 +67,7 @@ internal static class TopicPlanning
             return null;
 
         var config = topic.Spec.Config.ToDictionary(StringComparer.Ordinal);
-        foreach (var key in TopicConfigs.FindChanges(topic, view, state.Policy).Keys)
+        foreach (var key in TopicConfigs.FindChanges(topic, view, state.Policy, state.Defaults).Keys)
         {
             if (view.Config.TryGetValue(key, out var value))
                 config[key] = new ConfigValue(value);
@@ -100,7 +104,12 @@ internal static class TopicPlanning
 
     private static Comparison Compare(KafkaTopic topic, TopicView view, ServerPolicy policy, ObservedState observed)
     {
-        var changes = TopicConfigs.FindChanges(topic, view, policy);
+        var changes = TopicConfigs.FindChanges(
+            topic,
+            view,
+            policy,
+            ReplicationDefaults.Find(topic.ClusterKey, observed)
+        );
         ImmutableArray<Effect> effects = [.. PlanResizing(topic, view, policy, observed)];
         if (!changes.IsEmpty)
             effects = effects.Insert(0, new TopicEffect.AlterTopicConfig(topic.TopicName, changes));
@@ -225,5 +234,11 @@ internal static class TopicPlanning
 
     /// <param name="View">Null if the topic does not exist or is unreadable.</param>
     /// <param name="Failure">Why the topic is unreadable, or null.</param>
-    internal sealed record TopicState(ServerPolicy Policy, TopicView? View, IRequestFailure? Failure);
+    /// <param name="Defaults">Null unless the topic has a minimum of its own in a live KafkaCluster.</param>
+    internal sealed record TopicState(
+        ServerPolicy Policy,
+        TopicView? View,
+        IRequestFailure? Failure,
+        ReplicationDefaults? Defaults
+    );
 }

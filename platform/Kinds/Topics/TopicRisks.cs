@@ -56,11 +56,23 @@ internal static class TopicRisks
         if (!ServerPolicy.ForKindOf(topic.ClusterKey).KeepsUndeclared)
         {
             foreach (var key in before.Keys)
-                changes.TryAdd(key, null);
+                changes.TryAdd(
+                    key,
+                    key == BrokerDefaults.MinIsrName ? DefaultMinIsr(topic, before[key], context) : null
+                );
         }
 
         foreach (var hazard in RateConfig(topic, context, before, changes))
             yield return hazard;
+    }
+
+    /// <inheritdoc cref="ReplicationDefaults.MinIsrFor"/>
+    private static string? DefaultMinIsr(KafkaTopic topic, string current, RiskContext context)
+    {
+        if (context.FindCommitted(topic.ClusterKey) is not KafkaCluster cluster)
+            return null;
+        var defaults = ReplicationDefaults.Of(cluster);
+        return defaults.MinIsrFor(topic.Spec.ReplicationFactor ?? defaults.Factor, current);
     }
 
     /// <summary>With one replica, the loss of a disk loses records.</summary>

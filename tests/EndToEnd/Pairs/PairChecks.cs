@@ -69,7 +69,7 @@ internal sealed class PairChecks(RealPlatform platform, PairCluster cluster, Cli
             await SendCardsAsync(listener, PairManifests.Courier);
         if (hasAcls)
             await AssertDeniedAsync(listener, PairManifests.Stranger);
-        if (hasAcls && listener == Feature.OAuth && Manifests.Has(Feature.IsolatedPrincipals))
+        if (hasAcls && listener == Feature.OAuth)
             await AssertDeniedAsync(listener, "gitopskafka-node");
     }
 

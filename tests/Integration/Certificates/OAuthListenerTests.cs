@@ -52,7 +52,7 @@ public sealed class OAuthListenerTests : IAsyncLifetime, IDisposable
     [Trait("Category", "Soak")]
     public async Task Listener_accepts_only_valid_tokens_and_applies_the_ACLs_of_their_subject(string version)
     {
-        var environment = await StartAsync(version, isolates: true);
+        var environment = await StartAsync(version);
         var parts = Token("admin").Split('.');
         var unsignedHeader = Base64Url.EncodeToString("""{"alg":"none"}"""u8);
 
@@ -84,11 +84,10 @@ public sealed class OAuthListenerTests : IAsyncLifetime, IDisposable
     [InlineData("4.3.1")]
     public async Task Broker_needs_the_JWKS_endpoint_only_to_start(string version)
     {
-        var environment = await StartAsync(version, isolates: false);
+        var environment = await StartAsync(version);
         var token = Token("admin");
 
-        // This is the risk that rule KC-164 reports.
-        Assert.Equal(Allowed, await TryCreateTopicAsync(Token("gitopskafka-operator")));
+        Assert.Equal(Allowed, await TryCreateTopicAsync(token));
         await _issuer.DisposeAsync();
         _isIssuerStopped = true;
         Assert.Equal(Allowed, await TryCreateTopicAsync(token));
@@ -105,7 +104,7 @@ public sealed class OAuthListenerTests : IAsyncLifetime, IDisposable
 
     private string Token(string subject) => _issuer.CreateToken(subject);
 
-    private async Task<SecuredBrokerEnvironment> StartAsync(string version, bool isolates)
+    private async Task<SecuredBrokerEnvironment> StartAsync(string version)
     {
         var skipReason = TestDependencies.Current.KafkaVersionSkipReason(version);
         Skip.If(skipReason is not null, skipReason);
@@ -113,7 +112,6 @@ public sealed class OAuthListenerTests : IAsyncLifetime, IDisposable
             TestDependencies.Current.KafkaDistributions.Single(kafka => kafka.Version.ToString() == version),
             spec =>
             {
-                spec["isolateInternalPrincipals"] = isolates;
                 spec["listeners"]!.AsArray().Add(CreateListener("sso", _port, _issuer.Issuer));
                 spec["listeners"]!.AsArray().Add(CreateListener("other", _otherIssuerPort, "another issuer"));
             },

@@ -36,11 +36,21 @@ internal sealed record InterruptedOperation(
             var completion = CompleteAsync(cluster);
             platform.Start();
 
-            Assert.Equal(recording.LaterPods, await completion);
+            AssertAtMostOneMoreRestart(recording.LaterPods, await completion);
             Assert.Empty(platform.Violations);
             Assert.Empty(cluster.Kafka.UnavailableWrites);
             return true;
         });
+    }
+
+    /// <summary>The upgrade may restart each node once, unless that coincides with a restart of the operation.</summary>
+    private static void AssertAtMostOneMoreRestart(IReadOnlyCollection<string> recorded, string[] created)
+    {
+        foreach (var pod in recorded.Union(created))
+        {
+            var expected = recorded.Count(name => name == pod);
+            Assert.InRange(created.Count(name => name == pod), expected, expected + 1);
+        }
     }
 
     private static KafkaNode NodeOf(KubeObject pod, OperatedCluster cluster) =>

@@ -5,8 +5,8 @@ using GitOpsKafka.Tests.Simulation.Operations;
 namespace GitOpsKafka.Tests.Simulation.Compatibility;
 
 /// <summary>
-/// The current code completes the operations that an earlier release began. It restarts exactly the pods that the
-/// release would have restarted.
+/// The current code completes the operations that an earlier release began. It restarts each pod at most once more
+/// than the release would have.
 /// </summary>
 public sealed class ResumedNodeOperationTests
 {

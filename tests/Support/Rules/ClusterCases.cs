@@ -160,19 +160,6 @@ internal static class ClusterCases
             "spec.config[offsets.topic.replication.factor]: Invalid value: 3: must be at most 1, the number of brokers",
             Create(Dev.Set(("offsets.topic.replication.factor", "1")))
         ),
-        Warns(
-            "KC-012",
-            Create(Dev),
-            "offsets.topic.replication.factor defaults to 3: with 1 broker Kafka cannot create the topic; set it to 1",
-            Create(Dev.Set(("offsets.topic.replication.factor", "1")))
-        ),
-        Warns(
-            "KC-012",
-            Create(Dev.Brokers(2)),
-            "share.coordinator.state.topic.replication.factor defaults to 3: "
-                + "with 2 brokers Kafka cannot create the topic; set it to 2",
-            Create(Dev.Brokers(2).Version("3.9.2"))
-        ),
         Denies(
             "KC-013",
             Create(Prod.Set(("default.replication.factor", "2"), ("min.insync.replicas", "3"))),
@@ -213,9 +200,9 @@ internal static class ClusterCases
         ),
         Warns(
             "KC-016",
-            Create(Prod with { Spec = Prod.Spec with { Config = Config(("min.insync.replicas", "2")) } }),
-            "default.replication.factor defaults to 1; set it to 3",
-            Create(Prod)
+            Create(Prod with { Spec = Prod.Spec with { Config = Config(("default.replication.factor", "1")) } }),
+            "default.replication.factor is 1; set it to 3",
+            Create(Prod with { Spec = Prod.Spec with { Config = Config() } })
         ),
         Warns(
             "KC-016",

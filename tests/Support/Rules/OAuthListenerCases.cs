@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
@@ -25,9 +26,9 @@ internal static class OAuthListenerCases
     private static KafkaCluster Valid { get; } = With(Settings);
 
     private static KafkaCluster NotIsolated { get; } =
-        Valid with
+        UserCases.SecuredCluster with
         {
-            Spec = Valid.Spec with { IsolateInternalPrincipals = null },
+            Status = new KafkaClusterStatus { InternalPrincipals = IsolationPhase.Shared },
         };
 
     public static RuleCase[] All { get; } =
@@ -77,19 +78,18 @@ internal static class OAuthListenerCases
             $"{Path}.jwksUrl: uses HTTP, so the brokers cannot verify who sends the signing keys; use HTTPS",
             Create(Valid)
         ),
-        Warns(
+        Denies(
             "KC-164",
-            Create(NotIsolated),
-            $"{Path}: a token for the user gitopskafka-node or gitopskafka-operator would be a super user; create the "
-                + "cluster with spec.isolateInternalPrincipals, or reserve both names in the identity provider",
-            Create(Valid)
+            Update(NotIsolated, Valid),
+            $"{Path}: Forbidden: a token for the user gitopskafka-node or gitopskafka-operator would be a super user; "
+                + "set spec.isolateInternalPrincipals to true, and add the listener when the cluster is Ready again",
+            Update(UserCases.SecuredCluster, Valid)
         ),
         Denies(
             "KC-165",
-            Update(NotIsolated, Valid),
-            "spec.isolateInternalPrincipals: Forbidden: cannot change after creation; create a new cluster and move "
-                + "the data",
-            Update(Prod, Prod with { Spec = Prod.Spec with { IsolateInternalPrincipals = false } })
+            Create(Prod with { Spec = Prod.Spec with { IsolateInternalPrincipals = false } }),
+            "spec.isolateInternalPrincipals: Forbidden: the isolation cannot be turned off; remove this field",
+            Create(Prod with { Spec = Prod.Spec with { IsolateInternalPrincipals = true } })
         ),
         Denies(
             "KU-50",
@@ -125,10 +125,6 @@ internal static class OAuthListenerCases
     ) =>
         UserCases.SecuredCluster with
         {
-            Spec = UserCases.SecuredCluster.Spec with
-            {
-                IsolateInternalPrincipals = true,
-                Listeners = [ListenerWith(settings, type) with { Tls = tls }],
-            },
+            Spec = UserCases.SecuredCluster.Spec with { Listeners = [ListenerWith(settings, type) with { Tls = tls }] },
         };
 }

@@ -80,7 +80,6 @@ public sealed class CreateCommandTests : IDisposable
                 namespace: streaming
               topicName: shop.Orders_v1
               partitions: 6
-              replicationFactor: 3
               config:
                 retention.ms: 259200000
 

@@ -137,7 +137,7 @@ public sealed class PlanOutlineTests : IDisposable
         Assert.Equal(code, result.Code);
         Assert.Contains("[KC-069]", text);
         Assert.Equal(areListed, text.Contains("[KC-059]", StringComparison.Ordinal));
-        Assert.Equal(!areListed, text.Contains("4 warnings that this plan does not cause", StringComparison.Ordinal));
+        Assert.Equal(!areListed, text.Contains("2 warnings that this plan does not cause", StringComparison.Ordinal));
     }
 
     [Fact]

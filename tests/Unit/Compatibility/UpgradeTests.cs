@@ -1,10 +1,14 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
+using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -13,6 +17,8 @@ namespace GitOpsKafka.Tests.Unit.Compatibility;
 /// <summary>The current code takes over a platform that an earlier release created.</summary>
 public sealed class UpgradeTests
 {
+    private const string Truststore = "cluster-ca.crt";
+
     /// <summary>The guard that this field turned on is now always on.</summary>
     private static readonly string[] RemovedFields = ["spec.policies[0].acknowledgeDataLoss"];
 
@@ -45,7 +51,7 @@ public sealed class UpgradeTests
 
     [Theory]
     [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
-    public void Unchanged_repository_is_accepted_and_plans_no_change(string name)
+    public void Unchanged_repository_is_accepted_and_plans_only_one_restart_of_each_Kafka_node(string name)
     {
         var release = new Release(name);
         var objects = release.ReadObjects().ToLookup(live => live.Key.Type);
@@ -70,11 +76,20 @@ public sealed class UpgradeTests
 
         Assert.Empty(revision.Errors);
         var changes = Planner.Plan(revision, observed, PlanPolicy.Default, includeInProgress: true).Changes;
-        Assert.Empty(
-            changes.Select(change =>
-                $"{change.Key}: {string.Join("; ", change.Effects.Select(effect => effect.Describe()))}"
-            )
-        );
+        Assert.All(changes, change =>
+        {
+            Assert.Equal((KafkaCluster.KindName, ChangeOperation.Update), (change.Key.Kind, change.Operation));
+            Assert.Null(change.Blocked);
+            Assert.All(change.Effects, effect =>
+                Assert.True(
+                    effect is ClusterEffect.RestartNodes or Effect.ApplyObject { Exists: true },
+                    effect.Describe()
+                )
+            );
+        });
+        var restarts = changes.SelectMany(change => change.Effects).OfType<ClusterEffect.RestartNodes>();
+        var nodes = objects[ResourceType.Pods].Where(IsKafkaNode).Select(pod => pod.Key.Name);
+        Assert.Equal(nodes.Order(), restarts.SelectMany(restart => restart.Pods).Order());
     }
 
     /// <summary>
@@ -83,21 +98,38 @@ public sealed class UpgradeTests
     /// </summary>
     [Theory]
     [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
-    public async Task Upgrade_restarts_no_pod_and_rotates_no_credential(string name)
+    public async Task Upgrade_restarts_each_Kafka_node_once_and_rotates_no_credential(string name)
     {
         var release = new Release(name);
         var recorded = release.ReadObjects();
         await using var platform = new ReleasePlatform(age: TimeSpan.FromMinutes(10));
-        platform.Restore(recorded);
+        platform.Restore(recorded.Select(live => WithHostAddress(live, recorded)));
         await platform.RestoreSchemasAsync();
         platform.Git.Commit("Add the platform", release.ReadManifests());
+        var created = new ConcurrentQueue<string>();
+        platform.Kubernetes.Store.Subscribe(change =>
+        {
+            if (change.Type == WatchEventType.Added && change.Object.Key.Type == ResourceType.Pods)
+                created.Enqueue(change.Object.Key.Name);
+        });
+        var nodes = recorded.Where(live => live.Key.Type == ResourceType.Pods && IsKafkaNode(live)).ToList();
+        string[] names = [.. nodes.Select(pod => pod.Key.Name).Order(StringComparer.Ordinal)];
 
         await platform.StartAsync(release.HasInstallation);
+        await platform.WaitAsync(() => Task.FromResult(DescribeMissingRestarts(platform, [.. names.Except(created)])));
         await platform.WaitUntilReadyAsync(release);
 
-        // The first scan of an external server starts once it is ready, so its new baseline may already exist.
+        Assert.Equal(names, created.Order(StringComparer.Ordinal));
+        Assert.All(platform.Objects.Where(IsTruststoreOfNodes), secret =>
+            Assert.Single(
+                Certificate.ReadAll(Encoding.UTF8.GetString(secret.At("data", Truststore)!.Value.GetBytesFromBase64()))
+            )
+        );
+
+        // The first check of an external server or a mirror records a baseline, which may already exist.
         var objects = platform.Objects.Where(live => !IsBaseline(live) || recorded.Any(old => old.Key == live.Key));
-        Assert.Equal(Contents(recorded), Contents(objects));
+        var gainsAddresses = nodes.Exists(pod => pod.Status.HostIp is null);
+        Assert.Equal(Contents(recorded, gainsAddresses), Contents(objects, gainsAddresses));
         await platform.WaitAsync(() => Task.FromResult(string.Join('\n', FindLeasesNotRenewed(recorded, platform))));
     }
 
@@ -129,7 +161,11 @@ public sealed class UpgradeTests
         select $"{lease.Key} was not renewed";
 
     private static bool IsBaseline(KubeObject live) =>
-        live.Key.Type == ResourceType.ConfigMaps && live.Key.Name.EndsWith("-baseline", StringComparison.Ordinal);
+        live.Key.Type == ResourceType.ConfigMaps
+        && (
+            live.Key.Name.EndsWith("-baseline", StringComparison.Ordinal)
+            || live.Key.Name.EndsWith(".mirror-ledger", StringComparison.Ordinal)
+        );
 
     private static bool IsSlaHistory(KubeObject live) => live.Label(SlaHistoryConfigMap.Label) is not null;
 
@@ -138,17 +174,67 @@ public sealed class UpgradeTests
         || live.Key == ReleaseInstallation.EventCluster.RequestsKey
         || IsSlaHistory(live);
 
-    /// <summary>The identity and contents of each object, without its status and metadata.</summary>
-    private static string[] Contents(IEnumerable<KubeObject> objects) =>
-        [
-            .. objects
-                .OrderBy(live => live.Key)
-                .Select(live =>
-                    ChangesWhileRunning(live)
-                        ? $"{live.Key} {live.Uid}"
-                        : $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(live, "spec")} {Hash(live, "data")}"
-                ),
-        ];
+    private static string DescribeMissingRestarts(ReleasePlatform platform, string[] pods)
+    {
+        var resources = platform.Objects.Where(live =>
+            live.Key.Type.Group == ResourceKinds.Group && !live.IsConditionTrue("Ready")
+        );
+        return pods.Length == 0
+            ? ""
+            : string.Join('\n', pods.Concat(resources.Select(live => $"{live.Key} {live.At("status", "conditions")}")));
+    }
+
+    /// <summary>
+    /// Adds the address that a kubelet reports. The simulated kubelet of the first two recordings reported none, and a
+    /// broker with a node port cannot restart without it.
+    /// </summary>
+    private static KubeObject WithHostAddress(KubeObject live, IEnumerable<KubeObject> recorded)
+    {
+        if (live.Key.Type != ResourceType.Pods || !IsKafkaNode(live) || live.Status.HostIp is not null)
+            return live;
+        var key = new ObjectKey(ResourceType.Nodes, "", live.At("spec", "nodeName")!.Value.GetString()!);
+        var addresses = recorded.Single(node => node.Key == key).At("status", "addresses")!.Value;
+        var json = live.ToNode();
+        json["status"]!["hostIP"] = addresses[0].GetProperty("address").GetString();
+        return KubeObject.Of(live.Key.Type, json);
+    }
+
+    /// <summary>Returns whether a key of a Secret contains the addresses of the node ports of <c>orders</c>.</summary>
+    private static bool HasHostAddress(string key) =>
+        key == "login.properties" || key.StartsWith("orders-brokers-", StringComparison.Ordinal);
+
+    private static bool IsKafkaNode(KubeObject live) =>
+        live.Label(MetadataKeys.Role) is "broker" or "controller" or "combined";
+
+    private static bool IsTruststoreOfNodes(KubeObject live) =>
+        live.Key.Name is "shared-brokers-certs" or "shared-controllers-certs";
+
+    /// <summary>The identity and contents of each object, apart from what the restart of the nodes changes.</summary>
+    /// <param name="gainsAddresses">Whether <see cref="WithHostAddress"/> has completed the recording.</param>
+    private static string[] Contents(IEnumerable<KubeObject> objects, bool gainsAddresses) =>
+        [.. objects.OrderBy(live => live.Key).Select(live => ContentsOf(live, gainsAddresses))];
+
+    private static string ContentsOf(KubeObject live, bool gainsAddresses)
+    {
+        if (live.Key.Type == ResourceType.Secrets)
+        {
+            var files =
+                from file in live.At("data")!.Value.EnumerateObject()
+                where !(IsTruststoreOfNodes(live) && file.Name == Truststore)
+                where !(gainsAddresses && HasHostAddress(file.Name))
+                select $"{file.Name}={CanonicalJson.Hash(file.Value)}";
+            return $"{live.Key} {live.Uid} {live.IsTerminating} {string.Join(' ', files.Order(StringComparer.Ordinal))}";
+        }
+
+        if (IsKafkaNode(live) && live.Key.Type == ResourceType.Pods)
+            return $"{live.Key}";
+        var isRendered =
+            IsKafkaNode(live)
+            && (live.Key.Type == ResourceType.StatefulSets || live.Key.Type == ResourceType.ConfigMaps);
+        return isRendered || ChangesWhileRunning(live)
+            ? $"{live.Key} {live.Uid}"
+            : $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(live, "spec")} {Hash(live, "data")}";
+    }
 
     private static string Hash(KubeObject live, string field) =>
         live.At(field) is { } json ? CanonicalJson.Hash(json) : "";

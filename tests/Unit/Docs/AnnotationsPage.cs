@@ -182,9 +182,9 @@ internal static class AnnotationsPage
                 + "the time at which the trusted cluster CAs last changed.",
         ],
         [
-            "gitopskafka.io/pods-before-fix",
-            "Secret with certificates, ConfigMap of the brokers",
-            "The UIDs of the pods that started before a [fix](../upgrade-notes.md#fixes-that-need-a-restart) of it.",
+            "gitopskafka.io/internal-principals",
+            "Kafka pod",
+            "How far the node has [isolated](../guides/listeners.md#super-users) the internal principals.",
         ],
         ["gitopskafka.io/change", "Resource", "The id of the last applied change."],
         [

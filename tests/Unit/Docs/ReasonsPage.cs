@@ -41,6 +41,10 @@ internal static class ReasonsPage
         ["TopicReady", "The last accepted change was applied."],
         ["UserReady", "The last accepted change was applied."],
         ["VolumesGrowing", "Volumes are being expanded."],
+        [
+            "WaitingForBrokers",
+            "A new topic waits until all brokers of a new cluster have started, so that its partitions are spread.",
+        ],
         ["WaitingForKafka", "Kafka accepted a change of the topic and does not report it yet."],
     ];
 
@@ -370,8 +374,8 @@ internal static class ReasonsPage
         ],
         [
             "InternalPrincipalsChange",
-            "The commit changes `spec.isolateInternalPrincipals` of a running cluster.",
-            "Revert the change, or create a new cluster and migrate the data.",
+            "The commit adds an OAuth listener to a cluster whose internal principals are not isolated yet.",
+            "Remove the listener, and [isolate the principals](../guides/listeners.md#super-users) first.",
         ],
         [
             "InternalTlsChange",
@@ -739,10 +743,10 @@ internal static class ReasonsPage
             "Check the brokers that the message names.",
         ],
         [
-            "RestartRequired",
+            "InternalPrincipalsNotIsolated",
             "`ConfigurationHealthy=False`",
-            "Nodes have a fault that only a restart corrects.",
-            "Run the command in the message, which starts a rolling restart.",
+            "The cluster has an OAuth listener, and a token can have the name of an internal super user.",
+            "[Isolate the internal principals](../guides/listeners.md#super-users).",
         ],
         [
             "AuthorizationNotEnforced",

@@ -9,8 +9,4 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 public sealed record CertificateHealth(
     ImmutableArray<CertificateExpiry> Expiries,
     ImmutableArray<CertificateProblem> Problems
-)
-{
-    /// <inheritdoc cref="CertificatePlan.PendingFixes"/>
-    public ImmutableArray<PendingFix> PendingFixes { get; init; } = [];
-}
+);

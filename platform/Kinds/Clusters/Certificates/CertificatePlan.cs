@@ -27,9 +27,6 @@ public sealed record CertificatePlan(
     /// </summary>
     public string? WaitingFor { get; init; }
 
-    /// <summary>The faults that wait for a restart, which the user must request.</summary>
-    public ImmutableArray<PendingFix> PendingFixes { get; init; } = [];
-
     /// <summary>Whether there is nothing to do and nothing to wait for.</summary>
     public bool IsSettled => Step is null && NodesToReload.IsEmpty && Problems.IsEmpty && NodesToRestart.IsEmpty;
 
@@ -59,7 +56,6 @@ public sealed record CertificatePlan(
         )
         {
             NodesToRestart = CertificateRestarts.NodesDueForRestart(desired, state, now),
-            PendingFixes = [.. NodeTrust.FindPending(desired, state, now)],
             WaitingFor = ListenerCertificates.DescribeMissing(desired, state),
         };
     }

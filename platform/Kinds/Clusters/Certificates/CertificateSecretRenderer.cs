@@ -179,7 +179,6 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
     {
         var live = state.Leaves[statefulSet];
         var group = desired.AllGroups.Single(nodes => nodes.StatefulSet == statefulSet);
-        var trust = NodeTrust.Of(group, desired, state, now);
         // A node that is being removed keeps its certificate until it expires, because the node may restart once more.
         // While no certificate can be issued, all nodes keep theirs.
         var leaves = requests.IsEmpty
@@ -194,7 +193,7 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             );
         var files = new Dictionary<string, string>(StringComparer.Ordinal)
         {
-            [CertificateSecrets.ClusterTrustFile] = trust.Pem,
+            [CertificateSecrets.ClusterTrustFile] = NodeTrust.Of(group, desired, state, now),
             [CertificateSecrets.ClientsTrustFile] = state.Clients.TrustPem,
         };
         foreach (var (pod, leaf) in leaves)
@@ -214,7 +213,7 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
                 CertificateSecrets.LeafSecretName(statefulSet),
                 RoleOf(statefulSet),
                 live.Version,
-                LeafAnnotations(live, trust, state, now),
+                LeafAnnotations(live, state, now),
                 files
             ),
             IsNew: false
@@ -223,7 +222,6 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
 
     private static Dictionary<string, string> LeafAnnotations(
         LiveLeafCertificates live,
-        NodeTrust trust,
         CertificateState state,
         DateTimeOffset now
     )
@@ -232,13 +230,10 @@ public sealed class CertificateSecretRenderer(KafkaCluster cluster, string uid, 
             !NodeTrust.IsCurrent(live.ClusterTrust, state.Cluster) ? now
             : live.TrustedSince > state.Cluster.TrustedSince ? live.TrustedSince
             : state.Cluster.TrustedSince;
-        var annotations = new Dictionary<string, string>(StringComparer.Ordinal)
+        return new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [CertificateAnnotations.TrustedSince] = CertificateAnnotations.FormatTime(since),
         };
-        if (!trust.AffectedPods.IsEmpty)
-            annotations[RunningPods.Annotation] = string.Join(',', trust.AffectedPods);
-        return annotations;
     }
 
     /// <summary>

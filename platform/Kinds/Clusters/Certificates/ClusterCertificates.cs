@@ -109,7 +109,7 @@ public static class ClusterCertificates
                     .Where(pod => !role.Ordinals.Contains(pod.Ordinal))
                     .Select(pod => pod.Name),
             ],
-            Running = RunningPods.Of(role, observed),
+            MayTrustWholeChain = PodView.FindByRole(role, observed).Any(pod => pod.Isolation is null),
             RequiresRestartToReload = role.Identity.Cluster.Spec.InternalTls && role.IsVoter,
             Listeners = role
                 .ClientListeners.Where(listener => listener.OwnCertificate is not null)

@@ -56,5 +56,9 @@ public sealed record CertificateGroup(string StatefulSet, ImmutableArray<NodeNam
     /// </summary>
     public bool HasUnobservableCertificates { get; init; }
 
-    internal RunningPods Running { get; init; } = RunningPods.None;
+    /// <summary>
+    /// Whether a node has not restarted since the upgrade to 0.3.0, so that it may have started with a truststore that
+    /// had the CAs above the cluster CA.
+    /// </summary>
+    internal bool MayTrustWholeChain { get; init; }
 }

@@ -38,7 +38,7 @@ public static class InternalPorts
         {
             var leaves = state.Leaves[nodes.StatefulSet];
             var trusted = Certificate.ReadAllOrEmpty(leaves.ClusterTrust);
-            if (leaves.PodsBeforeFix.Intersect(nodes.Running.Uids, StringComparer.Ordinal).Any())
+            if (nodes.MayTrustWholeChain)
                 trusted = trusted.AddRange(live.LastTrust);
             if (trusted.Any(IsInChain) || FindRetiredKeyIds(nodes, state).Any(HasKeyId))
                 return Restart;

@@ -35,9 +35,6 @@ public sealed record LiveLeafCertificates
 
     public string Version { get; private init; } = "";
 
-    /// <inheritdoc cref="RunningPods.Annotation"/>
-    internal ImmutableArray<string> PodsBeforeFix { get; private init; } = [];
-
     internal static LiveLeafCertificates FromSecret(KubeObject? secret)
     {
         if (secret is null)
@@ -58,7 +55,6 @@ public sealed record LiveLeafCertificates
             ClusterTrust = SecretText.Read(secret, CertificateSecrets.ClusterTrustFile),
             ClientsTrust = SecretText.Read(secret, CertificateSecrets.ClientsTrustFile),
             TrustedSince = CertificateAnnotations.ReadTrustedSince(secret),
-            PodsBeforeFix = RunningPods.ListedIn(secret),
             Version = secret.ResourceVersion,
         };
     }

@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using GitOpsKafka.Platform.Certificates;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -6,17 +5,12 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 /// <summary>
 /// The truststore of the internal ports of one group. It has the cluster CAs without the CAs above them, because a
 /// name on those ports can make a super user, and every other CA under a shared root could issue that name. The
-/// operator only verifies servers, and gets the whole chain, which librdkafka needs. Immutable.
+/// operator only verifies servers, and gets the whole chain, which librdkafka needs. Pure.
 /// </summary>
-/// <param name="Pem">The desired truststore.</param>
-/// <param name="IsTooWide">Whether the live truststore has more of the published chain than that.</param>
-/// <param name="AffectedPods">The UIDs of the pods that started with such a truststore.</param>
-internal sealed record NodeTrust(string Pem, bool IsTooWide, ImmutableArray<string> AffectedPods)
+internal static class NodeTrust
 {
-    private const string Fault =
-        "trust the CAs above the cluster CA, so the certificates of other clusters can act as super users";
-
-    public static NodeTrust Of(
+    /// <summary>Returns the desired truststore in PEM format.</summary>
+    public static string Of(
         CertificateGroup nodes,
         DesiredCertificates desired,
         CertificateState state,
@@ -25,22 +19,15 @@ internal sealed record NodeTrust(string Pem, bool IsTooWide, ImmutableArray<stri
     {
         var published = state.Cluster.Trust ?? [];
         if (desired.Operator is null || nodes == desired.Operator)
-            return new NodeTrust(state.Cluster.TrustPem, IsTooWide: false, []);
+            return state.Cluster.TrustPem;
         var leaves = state.Leaves[nodes.StatefulSet];
         var live = Certificate.ReadAllOrEmpty(leaves.ClusterTrust);
-        var anchors = published
-            .Where(ca =>
-                IsIssuing(ca, state.Cluster)
-                || TrustPlanning.FindLeavesInUse(desired, state).Any(leaf => leaf.IssuerKeyId == ca.KeyId)
-                || ((live.IsEmpty || live.Contains(ca)) && IsPrevious(ca, desired, state, now))
-            )
-            .ToList();
-        var isTooWide = live.Intersect(published).Except(anchors).Any();
-        return new NodeTrust(
-            string.Concat(anchors.Select(ca => ca.Pem)),
-            isTooWide,
-            isTooWide ? nodes.Running.Uids : leaves.PodsBeforeFix
+        var anchors = published.Where(ca =>
+            IsIssuing(ca, state.Cluster)
+            || TrustPlanning.FindLeavesInUse(desired, state).Any(leaf => leaf.IssuerKeyId == ca.KeyId)
+            || ((live.IsEmpty || live.Contains(ca)) && IsPrevious(ca, desired, state, now))
         );
+        return string.Concat(anchors.Select(ca => ca.Pem));
     }
 
     /// <summary>Returns whether a truststore matches the phase of the rotation, with or without the chains.</summary>
@@ -61,16 +48,9 @@ internal sealed record NodeTrust(string Pem, bool IsTooWide, ImmutableArray<stri
             from nodes in desired.AllGroups
             let leaves = state.Leaves[nodes.StatefulSet]
             where !leaves.Pods.IsEmpty && !LeafPlanning.HasTrustChanged(leaves, state)
-            let trust = Of(nodes, desired, state, now)
-            where trust.Pem != leaves.ClusterTrust && (!trust.IsTooWide || nodes.Running.IsRestartDue)
+            where Of(nodes, desired, state, now) != leaves.ClusterTrust
             select new CertificateStep.HandOutTrust(nodes.StatefulSet)
         ).FirstOrDefault();
-
-    public static IEnumerable<PendingFix> FindPending(
-        DesiredCertificates desired,
-        CertificateState state,
-        DateTimeOffset now
-    ) => desired.Nodes.Select(nodes => new PendingFix(Fault, Of(nodes, desired, state, now).AffectedPods));
 
     /// <summary>Reports a clients CA that no truststore can exclude, including one in its grace period.</summary>
     public static IEnumerable<CertificateProblem> Problems(DesiredCertificates desired, CertificateState state)

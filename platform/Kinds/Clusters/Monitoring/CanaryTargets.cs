@@ -1,7 +1,6 @@
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
-using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -14,7 +13,7 @@ internal static class CanaryTargets
     public static CanaryTarget Of(KafkaCluster cluster, KubeObject live, ObservedState observed)
     {
         var nodes = ClusterNodes.Of(cluster, observed);
-        var minInSync = Math.Clamp(cluster.EffectiveNumber(SafeReplication.MinIsrName) ?? 1, 1, short.MaxValue);
+        var minInSync = Math.Clamp(cluster.EffectiveNumber(BrokerDefaults.MinIsrName) ?? 1, 1, short.MaxValue);
         return new CanaryTarget(cluster.BrokerCount(), (int)minInSync)
         {
             // Only a running broker reports these fields.

@@ -36,7 +36,7 @@ internal static class ClusterGuards
             ?? VolumeGuard.Check(identity, observed)
             ?? CheckVolumeExpansion(objects.Pvcs, observed)
             ?? SecurityGuard.Check(cluster, previous, observed)
-            ?? CheckIsolationChange(cluster, previous)
+            ?? CheckNewOAuthListeners(cluster, previous, observed)
             ?? (
                 NodeSplit.FindProblem(cluster, observed) is { } problem ? new BlockReason("VoterChange", problem) : null
             )
@@ -70,18 +70,26 @@ internal static class ClusterGuards
     private static bool CannotExpand(PvcExpansion pvc, ObservedState observed) =>
         pvc.StorageClass is null || new LiveRelatedResources(observed).AllowsVolumeExpansion(pvc.StorageClass) == false;
 
-    /// <summary>
-    /// Blocks a change of the internal principals. In a rolling restart, a controller would deny the requests of the
-    /// worker that a broker forwards under another name.
-    /// </summary>
-    private static BlockReason? CheckIsolationChange(KafkaCluster cluster, KafkaCluster? previous) =>
-        previous is not null && Principals.AreIsolated(previous) != Principals.AreIsolated(cluster)
+    /// <summary>Blocks a new OAuth listener while a token could have the name of an internal super user.</summary>
+    private static BlockReason? CheckNewOAuthListeners(
+        KafkaCluster cluster,
+        KafkaCluster? previous,
+        ObservedState observed
+    )
+    {
+        if (previous is null || PrincipalIsolation.FindUnfinishedPhase(cluster, observed) is null)
+            return null;
+        var added = PrincipalIsolation
+            .OAuthListenersOf(cluster)
+            .Except(PrincipalIsolation.OAuthListenersOf(previous), StringComparer.Ordinal);
+        return added.FirstOrDefault() is { } listener
             ? new BlockReason(
                 "InternalPrincipalsChange",
-                "the nodes would disagree on the names of the super users: revert the change to "
-                    + "spec.isolateInternalPrincipals, or create a new cluster and migrate the data"
+                $"a token on listener {listener} could name an internal super user: remove the listener, "
+                    + PrincipalIsolation.Remedy
             )
             : null;
+    }
 
     private static BlockReason? CheckVoterCount(
         ClusterIdentity identity,

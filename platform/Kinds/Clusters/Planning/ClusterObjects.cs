@@ -34,7 +34,6 @@ internal sealed record ClusterObjects(
             [
                 .. desired
                     .Where(child => !IsOfUndeclaredRole(child, cluster))
-                    .Select(child => TieringTimeoutFix.Schedule(child, cluster, observed))
                     .Select(child => EvictionHold.KeepHold(child, cluster, uid, observed))
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => rendered.Compare(child, observed))

@@ -145,7 +145,6 @@ public static class SettingFiles
         data[ConfigMapRenderer.PropertiesFile] = string.Concat(lines.Select(line => $"{line}\n"));
         var json = rendered.ToNode();
         json["data"] = data;
-        RunningPods.ListIn(json, RunningPods.ListedIn(live));
         return KubeObject.Of(rendered.Key.Type, json);
     }
 

@@ -28,19 +28,33 @@ internal static class SettingPlanning
     /// <summary>
     /// Returns, by broker id, the settings that only a restart can remove. Such a setting is no longer in Git but is in
     /// the file that the broker started with, and Kafka has no plain default that could override it.
+    /// It may also be a default replication factor that exceeds the brokers that remain after a scale-in, with which
+    /// Kafka could never create the internal topic.
     /// </summary>
     public static ILookup<int, string> FindSettingsNeedingRestart(
         KafkaCluster cluster,
         string uid,
         ObservedState observed
-    ) =>
-        (
+    )
+    {
+        var brokers = BrokerSettingsOf(cluster, uid, observed) ?? NoBrokers;
+        var settings = cluster.Settings();
+        var removed =
             from definition in DynamicSettings.Of(cluster.VersionOrNewest())
-            where definition.Default is null && !cluster.Settings().IsSet(definition.Name)
-            from broker in BrokerSettingsOf(cluster, uid, observed) ?? NoBrokers
+            where definition.Default is null && !settings.IsSet(definition.Name)
+            from broker in brokers
             where broker.Value.GetValueOrDefault(definition.Name)?.Static is not null
-            select (broker.Key, definition.Name)
-        ).ToLookup(entry => entry.Key, entry => entry.Name);
+            select (broker.Key, definition.Name);
+        var tooHigh =
+            from name in BrokerDefaults.InternalFactors
+            where !settings.IsSet(name)
+            from broker in brokers
+            where
+                int.TryParse(broker.Value.GetValueOrDefault(name)?.Static, CultureInfo.InvariantCulture, out var factor)
+                && factor > cluster.BrokerCount()
+            select (broker.Key, Name: name);
+        return removed.Concat(tooHigh).ToLookup(entry => entry.Key, entry => entry.Name);
+    }
 
     public static IEnumerable<FieldDelta> Deltas(ClusterEffect.Reconfigure? effect) =>
         effect is null

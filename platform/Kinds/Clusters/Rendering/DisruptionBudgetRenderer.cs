@@ -78,9 +78,11 @@ internal static class DisruptionBudgetRenderer
     /// </summary>
     private static long SpareReplicas(NodeRoleView role)
     {
-        var cluster = role.Identity.Cluster;
-        return (cluster.EffectiveNumber("default.replication.factor") ?? 1)
-            - (cluster.EffectiveNumber("min.insync.replicas") ?? 1);
+        // Without a declared factor, the topics may be older than the brokers that raised the default.
+        var settings = role.Identity.Cluster.Settings();
+        var factor = settings.Number(BrokerDefaults.FactorName) ?? 1;
+        var minIsr = factor >= BrokerDefaults.Factor ? BrokerDefaults.MinIsr : 1;
+        return factor - (settings.Number(BrokerDefaults.MinIsrName) ?? minIsr);
     }
 
     private static int CountNodes(NodeRoleView role) => role.WithPools.Sum(pool => pool.Ordinals.Count());

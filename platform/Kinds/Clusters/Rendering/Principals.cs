@@ -27,16 +27,17 @@ internal static class Principals
     public const string ClientMappingRules = $"RULE:^CN=(?!(?:{Node}|{Operator})(?:,.*)?$)([^,]+).*$/$1/,DEFAULT";
 
     /// <summary>
-    /// The prefix of the internal principals of a cluster with <c>isolateInternalPrincipals</c>. Kafka trims the user
-    /// name of a token, so no token has a name that starts with a space. Source: Kafka's ClaimValidationUtils.
+    /// The prefix of the internal principals of an isolated cluster. Kafka trims the user name of a token, so no token
+    /// has a name that starts with a space. Source: Kafka's ClaimValidationUtils.
     /// </summary>
     private const string IsolationPrefix = " ";
 
-    public static bool AreIsolated(KafkaCluster cluster) => cluster.Spec.IsolateInternalPrincipals == true;
+    public const string IsolatedNode = IsolationPrefix + Node;
+
+    private const string IsolatedOperator = IsolationPrefix + Operator;
 
     /// <summary>Returns whether the name is that of an internal principal, with or without isolation.</summary>
-    public static bool IsReserved(string? name) =>
-        name is Node or Operator or IsolationPrefix + Node or IsolationPrefix + Operator;
+    public static bool IsReserved(string? name) => name is Node or Operator or IsolatedNode or IsolatedOperator;
 
     /// <summary>
     /// Returns the common name of a broker's certificate, whatever its pool. Running nodes cannot reload their mapping
@@ -82,7 +83,7 @@ internal static class Principals
             "super.users",
             string.Join(
                 ';',
-                new[] { InternalName(identity, Node), InternalName(identity, Operator) }
+                InternalSuperUsers(identity)
                     .Concat(authorization.SuperUsers)
                     .Distinct(StringComparer.Ordinal)
                     .Select(name => $"User:{name}")
@@ -103,5 +104,10 @@ internal static class Principals
         identity.Security is SecurityPhase.StartingAuthorizer or SecurityPhase.AllowingEveryone;
 
     private static string InternalName(ClusterIdentity identity, string name) =>
-        AreIsolated(identity.Cluster) ? IsolationPrefix + name : name;
+        identity.Cluster.Layout.Isolation == IsolationPhase.Shared ? name : IsolationPrefix + name;
+
+    private static string[] InternalSuperUsers(ClusterIdentity identity) =>
+        identity.Cluster.Layout.Isolation == IsolationPhase.Isolated
+            ? [IsolatedNode, IsolatedOperator]
+            : [Node, Operator, IsolatedNode, IsolatedOperator];
 }

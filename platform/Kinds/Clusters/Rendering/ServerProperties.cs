@@ -33,14 +33,14 @@ internal static class ServerProperties
                 .Select(setting => setting.Key)
                 .Where(key => key != "super.users" && !OAuthSettings.HasManifestText(key)),
         ];
-        // The timeout is not in the configuration hash, because earlier releases did not set it.
-        var timeout = role.IsBroker ? TieredStorageSettings.StartupTimeout(role.Identity.Cluster) : [];
-        return PropertiesTemplate.Render(managed.Concat(timeout).Concat(UserSettings(role)), Placeholders, templates);
+        var settings = managed.Concat(BrokerDefaults.ReplicationOf(role.Identity.Cluster)).Concat(UserSettings(role));
+        return PropertiesTemplate.Render(settings, Placeholders, templates);
     }
 
     /// <summary>
-    /// Returns the properties whose change requires a restart. It omits the dynamic settings, and the quorum bootstrap
-    /// servers, for which <see cref="Quorums.QuorumBootstrap"/> restarts only the nodes that need them.
+    /// Returns the properties whose change requires a restart. It omits the dynamic settings, those of
+    /// <see cref="BrokerDefaults.ReplicationOf"/>, and the quorum bootstrap servers, for which
+    /// <see cref="Quorums.QuorumBootstrap"/> restarts only the nodes that need them.
     /// </summary>
     /// <remarks>
     /// This text is only hashed. It omits the escapes of <see cref="PropertiesTemplate"/>, which restart no node.
@@ -82,6 +82,8 @@ internal static class ServerProperties
             .. ListenerSettings.Build(role),
             .. Principals.AuthorizerSettings(role),
             .. TieredStorageSettings.MetadataClient(role),
+            .. role.IsBroker ? TieredStorageSettings.StartupTimeout(role.Identity.Cluster) : [],
+            .. BrokerDefaults.FixedOf(role.Identity.Cluster),
         ];
     }
 

@@ -42,19 +42,20 @@ internal static class StatefulSetRenderer
             }
         );
 
-    private static V1ObjectMeta PodMetadata(ClusterIdentity identity, NodeRoleView role) =>
-        new()
+    private static V1ObjectMeta PodMetadata(ClusterIdentity identity, NodeRoleView role)
+    {
+        var annotations = new Dictionary<string, string>(
+            role.ServesMetrics ? JmxExporter.Annotations(identity.Cluster.Spec.Metrics) : [],
+            StringComparer.Ordinal
+        )
         {
-            Labels = role.Labels(),
-            Annotations = new Dictionary<string, string>(
-                role.ServesMetrics ? JmxExporter.Annotations(identity.Cluster.Spec.Metrics) : [],
-                StringComparer.Ordinal
-            )
-            {
-                [NodeAnnotations.Version] = identity.Cluster.Spec.Version,
-                [NodeAnnotations.ConfigHash] = ConfigHash(role),
-            },
+            [NodeAnnotations.Version] = identity.Cluster.Spec.Version,
+            [NodeAnnotations.ConfigHash] = ConfigHash(role),
         };
+        if (!role.IsZooKeeper)
+            annotations[NodeAnnotations.Isolation] = identity.Cluster.Layout.Isolation.ToString();
+        return new V1ObjectMeta { Labels = role.Labels(), Annotations = annotations };
+    }
 
     /// <summary>
     /// Returns a hash of the configuration that requires a restart. The hash is part of the pod template, which

@@ -103,8 +103,8 @@ internal static class TieredStorageSettings
     }
 
     /// <summary>
-    /// Kafka would give the metadata topic three replicas even in a smaller cluster. It gets as many as the offsets
-    /// topic instead, because a value that followed the number of brokers would restart them.
+    /// The metadata topic gets no more replicas than <c>spec.config</c> gives the offsets topic. Otherwise
+    /// <see cref="BrokerDefaults"/> applies.
     /// </summary>
     private static IEnumerable<(string Name, string Value)> MetadataDefaults(KafkaClusterSpec spec)
     {

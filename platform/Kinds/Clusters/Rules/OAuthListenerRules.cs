@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -44,21 +45,20 @@ internal static class OAuthListenerRules
             "Anyone who reads a token can use it, and anyone who replaces the signing keys can issue tokens.",
             CheckEncryption
         ),
-        Rule.State<KafkaCluster>(
+        Rule.Transition<KafkaCluster>(
             "KC-164",
-            Severity.Warn,
-            "A cluster with OAuth and authorization isolates its internal principals",
+            Severity.Deny,
+            "A cluster isolates its internal principals before it gets an OAuth listener",
             "Kafka takes the user name from the token. The nodes and GitOpsKafka are super users, so a token with "
                 + "one of their names would have every permission.",
             CheckIsolation
         ),
-        Rule.Transition<KafkaCluster>(
+        Rule.State<KafkaCluster>(
             "KC-165",
             Severity.Deny,
-            "isolateInternalPrincipals is immutable",
-            "Brokers forward requests to the controllers with the sender's principal. During a rolling restart, the "
-                + "nodes would disagree on the name of GitOpsKafka and deny its requests.",
-            CheckIsolationUnchanged
+            "isolateInternalPrincipals is not false",
+            "Every new cluster isolates its internal principals, and no cluster can stop doing so.",
+            CheckIsolationIsNotDisabled
         ),
     ];
 
@@ -143,22 +143,22 @@ internal static class OAuthListenerRules
         }
     }
 
-    private static IEnumerable<Finding> CheckIsolation(KafkaCluster cluster, RuleInput input) =>
-        cluster.Spec is { Authorization: not null, IsolateInternalPrincipals: not true }
-            ? from entry in ListenerRules.ListenersOf(cluster, UsesOAuth)
-            select Finding.FieldRemark(
-                SettingsPath(entry),
-                $"a token for the user {Principals.Node} or {Principals.Operator} would be a super user; create the "
-                    + "cluster with spec.isolateInternalPrincipals, or reserve both names in the identity provider"
-            )
-            : [];
+    private static IEnumerable<Finding> CheckIsolation(KafkaCluster old, KafkaCluster cluster, RuleInput input) =>
+        from entry in ListenerRules.ListenersOf(cluster, UsesOAuth)
+        where old.Status?.InternalPrincipals is not null && cluster.Spec.Authorization is not null
+        where !PrincipalIsolation.OAuthListenersOf(old).Contains(entry.Listener.Name, StringComparer.Ordinal)
+        select Finding.Forbidden(
+            SettingsPath(entry),
+            $"a token for the user {Principals.Node} or {Principals.Operator} would be a super user; "
+                + PrincipalIsolation.Remedy
+        );
 
-    private static IEnumerable<Finding> CheckIsolationUnchanged(KafkaCluster old, KafkaCluster cluster, RuleInput input)
+    private static IEnumerable<Finding> CheckIsolationIsNotDisabled(KafkaCluster cluster, RuleInput input)
     {
-        if (Principals.AreIsolated(old) != Principals.AreIsolated(cluster))
+        if (cluster.Spec.IsolateInternalPrincipals == false)
             yield return Finding.Forbidden(
                 FieldPath.Spec.Field("isolateInternalPrincipals"),
-                "cannot change after creation; create a new cluster and move the data"
+                "the isolation cannot be turned off; remove this field"
             );
     }
 }

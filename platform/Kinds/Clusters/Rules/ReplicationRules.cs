@@ -8,17 +8,10 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 /// </summary>
 internal static class ReplicationRules
 {
-    private const string Factor = SafeReplication.FactorName;
-    private const string MinIsr = SafeReplication.MinIsrName;
+    private const string Factor = BrokerDefaults.FactorName;
+    private const string MinIsr = BrokerDefaults.MinIsrName;
     private const string TransactionFactor = "transaction.state.log.replication.factor";
     private const string TransactionMinIsr = "transaction.state.log.min.isr";
-
-    private static readonly string[] InternalFactors =
-    [
-        "offsets.topic.replication.factor",
-        TransactionFactor,
-        "share.coordinator.state.topic.replication.factor",
-    ];
 
     public static IEnumerable<Rule> All { get; } =
     [
@@ -34,7 +27,7 @@ internal static class ReplicationRules
             Severity.Deny,
             "Replication factors of internal topics do not exceed the broker count",
             "Kafka could not create the internal topics, so consumer groups and transactions would fail.",
-            CheckInternalFactors
+            (cluster, _) => BrokerDefaults.InternalFactors.SelectMany(name => CheckAtMostBrokerCount(cluster, name))
         ),
         Rule.State<KafkaCluster>(
             "KC-013",
@@ -63,8 +56,7 @@ internal static class ReplicationRules
             "KC-016",
             Severity.Warn,
             "A cluster of three or more brokers replicates records by default",
-            "If default.replication.factor or min.insync.replicas is 1, which is Kafka's default, "
-                + "the loss of one broker can lose records.",
+            "If default.replication.factor or min.insync.replicas is 1, the loss of one broker can lose records.",
             CheckReplicatedByDefault
         ),
     ];
@@ -72,35 +64,6 @@ internal static class ReplicationRules
     private static IEnumerable<Finding> CheckAtMostBrokerCount(KafkaCluster cluster, string name) =>
         cluster.Settings().Number(name) is { } value && value > cluster.BrokerCount()
             ? [Invalid(name, value, $"must be at most {cluster.BrokerCount()}, the number of brokers")]
-            : [];
-
-    private static IEnumerable<Finding> CheckInternalFactors(KafkaCluster cluster, RuleInput input)
-    {
-        var findings = new List<Finding>();
-        foreach (var name in InternalFactors)
-            findings.AddRange(
-                cluster.Settings().IsSet(name)
-                    ? CheckAtMostBrokerCount(cluster, name)
-                    : CheckDefaultFactor(cluster, name)
-            );
-        return findings;
-    }
-
-    /// <summary>
-    /// Warns if Kafka's default exceeds the broker count. Users easily overlook the default in a small test cluster.
-    /// </summary>
-    private static IEnumerable<Finding> CheckDefaultFactor(KafkaCluster cluster, string name) =>
-        cluster.BrokerCount() is > 0 and var brokers && cluster.EffectiveNumber(name) is { } factor && factor > brokers
-            ?
-            [
-                Finding
-                    .Remark(
-                        Settings.Path(name),
-                        $"{name} defaults to {factor}: with {Print.Count(brokers, "broker")} Kafka cannot "
-                            + $"create the topic; set it to {brokers}"
-                    )
-                    .AsWarning(),
-            ]
             : [];
 
     private static IEnumerable<Finding> CheckMinIsrWithinFactor(KafkaCluster cluster, RuleInput input)
@@ -115,8 +78,7 @@ internal static class ReplicationRules
 
     private static IEnumerable<Finding> CheckMinIsrBelowFactor(KafkaCluster cluster, RuleInput input)
     {
-        var settings = cluster.Settings();
-        if (settings.Number(MinIsr) is > 1 and { } minimum && settings.Number(Factor) == minimum)
+        if (cluster.Settings().Number(MinIsr) is > 1 and { } minimum && cluster.EffectiveNumber(Factor) == minimum)
             yield return Finding.Remark(
                 Settings.Path(MinIsr),
                 $"{MinIsr} equals the replication factor: any restart blocks acks=all producers"
@@ -132,11 +94,11 @@ internal static class ReplicationRules
     }
 
     private static IEnumerable<Finding> CheckReplicatedByDefault(KafkaCluster cluster, RuleInput input) =>
-        cluster.BrokerCount() < SafeReplication.Factor
+        cluster.BrokerCount() < BrokerDefaults.Factor
             ? []
             :
             [
-                .. CheckAtLeastTwo(cluster, Factor, $"{SafeReplication.Factor}"),
+                .. CheckAtLeastTwo(cluster, Factor, $"{BrokerDefaults.Factor}"),
                 .. CheckAtLeastTwo(cluster, MinIsr, MinIsrAdvice(cluster)),
             ];
 
@@ -145,18 +107,14 @@ internal static class ReplicationRules
     /// the factor.
     /// </summary>
     private static string MinIsrAdvice(KafkaCluster cluster) =>
-        cluster.Settings().Number(Factor) == SafeReplication.MinIsr
-            ? $"{SafeReplication.MinIsr}, and {Factor} to {SafeReplication.Factor}"
-            : $"{SafeReplication.MinIsr}";
+        cluster.Settings().Number(Factor) == BrokerDefaults.MinIsr
+            ? $"{BrokerDefaults.MinIsr}, and {Factor} to {BrokerDefaults.Factor}"
+            : $"{BrokerDefaults.MinIsr}";
 
     private static IEnumerable<Finding> CheckAtLeastTwo(KafkaCluster cluster, string name, string advice)
     {
-        var value = cluster.Settings().Number(name);
-        if (value is null or 1)
-            yield return Finding.Remark(
-                Settings.Path(name),
-                $"{name} {(value is null ? "defaults to" : "is")} 1; set it to {advice}"
-            );
+        if (cluster.Settings().Number(name) == 1)
+            yield return Finding.Remark(Settings.Path(name), $"{name} is 1; set it to {advice}");
     }
 
     private static Finding Invalid(string name, long value, string detail) =>

@@ -70,6 +70,7 @@ public static class ClusterStatus
             ],
             DesiredBrokers = cluster.BrokerCount(),
             ReadyBrokers = brokers.Ready,
+            HasStarted = brokers.Ready >= cluster.BrokerCount() ? true : cluster.Status?.HasStarted,
             ReadyControllers = identity.Voters.IsZooKeeper ? 0 : nodes.Voters.Ready,
             ReadyZookeeper = identity.Migration is { IsFinal: true } ? null : nodes.Ensemble?.Ready,
             Replicas = nodes.Nodes.Count(node =>
@@ -102,6 +103,7 @@ public static class ClusterStatus
             Security = SecurityRecord.Of(cluster) is { } security
                 ? new SecurityStatus { Phase = security.Phase, Since = security.Since }
                 : null,
+            InternalPrincipals = PrincipalIsolation.FindUnfinishedPhase(identity.Cluster, observed),
             Migration = identity.Migration is { IsOver: false } migration
                 ? new MigrationStatus { Phase = migration.Phase, Since = migration.Since }
                 : null,

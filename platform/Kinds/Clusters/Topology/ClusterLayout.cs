@@ -34,6 +34,9 @@ public sealed record ClusterLayout
     /// <summary>The change of the security in progress, or null. The spec is then that of its current phase.</summary>
     public SecurityConversion? Security { get; init; }
 
+    /// <summary>The names of the internal principals, which only a cluster from before 0.3.0 may still share.</summary>
+    internal IsolationPhase Isolation { get; init; } = IsolationPhase.Isolated;
+
     /// <summary>The brokers that are or were combined nodes; null if the spec alone describes them.</summary>
     public CombinedNodes? Combined { get; init; }
 
@@ -65,6 +68,9 @@ public sealed record ClusterLayout
         else if (CombinedNodes.Of(cluster, observed) is { } combined)
             cluster = WithCombined(cluster, combined, observed);
         cluster = conversion?.ApplyTo(cluster) ?? cluster;
+        var isolation = PrincipalIsolation.DesiredPhase(cluster, observed);
+        if (isolation != IsolationPhase.Isolated)
+            cluster = Reuse(cluster, cluster with { Layout = cluster.Layout with { Isolation = isolation } });
         return pools.IsEmpty ? cluster : cluster with { Layout = cluster.Layout with { RemovedPools = pools } };
     }
 
@@ -99,8 +105,13 @@ public sealed record ClusterLayout
         Converted.AddOrUpdate(declared, next);
         return next;
 
-        static (MigrationRecord?, CombinedNodes?, NodeRole?) PermanentPartOf(KafkaCluster cluster) =>
-            (cluster.Layout.Migration, cluster.Layout.Combined, cluster.Layout.UndeclaredRole);
+        static (MigrationRecord?, CombinedNodes?, NodeRole?, IsolationPhase) PermanentPartOf(KafkaCluster cluster) =>
+            (
+                cluster.Layout.Migration,
+                cluster.Layout.Combined,
+                cluster.Layout.UndeclaredRole,
+                cluster.Layout.Isolation
+            );
     }
 
     /// <summary>Returns the cluster with the given brokers in addition to the desired ones.</summary>

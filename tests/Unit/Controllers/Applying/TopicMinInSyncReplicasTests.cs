@@ -22,14 +22,15 @@ public sealed class TopicMinInSyncReplicasTests
             Assert.IsType<Outcome.Applied>(
                 await ShortLivedWorker.ApplyAsync(_platform, _platform.Api, _platform.Kafka, World.Cluster(4))
             );
-            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic()));
+            Assert.IsType<Outcome.Applied>(await ApplyAsync(World.Topic(config: """{"min.insync.replicas": 1}""")));
             foreach (var broker in Enumerable.Range(0, 3))
                 await _platform.DeletePodAsync($"orders-brokers-{broker}");
 
             var change = ApplyAsync(World.Topic(config: """{"min.insync.replicas": 2, "retention.ms": -1}"""));
             await _platform.WaitAsync(2);
 
-            Assert.Equal(["retention.ms"], (await DescribeTopicAsync()).Config.Keys);
+            var config = (await DescribeTopicAsync()).Config;
+            Assert.Equal(("1", "1000"), (config["min.insync.replicas"], config["retention.ms"]));
             var ready = (await _platform.Api.GetAsync(World.Topic().Manifest.Key, default))!
                 .At("status", "conditions")!
                 .Value[0];

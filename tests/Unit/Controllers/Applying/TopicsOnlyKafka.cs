@@ -13,6 +13,15 @@ internal sealed class TopicsOnlyKafka : KafkaAdminStub, IKafkaAdminProvider
 
     public IKafkaAdmin For(ResourceKey cluster) => this;
 
+    public override Task<KafkaView> DescribeClusterAsync(CancellationToken cancellationToken) =>
+        Task.FromResult(
+            new KafkaView(
+                "orders",
+                0,
+                [.. Enumerable.Range(0, 3).Select(id => new BrokerView(id, "orders", 9092, null))]
+            )
+        );
+
     public override Task<ImmutableSortedDictionary<string, TopicView>> DescribeTopicsAsync(
         IReadOnlyCollection<string>? names,
         CancellationToken cancellationToken

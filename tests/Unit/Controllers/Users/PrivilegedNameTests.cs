@@ -46,8 +46,8 @@ public sealed class PrivilegedNameTests
             var corrected = Certificate.ReadAll(chain)[0].Pem;
             await _fixture.WriteSecretAsync("orders-brokers-certs", ("cluster-ca.crt", corrected));
             await Users.PatchAsync(
-                new ObjectKey(ResourceType.Secrets, "streaming", "orders-brokers-certs"),
-                $$"""{"metadata": {"annotations": {"gitopskafka.io/pods-before-fix": "{{pod.Uid}}"} } }"""
+                pod.Key,
+                """{"metadata": {"annotations": {"gitopskafka.io/internal-principals": ""} } }"""
             );
             await AssertAsync(Node, isRejected: true);
 

@@ -1,5 +1,4 @@
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Certificates;
@@ -54,7 +53,6 @@ public sealed class NodeTrustTests : IDisposable
         Run();
         var (certificate, key) = CertificateAuthorityTests.CreateUserProvidedCa("ec", "pkcs8", root);
         _harness.ProvideSecret("company", certificate + root.CertificatesPem, key);
-        SetPods(isRestartDue: true, "old");
 
         Run();
 
@@ -62,22 +60,13 @@ public sealed class NodeTrustTests : IDisposable
     }
 
     [Fact]
-    public void Earlier_truststore_is_corrected_for_a_restart_and_its_pods_stay_listed()
+    public void Truststore_with_the_root_is_corrected_without_new_certificates()
     {
         Provide("first");
         _harness.EditFile(Nodes, "cluster-ca.crt", _harness.ReadFile("orders-cluster-ca", "ca.crt"));
-        SetPods(isRestartDue: false, "a", "b");
-        Assert.True(_harness.Plan().IsSettled);
-        Assert.Equal(["a", "b"], AffectedPods());
 
-        SetPods(isRestartDue: true, "a", "b");
         Assert.Equal(["HandOutTrust"], _harness.ApplyAllSteps());
         Assert.Equal("CN=first", Subjects(Nodes));
-
-        SetPods(isRestartDue: false, "c", "b");
-        _harness.AdvanceTime(TimeSpan.FromDays(300));
-        Assert.Contains("IssueLeaves", _harness.ApplyAllSteps());
-        Assert.Equal(["a", "b"], AffectedPods());
     }
 
     [Theory]
@@ -134,14 +123,6 @@ public sealed class NodeTrustTests : IDisposable
 
         return [.. truststores.Distinct()];
     }
-
-    private void SetPods(bool isRestartDue, params string[] uids) =>
-        _harness.Desired = _harness.Desired with
-        {
-            Nodes = [_harness.Desired.Nodes[0] with { Running = new RunningPods([.. uids], isRestartDue) }],
-        };
-
-    private IEnumerable<string> AffectedPods() => _harness.Plan().PendingFixes.SelectMany(fix => fix.PodUids);
 
     private string Subjects(string secret, string file = "cluster-ca.crt") =>
         string.Join(' ', Certificate.ReadAll(_harness.ReadFile(secret, file)).Select(ca => ca.Subject));

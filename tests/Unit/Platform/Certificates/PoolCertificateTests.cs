@@ -109,7 +109,7 @@ public sealed class PoolCertificateTests
 
     private static bool IsNode(KafkaCluster cluster, string subject) =>
         Regex
-            .Matches(Principals.NodeMappingRules(new ClusterIdentity(cluster, "")), "RULE:([^/]+)/gitopskafka-node/")
+            .Matches(Principals.NodeMappingRules(new ClusterIdentity(cluster, "")), "RULE:([^/]+)/ gitopskafka-node/")
             .Any(rule => Regex.IsMatch(subject, rule.Groups[1].Value));
 
     private void Issue(Func<NodeNames, NodeNames> edit)

@@ -200,6 +200,7 @@ public sealed class RevisionReaderTests
               profile: production
               controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}
               brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 100Gi}]}}
+              config: {min.insync.replicas: 1}
               exceptions: [{rule: KC-016, owner: team-streaming, reason: the topics say it themselves, until: 2027-03-31}]
 
             """;

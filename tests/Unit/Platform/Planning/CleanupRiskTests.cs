@@ -38,6 +38,7 @@ public sealed class CleanupRiskTests
             { "", "segment.jitter.ms=3600000", null },
             { "message.timestamp.type=LogAppendTime", "", null },
             { Sized, $"{Sized} compression.type=uncompressed", null },
+            { "min.insync.replicas=2", "", null },
             { "min.insync.replicas=3", "min.insync.replicas=2", null },
             { "remote.storage.enable=true", "remote.storage.enable=true local.retention.ms=1000", null },
             { "", "retention.local.target.ms=1000", "the unknown key retention.local.target.ms" },
@@ -65,7 +66,7 @@ public sealed class CleanupRiskTests
 
     [Theory]
     [InlineData("", "unclean.leader.election.enable=true")]
-    [InlineData("min.insync.replicas=2", "")]
+    [InlineData("min.insync.replicas=2", "min.insync.replicas=1")]
     [InlineData("flush.messages=1", "")]
     public void Weaker_durability_is_no_data_loss(string before, string after)
     {

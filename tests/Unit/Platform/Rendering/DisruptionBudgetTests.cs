@@ -13,6 +13,7 @@ public sealed class DisruptionBudgetTests
     [InlineData(3, 2, 2, 1)]
     [InlineData(3, null, null, 1)]
     [InlineData(3, null, 2, 1)]
+    [InlineData(3, 3, null, 1)]
     public void Broker_budget_allows_as_many_evictions_as_writes_tolerate(
         int brokers,
         int? replicationFactor,

@@ -28,7 +28,6 @@ public sealed class StrimziOAuthTests
         var cluster = ClusterOf(result);
         var superUsers = cluster["authorization"]!["superUsers"]!.AsArray().Select(user => (string?)user);
         Assert.Equal(hasTokens ? ["operations"] : ["admin", "operations"], superUsers);
-        Assert.Equal(hasTokens ? true : null, (bool?)cluster["isolateInternalPrincipals"]);
         Assert.Equal(hasTokens, result.Notes.Exists(note => note.Contains("a certificate and a token")));
     }
 

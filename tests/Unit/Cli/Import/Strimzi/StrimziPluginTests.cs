@@ -37,7 +37,6 @@ public sealed class StrimziPluginTests
         Assert.Equal("strimzienv", $"{config["config.providers"]}");
         Assert.StartsWith("com.example.Billing,io.strimzi.", $"{config["metric.reporters"]}");
         Assert.Equal("kafka_log.*,kafka_server.*", $"{config["prometheus.metrics.reporter.allowlist"]}");
-        Assert.True((bool)cluster["isolateInternalPrincipals"]!);
     }
 
     [Fact]

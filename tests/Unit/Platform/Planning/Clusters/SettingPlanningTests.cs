@@ -47,6 +47,20 @@ public sealed class SettingPlanningTests
         Assert.Equal(6, Assert.IsType<ClusterEffect.RestartNodes>(change.Effects[^1]).Pods.Length);
     }
 
+    [Theory]
+    [InlineData("1", false)]
+    [InlineData("2", false)]
+    [InlineData("3", true)]
+    public void Brokers_restart_only_if_their_default_factor_exceeds_the_brokers(string factor, bool restarts)
+    {
+        var world = InSync(World.Cluster(brokers: 2))
+            .HasSetting("transaction.state.log.replication.factor", StaticValue(factor), StaticValue(factor));
+
+        var restart = SingleChange(world)?.Effects.OfType<ClusterEffect.RestartNodes>().Single();
+
+        Assert.Equal(restarts ? ["orders-brokers-0", "orders-brokers-1"] : [], restart?.Pods.ToArray() ?? []);
+    }
+
     [Fact]
     public void Brokers_that_already_have_the_value_are_not_reconfigured() =>
         Assert.Null(
