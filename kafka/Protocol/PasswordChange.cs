@@ -5,7 +5,7 @@ using GitOpsKafka.Contracts;
 namespace GitOpsKafka.Kafka.Protocol;
 
 /// <summary>
-/// The new SCRAM-SHA-512 credential of one user, or its removal. It holds a salted hash and never the password.
+/// The new SCRAM credential of one user, or its removal. It holds a salted hash and never the password.
 /// Immutable. Source: RFC 5802.
 /// </summary>
 internal sealed class PasswordChange : IBatchedWrite
@@ -23,6 +23,9 @@ internal sealed class PasswordChange : IBatchedWrite
 
     public bool IsRemoval => SaltedPassword.IsEmpty;
 
+    /// <summary><see cref="PasswordsMessage.Sha512"/> or <see cref="PasswordsMessage.Sha256"/>.</summary>
+    public byte Mechanism { get; private init; }
+
     public int Iterations { get; private init; }
 
     public ReadOnlyMemory<byte> Salt { get; private init; }
@@ -30,22 +33,30 @@ internal sealed class PasswordChange : IBatchedWrite
     public ReadOnlyMemory<byte> SaltedPassword { get; private init; }
 
     /// <summary>Hashes the password with a random salt, which takes a few milliseconds of CPU time by design.</summary>
-    public static PasswordChange Set(string user, Password password, int iterations)
+    public static PasswordChange Set(
+        string user,
+        Password password,
+        int iterations,
+        byte mechanism = PasswordsMessage.Sha512
+    )
     {
+        var isSha256 = mechanism == PasswordsMessage.Sha256;
         var salt = RandomNumberGenerator.GetBytes(SaltLength);
         return new PasswordChange(user)
         {
+            Mechanism = mechanism,
             Iterations = iterations,
             Salt = salt,
             SaltedPassword = Rfc2898DeriveBytes.Pbkdf2(
                 Encoding.UTF8.GetBytes(password.Reveal()),
                 salt,
                 iterations,
-                HashAlgorithmName.SHA512,
-                SHA512.HashSizeInBytes
+                isSha256 ? HashAlgorithmName.SHA256 : HashAlgorithmName.SHA512,
+                isSha256 ? SHA256.HashSizeInBytes : SHA512.HashSizeInBytes
             ),
         };
     }
 
-    public static PasswordChange Remove(string user) => new(user);
+    public static PasswordChange Remove(string user, byte mechanism = PasswordsMessage.Sha512) =>
+        new(user) { Mechanism = mechanism };
 }

@@ -4,12 +4,15 @@ using Confluent.Kafka;
 namespace GitOpsKafka.Kafka.Protocol;
 
 /// <summary>
-/// DescribeUserScramCredentials, version 0, which returns the SCRAM-SHA-512 iteration count by user and which any
+/// DescribeUserScramCredentials, version 0, which returns the mechanisms and iteration counts of users and which any
 /// broker serves. Pure. Source: KIP-554 and
 /// https://kafka.apache.org/protocol#The_Messages_DescribeUserScramCredentials.
 /// </summary>
 internal static class PasswordsMessage
 {
+    /// <summary>Kafka's mechanism code for SCRAM-SHA-256.</summary>
+    public const byte Sha256 = 1;
+
     /// <summary>Kafka's mechanism code for SCRAM-SHA-512.</summary>
     public const byte Sha512 = 2;
 
@@ -22,7 +25,26 @@ internal static class PasswordsMessage
             Operation,
             new ApiRange(Key, 0, 0),
             version => Write(version, users),
-            static (_, response) => Read(response)
+            static (_, response) =>
+                Read(response)
+                    .Where(password => password.Mechanism == Sha512)
+                    .ToImmutableDictionary(
+                        password => password.User,
+                        password => password.Iterations,
+                        StringComparer.Ordinal
+                    )
+        );
+
+    /// <summary>Creates a request for the mechanisms under which each user has a password.</summary>
+    /// <param name="users">At least one user name, each only once.</param>
+    public static BrokerRequest<ILookup<string, byte>> ForMechanisms(IReadOnlyCollection<string> users) =>
+        new(
+            Operation,
+            new ApiRange(Key, 0, 0),
+            version => Write(version, users),
+            static (_, response) =>
+                Read(response)
+                    .ToLookup(password => password.User, password => password.Mechanism, StringComparer.Ordinal)
         );
 
     private static byte[] Write(short version, IReadOnlyCollection<string>? users)
@@ -35,12 +57,12 @@ internal static class PasswordsMessage
         return request.NoTags().ToArray();
     }
 
-    private static ImmutableDictionary<string, int> Read(ReadOnlySpan<byte> bytes)
+    private static List<(string User, byte Mechanism, int Iterations)> Read(ReadOnlySpan<byte> bytes)
     {
         var response = new ResponseReader(bytes);
         response.ReadInt32(); // throttle time
         KafkaErrors.ThrowIfError(Operation, response.ReadInt16(), response.ReadString());
-        var iterationsByUser = ImmutableDictionary.CreateBuilder<string, int>(StringComparer.Ordinal);
+        var found = new List<(string, byte, int)>();
         for (var users = response.ReadArrayLength(); users > 0; users--)
         {
             var (user, error, message) = (response.ReadString() ?? "", response.ReadInt16(), response.ReadString());
@@ -51,13 +73,12 @@ internal static class PasswordsMessage
             {
                 var (mechanism, iterations) = (response.ReadByte(), response.ReadInt32());
                 response.SkipTaggedFields();
-                if (mechanism == Sha512)
-                    iterationsByUser[user] = iterations;
+                found.Add((user, mechanism, iterations));
             }
 
             response.SkipTaggedFields();
         }
 
-        return iterationsByUser.ToImmutable();
+        return found;
     }
 }

@@ -25,11 +25,11 @@ internal static class SetPasswordMessage
         var removals = changes.Where(change => change.IsRemoval).ToList();
         var request = new RequestWriter(Key, version).ArrayLength(removals.Count);
         foreach (var removal in removals)
-            request.Text(removal.Name).Byte(PasswordsMessage.Sha512).NoTags();
+            request.Text(removal.Name).Byte(removal.Mechanism).NoTags();
         request.ArrayLength(changes.Count - removals.Count);
         foreach (var change in changes.Where(change => !change.IsRemoval))
         {
-            request.Text(change.Name).Byte(PasswordsMessage.Sha512).Int32(change.Iterations);
+            request.Text(change.Name).Byte(change.Mechanism).Int32(change.Iterations);
             request.Bytes(change.Salt.Span).Bytes(change.SaltedPassword.Span).NoTags();
         }
 

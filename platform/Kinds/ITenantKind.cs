@@ -21,4 +21,7 @@ internal interface ITenantKind
     /// include the resource itself.
     /// </summary>
     IEnumerable<Resource> FindWithSameName(Resource resource, IRelatedResources related);
+
+    /// <summary>Returns whether a live resource has given clients access, which does not end with its grant.</summary>
+    bool HasGivenAccess(Resource resource) => false;
 }

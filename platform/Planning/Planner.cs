@@ -78,6 +78,7 @@ public static class Planner
             .Concat(PropagatedDeletions.Plan(inventory, revision, observed, policy))
             .Concat(deletions)
             .Select(change => TenantPlanning.BlockEarlyRevocation(change, deletions, inventory, observed))
+            .Select(change => TenantPlanning.BlockIneffectiveRevocation(change, revision, observed))
             .Select(change => DeletionDelays.OrderUpdate(change, deletions, observed))
             .Select(change => ResourceKinds.Get(change.Key.Kind).CheckAgainstDeletions(change, deletions, observed))
             .Select(change => ManifestRisks.Rate(change, handovers.PredecessorOf(change.Key), risks))

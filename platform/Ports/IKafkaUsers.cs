@@ -21,10 +21,13 @@ public interface IKafkaUsers
         CancellationToken cancellationToken
     );
 
-    /// <summary>Sets or replaces the SCRAM-SHA-512 password of a user. Connected clients stay connected.</summary>
+    /// <summary>
+    /// Sets the SCRAM-SHA-512 password of a user. If it replaces one, a SCRAM-SHA-256 password is removed too. Connected
+    /// clients stay connected until their session expires.
+    /// </summary>
     Task SetPasswordAsync(string user, Password password, int iterations, CancellationToken cancellationToken);
 
-    /// <summary>Removes the SCRAM-SHA-512 password of a user.</summary>
+    /// <summary>Removes the passwords of a user under every SCRAM mechanism.</summary>
     /// <returns>False if nothing was written. True does not prove that the user had a password.</returns>
     Task<bool> RemovePasswordAsync(string user, CancellationToken cancellationToken);
 

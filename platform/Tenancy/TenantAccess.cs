@@ -20,6 +20,9 @@ public static class TenantAccess
     /// <summary>The reason of a blocked change whose name belongs to a resource in another namespace.</summary>
     public const string OwnedByAnotherNamespace = nameof(OwnedByAnotherNamespace);
 
+    /// <summary>The reason of a blocked change that removes a grant or a user, whose clients would keep working.</summary>
+    public const string AccessRemains = nameof(AccessRemains);
+
     private const int MaxListedFindings = 3;
 
     /// <summary>Returns whether the parent of the resource is in another namespace.</summary>

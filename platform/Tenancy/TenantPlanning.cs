@@ -86,6 +86,45 @@ internal static class TenantPlanning
         return change with { Blocked = new BlockReason(reason, explanation) };
     }
 
+    /// <summary>
+    /// Blocks an update that removes or narrows a grant while clients would keep the access that it gave them. The
+    /// worker cannot end that access later, because without the grant nothing proves that a name was the tenant's.
+    /// </summary>
+    public static Change BlockIneffectiveRevocation(Change change, Revision revision, ObservedState observed)
+    {
+        var related = new LiveRelatedResources(observed);
+        if (
+            change is not { Blocked: null, Desired: { IsUnmanaged: false, Value: var desired } }
+            || ResourceKinds.Get(change.Key.Kind) is not IMultiTenantKind shared
+            || related.Find(change.Key) is not { } current
+            || !TenantRisks.Between(shared.TenantsOf(current), shared.TenantsOf(desired)).Any()
+        )
+            return change;
+        var remaining = (
+            from kind in ResourceKinds.All
+            where kind is ITenantKind
+            from resource in related.InAllNamespaces(kind.Name)
+            where ((ITenantKind)kind).HasGivenAccess(resource) && !resource.IsYielding()
+            where TenantAccess.IsTenantResource(resource) && resource.TryParentKey() == change.Key
+            where TenantAccess.CheckWrite(resource, current, observed, related) is null && ExceedsNewGrant(resource)
+            select resource.Key
+        ).Min();
+        if (remaining is null)
+            return change;
+        var explanation =
+            $"the clients of {remaining} would keep access that spec.tenants no longer grants: delete that resource, "
+            + "or remove its ACLs outside the new prefixes";
+        return change with { Blocked = new BlockReason(TenantAccess.AccessRemains, explanation) };
+
+        // An update in the same commit may need the new prefixes, so it cannot come first.
+        bool ExceedsNewGrant(Resource resource)
+        {
+            var next = revision.Resources.GetValueOrDefault(resource.Key)?.Value ?? resource;
+            return !TenantAccess.IsEntitledIn(desired, resource)
+                || TenantAccess.CheckLimits(next, desired, related).Any();
+        }
+    }
+
     private static bool IsFinalizing(KubeObject live, Commit commit) =>
         live.IsTerminating
         && live.Label(MetadataKeys.Source) == commit.SourceLabel

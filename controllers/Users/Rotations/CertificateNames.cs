@@ -32,7 +32,12 @@ internal sealed class CertificateNames(
     {
         var user = ResourceJson.Read<KafkaUser>(live.Json);
         var hasAccess = live.Status.UserName is not null && NewerCertificates.AllowAccess(inKafka.Acls);
-        if (!MayBeRenamed(user, access) || (live.Status.HasCertificate && hasAccess))
+        if (!MayBeRenamed(user, access))
+            return false;
+        var request = RotationNames.FitsCertificateSuffix(user) ? live.Annotation(MetadataKeys.Rotate) : null;
+        if (live.Status.HasCertificate && request is not null && request != live.Status.Rotation)
+            return true;
+        if (live.Status.HasCertificate && hasAccess)
             return false;
         if (
             !live.Status.HasCertificate
@@ -49,6 +54,8 @@ internal sealed class CertificateNames(
             || RotationSecrets.Read(user, secret) is not { } stored
         )
             return false;
+        if (request is not null && request != stored.Request)
+            return true;
         var later =
             stored.UserName != user.UserName
                 ? stored.UserName
@@ -127,7 +134,10 @@ internal sealed class CertificateNames(
             );
     }
 
-    /// <summary>Replaces a revoked name in the state, and ends the grace period of a revoked certificate.</summary>
+    /// <summary>
+    /// Replaces a revoked name in the state, and ends the grace period of a revoked certificate. A rotation without a
+    /// grace period revokes the current name, because its certificate may have leaked.
+    /// </summary>
     /// <param name="stored">The state with the name that Kafka suggests; null if the Secret has no certificate.</param>
     /// <param name="inSecret">The name that the Secret has, or null.</param>
     /// <returns>The state, and the name for a new certificate if the current name is revoked.</returns>
@@ -146,7 +156,7 @@ internal sealed class CertificateNames(
         var scope = ScopeOf(access, live.Status.HasCertificate || user.Status?.Credentials is not null);
         var revoked = await ReadRevokedAsync(user, user.UserName, scope, cancellationToken);
         var current = RotationStep.CurrentNameOf(user, stored);
-        if (!revoked.Contains(current))
+        if (!revoked.Contains(current) && !IsRotatedImmediately(live, user, stored))
         {
             var isPreviousRevoked = stored?.Previous is { } previous && revoked.Contains(previous.UserName);
             return (isPreviousRevoked ? stored! with { Previous = null } : stored, null);
@@ -158,9 +168,27 @@ internal sealed class CertificateNames(
                     + $"delete {string.Join(" and ", revoked[current])} to allow all earlier credentials of the user again"
             );
 
-        // The last reported name comes first, so that the clients with its certificate keep working.
-        var names = RotationNames.Unused(user, live.Uid).Prepend(RotationStep.CurrentNameOf(user, stored: null));
-        return (null, names.First(name => name != inSecret && !revoked.Contains(name)));
+        var names = RotationNames.Unused(user, live.Uid);
+        if (!IsRotatedImmediately(live, user, stored))
+        {
+            // The last reported name comes first, so that the clients with its certificate keep working.
+            names = names.Prepend(RotationStep.CurrentNameOf(user, stored: null));
+        }
+        else if (stored is { Credential: UserCredential.WithCertificate { Issued: var issued } })
+        {
+            names = names.Prepend(RotationNames.SuccessorOf(user, issued));
+        }
+
+        return (null, names.First(name => name != inSecret && name != current && !revoked.Contains(name)));
+    }
+
+    private static bool IsRotatedImmediately(KubeObject live, KafkaUser user, RotationState? stored)
+    {
+        if (user.Spec.Authentication?.Rotation is not null || !RotationNames.FitsCertificateSuffix(user))
+            return false;
+        return stored is null
+            ? live.Status.HasCertificate && RotationOperation.FindRequest(live) is not null
+            : live.Annotation(MetadataKeys.Rotate) is { } request && request != stored.Request;
     }
 
     /// <summary>A user that works in this cluster must not lose its name to the history of an earlier one.</summary>

@@ -152,11 +152,14 @@ internal sealed class GracefulRotator(
             access,
             cancellationToken
         );
+        // The status may not list a name that Kafka suggested, which must lose its access when it is replaced.
+        if (replacement is not null && newer is not null)
+            unknown = [.. unknown, newer];
         var start = new RotationStart(valid, isRequested, unknown) { Replacement = replacement };
         if (valid is null)
             return start;
 
-        // Without graceful rotation, the next certificate has the same name.
+        // The next certificate of a super user has the same name, and so has one whose name is too long for a suffix.
         if (isRequested && user.Spec.Authentication is { Rotation: null, Type: ListenerAuthenticationType.Mtls })
             return start with { Stored = valid with { Request = request } };
         if (newer is not null)

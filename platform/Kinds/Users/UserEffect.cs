@@ -18,6 +18,12 @@ public abstract record UserEffect : Effect
 
     private UserEffect() { }
 
+    /// <summary>The access that this effect cannot end, as a clause; null if there is none.</summary>
+    public string? RemainingAccess { get; init; }
+
+    private string WithRemainingAccess(string text) =>
+        RemainingAccess is null ? text : $"{text}; access remains: {RemainingAccess}";
+
     /// <summary>
     /// Ensures that the generated Secret of a user contains a password or a certificate. A new credential is issued
     /// only if there is none or a rotation was requested.
@@ -25,7 +31,9 @@ public abstract record UserEffect : Effect
     public sealed record GiveCredential(string User, ListenerAuthenticationType Type) : UserEffect, IUrgentRepairEffect
     {
         public override string Describe() =>
-            $"issue a {(Type == ListenerAuthenticationType.Mtls ? "certificate" : "password")} for user {User}";
+            WithRemainingAccess(
+                $"issue a {(Type == ListenerAuthenticationType.Mtls ? "certificate" : "password")} for user {User}"
+            );
 
         public override RiskClass Risk => RiskClass.Safe;
     }
@@ -33,7 +41,7 @@ public abstract record UserEffect : Effect
     /// <summary>Deletes the password of a user, so that it can no longer be used to authenticate.</summary>
     public sealed record TakePassword(string User) : UserEffect
     {
-        public override string Describe() => $"revoke the password of user {User}";
+        public override string Describe() => WithRemainingAccess($"revoke the password of user {User}");
 
         public override RiskClass Risk => RiskClass.AccessLoss;
     }
@@ -42,7 +50,8 @@ public abstract record UserEffect : Effect
     /// <param name="Name">The name in Kafka that the credential belongs to.</param>
     public sealed record RetireCredential(string User, string Name) : UserEffect
     {
-        public override string Describe() => $"revoke the previous credential of user {User}, which is named {Name}";
+        public override string Describe() =>
+            WithRemainingAccess($"revoke the previous credential of user {User}, which is named {Name}");
 
         public override RiskClass Risk => RiskClass.AccessLoss;
     }
@@ -107,8 +116,10 @@ public abstract record UserEffect : Effect
             parts.AddRange(Acls.Take(MaxListedAcls).Select(acl => $"the ACL {acl}"));
             if (Acls.Length > MaxListedAcls)
                 parts.Add($"and {Print.Count(Acls.Length - MaxListedAcls, "more ACL")}");
-            return $"remove from user {User}: {(parts.Count == 0 ? "any ACLs that it has" : string.Join("; ", parts))}"
-                + (IsUnadopted ? "; but nothing if the user existed before this resource" : "");
+            return WithRemainingAccess(
+                $"remove from user {User}: {(parts.Count == 0 ? "any ACLs that it has" : string.Join("; ", parts))}"
+                    + (IsUnadopted ? "; but nothing if the user existed before this resource" : "")
+            );
         }
 
         public override RiskClass Risk => RiskClass.AccessLoss;

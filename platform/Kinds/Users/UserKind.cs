@@ -111,6 +111,9 @@ public sealed class UserKind
     IEnumerable<Resource> ITenantKind.FindWithSameName(Resource resource, IRelatedResources related) =>
         TenantUserRules.FindWithSameName((KafkaUser)resource, related);
 
+    bool ITenantKind.HasGivenAccess(Resource resource) =>
+        resource is KafkaUser { Status.UserName: not null } user && Revocations.HasAccess(user);
+
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ResourceJson.TryRead<KafkaUser>(live.Json) is { } user && UserPlanning.FindListing(user, observed) is not null;
 
@@ -119,11 +122,17 @@ public sealed class UserKind
 
     internal override Change CheckInFullPlan(Change change, IReadOnlyList<Change> desired, ObservedState observed)
     {
-        change = KeptSettings.AddTo(change, observed, "quotas");
+        change = Revocations.Describe(KeptSettings.AddTo(change, observed, "quotas"), observed);
         return FindUserWithChangedAcls(change) is { } user
             ? SecurityPlanning.AwaitOpenAcls(change, user.ClusterKey, desired, observed)
             : change;
     }
+
+    internal override Change CheckAgainstDeletions(
+        Change change,
+        IReadOnlyList<Change> deletions,
+        ObservedState observed
+    ) => Revocations.BlockRemovalThatKeepsAccess(change, deletions, observed);
 
     /// <summary>A deletion counts only if the user has no credential, whose revocation must not wait.</summary>
     private static KafkaUser? FindUserWithChangedAcls(Change change)

@@ -107,12 +107,13 @@ internal static class UserRisks
                 : "the removal of the current credential";
         if (old.Rotation is not null && authentication.Rotation is null && MayUseOtherName(previous))
             return "the end of graceful rotation, which revokes a credential with another name immediately";
-        // A graceful rotation has an effect of its own for the revocation, and Kafka cannot revoke a certificate.
-        if (authentication.Rotation is not null || authentication.Type != ListenerAuthenticationType.ScramSha512)
+        // A graceful rotation has an effect of its own for the revocation.
+        if (authentication.Rotation is not null)
             return null;
         var request = user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate);
+        var credential = authentication.Type == ListenerAuthenticationType.Mtls ? "certificate" : "password";
         if (request is not null && request != previous.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate))
-            return "a rotation of the password without a grace period";
+            return $"a rotation of the {credential} without a grace period";
         return authentication.Password is not null && authentication.Password != old.Password
             ? "another source of the password"
             : null;

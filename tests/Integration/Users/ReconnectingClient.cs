@@ -78,7 +78,7 @@ internal sealed class ReconnectingClient(RotationCluster cluster, string user, i
     private static string CredentialOf(KubeObject secret) =>
         SecretText.Read(secret, "password") ?? SecretText.Read(secret, "user.crt")!;
 
-    private static ProducerConfig ConfigOf(RotationCluster cluster, KubeObject secret)
+    public static ProducerConfig ConfigOf(RotationCluster cluster, KubeObject secret)
     {
         var config = SecretText.Read(secret, "password") is { } password
             ? new ProducerConfig

@@ -2,6 +2,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
@@ -36,6 +38,9 @@ internal sealed class RotationCluster : IAsyncDisposable
     private KafkaBrokers? _brokers;
     private KafkaAdmin? _admin;
     private ServiceProvider? _worker;
+
+    /// <summary>The <c>connections.max.reauth.ms</c> of the brokers.</summary>
+    public long SessionMs { get; init; } = BrokerDefaults.SessionMs;
 
     public int BrokerCount => _ports.Count;
 
@@ -101,6 +106,17 @@ internal sealed class RotationCluster : IAsyncDisposable
             default
         );
 
+    /// <summary>Deletes the resource, and lets the worker finalize it.</summary>
+    public async Task RemoveUserAsync(string name)
+    {
+        var key = new ObjectKey(ResourceKinds.Users, "streaming", name);
+        await _api.DeleteConfirmedAsync(key);
+        var live = (await _api.GetAsync(key, default))!;
+        var remover = _worker!.GetRequiredService<UserRemover>();
+        using var writes = WriteScope.Begin(ResourceKinds.ResourceOf(key));
+        Assert.True(await remover.RemoveAsync(live, ResourceKinds.ParentOf(live)!, default));
+    }
+
     public async Task<KubeObject> ReadSecretAsync(string name) =>
         (await _api.GetAsync(new ObjectKey(ResourceType.Secrets, "streaming", name), default))!;
 
@@ -125,7 +141,10 @@ internal sealed class RotationCluster : IAsyncDisposable
         _ports.Add((LoopbackPort.Reserve(), LoopbackPort.Reserve()));
         await File.AppendAllLinesAsync(
             broker.SettingsFile,
-            AclTestBroker.AuthorizerConfig.Select(setting => $"{setting.Key}={setting.Value}")
+            [
+                .. AclTestBroker.AuthorizerConfig.Select(setting => $"{setting.Key}={setting.Value}"),
+                $"{BrokerDefaults.SessionName}={SessionMs}",
+            ]
         );
         await BrokerListeners.ConfigureAsync(
             broker,

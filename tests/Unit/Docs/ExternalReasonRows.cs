@@ -118,6 +118,13 @@ internal static class ExternalReasonRows
             "Create the topic, or remove the resource.",
         ],
         [
+            "AccessRemains",
+            "A user would keep its access, although the commit removes its manifest without `allowDeletion`, or "
+                + "[revokes the grant](../guides/tenants.md#revoke-a-grant) of its namespace in any cluster.",
+            "Commit the user without `spec.acls` and `spec.authentication` first. To leave the user in Kafka, make the "
+                + "same change with kubectl.",
+        ],
+        [
             "UndeclaredAcls",
             "The principal already has ACLs that the new KafkaUser omits, and adopting it would remove them.",
             "Add them to `spec.acls`, or remove them in Kafka.",

@@ -53,9 +53,12 @@ public static partial class RotationNames
             return user.UserName;
         if (current.Credential is not UserCredential.WithCertificate { Issued: var issued })
             return current.UserName == user.UserName ? AlternateOf(user.UserName) : user.UserName;
-        // The name derives from the current certificate, so an attempt after a crash chooses the same one.
-        return WithSuffix(user, issued.Certificate.Pem);
+        return SuccessorOf(user, issued);
     }
+
+    /// <summary>Derives a name from the current certificate, so that an attempt after a crash chooses the same one.</summary>
+    public static string SuccessorOf(KafkaUser user, IssuedCertificate current) =>
+        WithSuffix(user, current.Certificate.Pem);
 
     /// <summary>
     /// Returns whether a user without graceful rotation must leave a name. A certificate keeps its suffix, because a

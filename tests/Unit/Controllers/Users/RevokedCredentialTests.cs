@@ -163,7 +163,7 @@ public sealed class RevokedCredentialTests
         });
 
     [Fact]
-    public void Recreated_user_without_graceful_rotation_keeps_its_name_in_a_rotation() =>
+    public void Recreated_user_without_graceful_rotation_gets_a_new_name_in_a_rotation() =>
         _fixture.Run(User(Mtls, gracePeriod: null), async () =>
         {
             await DeleteUserAsync();
@@ -172,7 +172,8 @@ public sealed class RevokedCredentialTests
 
             await _fixture.RotateAsync("2027-01");
 
-            Assert.Equal(login, await _fixture.ReadLoginAsync());
+            Assert.False(await _fixture.WorksAsync(login));
+            Assert.True(await _fixture.WorksAsync(await _fixture.ReadLoginAsync()));
             Assert.NotEqual($"{key}", $"{(await SaveSecretAsync()).At("data", "user.key")}");
             Assert.Null(await _fixture.PlanAsync());
         });

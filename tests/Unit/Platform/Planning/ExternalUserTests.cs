@@ -191,6 +191,19 @@ public sealed class ExternalUserTests
         Assert.Equal(isKept, world.Change().Effects[0] is ExternalEffect.KeepUser);
     }
 
+    [Theory]
+    [InlineData("", ReadsOrders, "AccessRemains")]
+    [InlineData("", """ "principal":"User:checkout" """, null)]
+    [InlineData(""", "allowDeletion":true """, ReadsOrders, null)]
+    [InlineData(""", "mode":"Observe" """, ReadsOrders, null)]
+    public void Removal_that_would_leave_access_is_not_applied(string cluster, string spec, string? reason)
+    {
+        var world = new ExternalWorld(cluster);
+        world.World.Has(User(spec), json => json["status"]!["userName"] = "checkout");
+
+        Assert.Equal(reason, world.Change().Blocked?.Code);
+    }
+
     [Fact]
     public void Own_principals_of_a_certificate_are_its_subject_and_its_common_name()
     {

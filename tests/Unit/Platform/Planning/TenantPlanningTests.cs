@@ -138,6 +138,39 @@ public sealed class TenantPlanningTests
     }
 
     [Theory]
+    [InlineData(null, "shop.carts", "AccessRemains")]
+    [InlineData("shop.eu.", "shop.carts", "AccessRemains")]
+    [InlineData("shop.eu.", "shop.eu.carts", null)]
+    [InlineData("store.", "store.carts", null)]
+    [InlineData("shop.c", "shop.carts", null)]
+    public void Revocation_is_not_applied_while_a_user_would_keep_its_access(
+        string? prefix,
+        string topicInGit,
+        string? reason
+    )
+    {
+        var cluster = Cluster(prefix is null ? "" : GrantOf(prefix));
+        var world = new World()
+            .Has(Cluster(GrantOf("shop.")))
+            .Has(Reader("shop.carts"), json => json["status"]!["userName"] = "shop-web")
+            .HasInGit(cluster, Reader(topicInGit));
+
+        Assert.Equal(reason, ChangeOf(world, cluster).Blocked?.Code);
+
+        static string GrantOf(string prefix) =>
+            $$"""{"namespaces":["shop"],"topicPrefixes":["{{prefix}}"],"userPrefixes":["shop-"]}""";
+
+        static DesiredResource Reader(string topic) =>
+            World.Desired(
+                $$"""
+                {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaUser","metadata":{"name":"shop-web","namespace":"shop"},
+                 "spec":{"clusterRef":{"name":"orders","namespace":"streaming"},
+                         "acls":[{"resource":{"type":"topic","name":"{{topic}}"},"operations":["Read"]}]} }
+                """
+            );
+    }
+
+    [Theory]
     [InlineData(null, false)]
     [InlineData("Retain", false)]
     [InlineData("Delete", true)]

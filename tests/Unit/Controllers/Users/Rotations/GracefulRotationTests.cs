@@ -65,7 +65,7 @@ public sealed class GracefulRotationTests
         {
             await _fixture.RotateAsync("2027-01");
             var before = (await _fixture.Users.FindAsync(UserFixture.Secret))!;
-            Assert.Null((await _fixture.StatusAsync()).Credentials);
+            Assert.Equal(type == Scram, (await _fixture.StatusAsync()).Credentials is null);
 
             await _fixture.ApplyAsync(User(type));
 

@@ -1,0 +1,139 @@
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
+using GitOpsKafka.Platform.Tenancy;
+
+namespace GitOpsKafka.Platform.Kinds.Users;
+
+/// <summary>Makes a full plan say which access a change of a user ends, and which access it cannot end. Pure.</summary>
+internal static class Revocations
+{
+    /// <summary>Returns whether the user has a credential or an ACL that allows something.</summary>
+    public static bool HasAccess(KafkaUser user) =>
+        user.Status?.Secret is not null || user.Spec.Acls.Any(acl => acl.Permission == AclPermission.Allow);
+
+    /// <summary>Adds the revocation that a rotation of a certificate includes, and the access that remains.</summary>
+    public static Change Describe(Change change, ObservedState observed)
+    {
+        if (
+            observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } live
+            || LiveRelatedResources.Read(live) is not KafkaUser user
+            || user.TryParentKey() is not { } key
+            || new LiveRelatedResources(observed).Find(key) is not { } server
+        )
+            return change;
+        var desired = change.Desired?.Value as KafkaUser;
+        var request = desired?.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate)
+            ?? live.Annotation(MetadataKeys.Rotate);
+        var replacesNow =
+            desired?.Spec.Authentication is { Rotation: null }
+            && user.Status?.Secret is not null
+            && request is not null
+            && request != user.Status.Rotation;
+        var cluster = server as KafkaCluster;
+        return change with { Effects = [.. change.Effects.SelectMany(DescribeEffect)] };
+
+        IEnumerable<Effect> DescribeEffect(Effect effect) =>
+            effect switch
+            {
+                UserEffect.GiveCredential { Type: ListenerAuthenticationType.Mtls } issue
+                    when replacesNow && live.Status.HasCertificate && cluster is not null => ReplaceCertificate(
+                    issue,
+                    user,
+                    cluster
+                ),
+                UserEffect.GiveCredential { Type: ListenerAuthenticationType.ScramSha512 } issue when replacesNow =>
+                [
+                    issue with
+                    {
+                        RemainingAccess = AfterPassword(cluster),
+                    },
+                ],
+                UserEffect.TakePassword removal => [removal with { RemainingAccess = AfterPassword(cluster) }],
+                UserEffect.RetireCredential retirement =>
+                [
+                    retirement with
+                    {
+                        RemainingAccess = live.Status.HasCertificate
+                            ? AfterAcls(user, cluster)
+                            : AfterPassword(cluster),
+                    },
+                ],
+                UserEffect.RevokeAccess removal => [removal with { RemainingAccess = AfterDeletion(user, cluster) }],
+                _ => [effect],
+            };
+    }
+
+    /// <summary>
+    /// Blocks the removal of a user that would keep its access on an external cluster. The users that are removed
+    /// together with their cluster are released, because that ends the management of the cluster.
+    /// </summary>
+    public static Change BlockRemovalThatKeepsAccess(
+        Change change,
+        IReadOnlyList<Change> deletions,
+        ObservedState observed
+    )
+    {
+        if (
+            change.Blocked is not null
+            || !change.Effects.Any(effect => effect is ExternalEffect.KeepUser)
+            || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } live
+            || LiveRelatedResources.Read(live) is not KafkaUser { Status.UserName: { } name } user
+            || observed.Find(ResourceKinds.ObjectOf(user.ClusterKey)) is not { IsTerminating: false }
+            || ServerPolicy.Of(user.ClusterKey, observed)
+                is not ExternalPolicy { IsKnown: true, IsReadOnly: false, AllowsDeletion: false } policy
+            || policy.CheckOwnership(user) is not null
+            || policy.IsIndispensable(DestructibleType.Credential, name)
+            || !HasAccess(user)
+            || deletions.Any(deletion => deletion.Key == user.ClusterKey)
+        )
+            return change;
+        var explanation =
+            $"user {name} would keep its access, because {user.ClusterKey} does not allow deletions: commit the user "
+            + "without spec.acls and spec.authentication first, or delete the resource with kubectl to leave the "
+            + "user in Kafka";
+        return change with { Blocked = new BlockReason(TenantAccess.AccessRemains, explanation) };
+    }
+
+    private static Effect[] ReplaceCertificate(UserEffect.GiveCredential issue, KafkaUser user, KafkaCluster cluster)
+    {
+        var remaining = RotationNames.FitsCertificateSuffix(user)
+            ? AfterAcls(user, cluster)
+            : "the name is too long for a new principal, so the previous certificate keeps its ACLs";
+        if (remaining is not null)
+            return [issue with { RemainingAccess = remaining }];
+        var name = RotationNames.Active(user, user.Status?.Credentials);
+        return [issue, new UserEffect.RetireCredential(user.UserName, name)];
+    }
+
+    /// <summary>A password ends every session, unless sessions never expire. Other logins lose only their ACLs.</summary>
+    private static string? AfterDeletion(KafkaUser user, KafkaCluster? cluster) =>
+        user.Spec.Authentication?.Type == ListenerAuthenticationType.ScramSha512 && AfterPassword(cluster) is null
+            ? null
+            : AfterAcls(user, cluster);
+
+    /// <param name="cluster">Null for an external cluster.</param>
+    private static string? AfterPassword(KafkaCluster? cluster)
+    {
+        if (cluster is null)
+            return $"open connections keep working unless the brokers set {BrokerDefaults.SessionName}";
+        return cluster.EffectiveNumber(BrokerDefaults.SessionName) > 0
+            ? null
+            : $"open connections keep working, because {BrokerDefaults.SessionName} is 0";
+    }
+
+    /// <param name="cluster">Null for an external cluster, whose authorizer is unknown.</param>
+    private static string? AfterAcls(KafkaUser user, KafkaCluster? cluster)
+    {
+        if (cluster is null)
+            return null;
+        if (cluster.Spec.Authorization is not { } authorization)
+            return $"{cluster.Key} has no ACLs, and Kafka cannot revoke a certificate or a token";
+        return authorization.SuperUsers.Contains(user.UserName, StringComparer.Ordinal)
+            ? $"{user.UserName} is a super user of {cluster.Key}"
+            : null;
+    }
+}
