@@ -24,7 +24,9 @@ public static class AcceptanceChecks
 
         // A commit was validated as a whole, and its other changes may not be applied yet.
         var context = desired.IsUnmanaged || accepted is null ? related : NoRelatedResources.Instance;
-        var denials = ExceptExisting(desired.Value, accepted, resource => FindDenials(resource, context));
+        var denials = ExceptExisting(desired.Value, accepted, resource =>
+            FindDenials(resource, context, isLive: ReferenceEquals(resource, accepted))
+        );
         if (UnmanagedPlanning.ToBlock(denials) is { } broken)
             return broken;
 
@@ -67,8 +69,8 @@ public static class AcceptanceChecks
         && observed.Deleted.GetValueOrDefault(desired.Manifest.Key)?.Accepted?.Covers(desired) == false
         && observed.Find(desired.Manifest.Key) is null;
 
-    internal static List<Violation> FindDenials(Resource resource, IRelatedResources related) =>
-        [.. RuleSet.Validate(new RuleInput(null, resource, related) { IsPlanned = true }).Denials];
+    internal static List<Violation> FindDenials(Resource resource, IRelatedResources related, bool isLive = false) =>
+        [.. RuleSet.Validate(new RuleInput(null, resource, related) { IsPlanned = true, IsLive = isLive }).Denials];
 
     private static List<Violation> FindAll(Resource resource, IRelatedResources related, DateTimeOffset time) =>
         [
