@@ -66,8 +66,10 @@ internal sealed class AuditIndexLoop(
             {
                 continue;
             }
-            catch (Exception failure) when (!stoppingToken.IsCancellationRequested)
+            catch (Exception failure)
             {
+                // The host rethrows any other exception of a service when it stops.
+                stoppingToken.ThrowIfCancellationRequested();
                 if (failure.Message != _lastProblem)
                     logger.AuditIndexUnavailable(failure.Message);
                 _lastProblem = failure.Message;
