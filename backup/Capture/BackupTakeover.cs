@@ -66,7 +66,7 @@ internal sealed class BackupTakeover(BackupSettings settings, ClusterClient kafk
         if (last.Topics.Count == 0)
         {
             var reader = await BackupReader.OpenAsync(repository, cancellationToken);
-            return !(await reader.ListAsync(cancellationToken)).Topics.Any();
+            return (await reader.ListAsync(cancellationToken)).Topics.Count == 0;
         }
 
         var live = await kafka.DescribeAsync(topics: null, cancellationToken);

@@ -86,7 +86,7 @@ public static class Print
             '\t' => text.Append("\\t"),
             '\v' => text.Append("\\v"),
             < 0x20 or 0x7f => text.Append("\\x").Append(rune.Value.ToString("x2", CultureInfo.InvariantCulture)),
-            _ when IsPrintable(rune) => text.Append(rune.ToString()),
+            _ when IsPrintable(rune) => text.Append(rune),
             <= 0xffff => text.Append("\\u").Append(rune.Value.ToString("x4", CultureInfo.InvariantCulture)),
             _ => text.Append("\\U").Append(rune.Value.ToString("x8", CultureInfo.InvariantCulture)),
         };

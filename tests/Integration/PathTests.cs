@@ -104,7 +104,7 @@ public abstract class PathTests(LivePlatform platform, ITestOutputHelper output)
         var run = await platform.Kubectl.RunAsync(default, "-n", "streaming", "get", kind, name, "-o", "json");
         if (run.ExitCode != 0)
             return false;
-        var json = JsonDocument.Parse(run.Output).RootElement;
+        var json = JsonElement.Parse(run.Output);
         return json.TryGetProperty("status", out var status)
             && status.TryGetProperty("conditions", out var conditions)
             && conditions

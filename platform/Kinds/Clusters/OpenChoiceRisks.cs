@@ -12,7 +12,7 @@ internal static class OpenChoiceRisks
             .Select(cause => Hazard.Loss(cause, Approval.OfSetting("storage", "ephemeral")))
             .Concat(FindOpenings(previous.Spec, cluster.Spec).Select(cause => new Hazard(RiskClass.OpenAccess, cause)));
 
-    private static IEnumerable<string> FindLostVolumes(KafkaCluster previous, KafkaCluster cluster)
+    private static List<string> FindLostVolumes(KafkaCluster previous, KafkaCluster cluster)
     {
         List<string> switches =
         [

@@ -90,9 +90,9 @@ public sealed class ApiServerOutageTests(CrashServers servers, ITestOutputHelper
     {
         using var etcd = new HttpClient { BaseAddress = servers.Plane.EtcdServer };
         using var range = await etcd.PostAsJsonAsync("v3/kv/range", new { key = Convert.ToBase64String("/"u8) });
-        var revision = JsonDocument
+        var revision = JsonElement
             .Parse(await range.EnsureSuccessStatusCode().Content.ReadAsStringAsync())
-            .RootElement.GetProperty("header")
+            .GetProperty("header")
             .GetProperty("revision")
             .GetString();
         using var compaction = await etcd.PostAsJsonAsync("v3/kv/compaction", new { revision, physical = true });

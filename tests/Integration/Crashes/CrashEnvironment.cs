@@ -100,7 +100,7 @@ internal sealed class CrashEnvironment : IAsyncDisposable
             );
             return response.StatusCode == HttpStatusCode.NotFound
                 ? null
-                : JsonDocument.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync()).RootElement;
+                : JsonElement.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync());
         }
         catch (HttpRequestException)
         {

@@ -158,12 +158,12 @@ public sealed class ClassificationTests : IAsyncLifetime
         );
     }
 
-    private Task ApplyAsync(string resource, JsonObject status, IEnumerable<JsonObject> conditions)
+    private async Task ApplyAsync(string resource, JsonObject status, IEnumerable<JsonObject> conditions)
     {
         var key = ResourceKey.Parse(resource);
         status["conditions"] = new JsonArray([.. conditions]);
         var spec = resource == Topic ? """{"clusterRef": {"name": "orders"}}""" : "{}";
-        return _host.ApplyAsync(
+        await _host.ApplyAsync(
             $$"""
             {"kind": "{{key.Kind}}", "metadata": {"name": "{{key.Name}}", "namespace": "{{key.Namespace}}"},
              "spec": {{spec}}, "status": {{status.ToJsonString()}} }

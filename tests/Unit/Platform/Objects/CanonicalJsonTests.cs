@@ -36,5 +36,5 @@ public sealed class CanonicalJsonTests
             CanonicalJson.Hash(Parse("""{ "b": [1, 2.0], "a": 1e0 }"""))
         );
 
-    private static JsonElement Parse(string json) => JsonDocument.Parse(json).RootElement;
+    private static JsonElement Parse(string json) => JsonElement.Parse(json);
 }

@@ -43,7 +43,7 @@ internal sealed partial class World
 
     public static DesiredResource AsWritten(string json)
     {
-        var element = JsonDocument.Parse(json).RootElement;
+        var element = JsonElement.Parse(json);
         return DesiredResource.FromManifest(
             KubeObject.Of(ResourceKinds.Get(element.GetProperty("kind").GetString()!).Type, element)
         );

@@ -90,7 +90,7 @@ public sealed class RequestRepetitionTests
             ChangeOperation.Update,
             new Cause.FromCommit(World.Commit),
             null,
-            JsonDocument.Parse("{}").RootElement,
+            JsonElement.Parse("{}"),
             [],
             [],
             blockReason
