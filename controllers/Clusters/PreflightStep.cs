@@ -30,8 +30,8 @@ internal sealed class PreflightStep(ObjectWriter writer, VolumeRetainer volumes,
         )
             return new ClusterStepResult.Wait($"a new approval of {expired.Result}, because its date has passed");
 
-        await RequireApprovalAsync(run, snapshot, cancellationToken);
         await writer.Preflight.CheckAsync(run, snapshot.Change?.Effects ?? [], cancellationToken);
+        await RequireApprovalAsync(run, snapshot, cancellationToken);
         return new ClusterStepResult.Continue(snapshot);
     }
 

@@ -28,6 +28,7 @@ public sealed class OwnershipCheckTests
         "ClusterRequester",
         "DecisionHandler",
         "ReconcileHandler",
+        "ResourceApprover",
         "SuspendHandler",
         "RemoveFinalizersCommand",
         "Uninstaller",

@@ -1,4 +1,10 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Http.Headers;
+using System.Net.Http.Json;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support.Pushes;
 
@@ -54,6 +60,34 @@ internal sealed class RealPushPlatform(CrashEnvironment environment, BrokerTopic
             environment.LoseFolder("reconciler-spool");
         if (incident is Incident.LoseVolume or Incident.DeleteGitCache)
             environment.LoseFolder("git-cache");
+    }
+
+    public async Task ApproveDeletionsAsync()
+    {
+        var approval = new Approval(Approval.Deletion, DateTimeOffset.UtcNow.AddHours(1));
+        var patch = new
+        {
+            metadata = new { annotations = new Dictionary<string, string> { [MetadataKeys.Approve] = $"{approval}" } },
+        };
+        foreach (
+            var topic in (await environment.GetAsync("apis/gitopskafka.io/v1alpha1 kafkatopics"))!
+                .Value.At("items")
+                .Items()
+        )
+        {
+            if (topic.At("status", "approval", "historyRewritten") is null)
+                continue;
+            var path =
+                $"apis/gitopskafka.io/v1alpha1/namespaces/{environment.Name}/kafkatopics/{topic.At("metadata", "name")}";
+            using var content = JsonContent.Create(patch, new MediaTypeHeaderValue("application/merge-patch+json"));
+            using var response = await environment.Servers.Plane.Http.PatchAsync(
+                new Uri(path, UriKind.Relative),
+                content
+            );
+            // An earlier approval may have deleted the topic in the meantime.
+            if (response.StatusCode != HttpStatusCode.NotFound)
+                response.EnsureSuccessStatusCode();
+        }
     }
 
     public async Task WaitAsync(double seconds)

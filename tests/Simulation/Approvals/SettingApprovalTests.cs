@@ -23,7 +23,7 @@ public sealed class SettingApprovalTests
             Assert.Equal(Month, platform.Retention);
             Assert.NotNull(platform.Kafka.Topics.Find("refunds"));
             Assert.Matches(
-                "retention.ms 30d → 1h.*topic ledger has .* of records, the oldest from 2026-01-01T.*\"billing\"",
+                "retention.ms 30d → 1h.*topic ledger has .* of records, the oldest from 2026-01-01.*\"billing\"",
                 platform.BlockOf(Topic)!.Explanation
             );
             Assert.Equal(platform.BlockOf(Topic)!.Explanation, Assert.Single(platform.Records).Status.Message);

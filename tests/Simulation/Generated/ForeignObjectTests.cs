@@ -208,6 +208,8 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
         await platform.CreateAsync(Prerequisites.For([step]));
         if (foreign is not null)
             platform.Environment.Kubernetes.Verbs.Create(foreign, SimulatedUser.Person, "other-operator");
+        // A cluster in the first commit may be a rebuild, which needs an approval to use an existing volume.
+        await platform.PushAsync(new HistoryStep("start", Remainder.ToFiles()));
         // The controllers of Kubernetes write the status of the foreign object first.
         await platform.WaitAsync(TimeSpan.FromMinutes(1));
         var before = FindObjects(platform);

@@ -21,7 +21,7 @@ public sealed class SimulatedPlatformTests
 
     private static readonly string External = Manifest(
         "ExternalKafkaCluster/streaming/legacy",
-        "connection: {bootstrapServers: 'kafka.test:9092'}, mode: Manage"
+        "connection: {bootstrapServers: 'kafka.test:9092'}, mode: Manage, allowDataLoss: true"
     );
 
     [Theory]

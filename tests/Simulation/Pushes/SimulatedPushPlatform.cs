@@ -1,12 +1,14 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Support.Bus;
 using GitOpsKafka.Tests.Support.Faults;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 using GitOpsKafka.Tests.Support.Histories;
 using GitOpsKafka.Tests.Support.Pushes;
 using GitOpsKafka.Tests.Support.Time;
@@ -169,6 +171,18 @@ internal sealed class SimulatedPushPlatform : IPushPlatform, IDisposable
             case Incident.InterruptEventTopic:
                 _outages.Add(InterruptEventTopicAsync());
                 break;
+        }
+    }
+
+    public async Task ApproveDeletionsAsync()
+    {
+        var approval = new Approval(Approval.Deletion, Environment.Clock.GetUtcNow().AddHours(1));
+        foreach (
+            var live in ResourceKinds.All.SelectMany(kind => Environment.Kubernetes.Store.List(kind.Type, null).Items)
+        )
+        {
+            if (NeededApproval.Of(live) is { HistoryRewritten: true })
+                await SimulatedApprover.AnnotateAsync(Environment.Kubernetes, live.Key, $"{approval}");
         }
     }
 

@@ -16,6 +16,9 @@ internal interface IPushPlatform
     /// <summary>Causes an incident. A process that it ends restarts during a later wait.</summary>
     Task CauseAsync(Incident incident);
 
+    /// <summary>Approves the deletions that wait because of a force push.</summary>
+    Task ApproveDeletionsAsync();
+
     /// <summary>Lets time pass. Real servers may shorten the wait.</summary>
     Task WaitAsync(double seconds);
 

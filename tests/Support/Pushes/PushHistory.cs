@@ -146,6 +146,7 @@ internal sealed class PushHistory(
                 return;
             }
 
+            await platform.ApproveDeletionsAsync();
             await platform.WaitAsync(2);
         }
 

@@ -60,15 +60,22 @@ internal sealed record Release(string Name)
     /// <summary>Whether the release has a chart, Leases, an event cluster and an SLA history.</summary>
     public bool HasInstallation => Name != First;
 
-    /// <summary>Returns the manifests after the upgrade steps of the changelog.</summary>
     public ImmutableDictionary<string, string?> ReadManifests() =>
         Directory
             .GetFiles(Repository)
+            .ToImmutableDictionary(file => Path.GetFileName(file), string? (file) => File.ReadAllText(file));
+
+    /// <summary>Returns the files that the upgrade steps of the changelog edit, with their new text.</summary>
+    public ImmutableDictionary<string, string?> ReadEditedManifests()
+    {
+        const string Removed = "      acknowledgeDataLoss: true\n";
+        return ReadManifests()
+            .Where(file => file.Value!.Contains(Removed, StringComparison.Ordinal))
             .ToImmutableDictionary(
-                file => Path.GetFileName(file),
-                string? (file) =>
-                    File.ReadAllText(file).Replace("      acknowledgeDataLoss: true\n", "", StringComparison.Ordinal)
+                file => file.Key,
+                string? (file) => file.Value!.Replace(Removed, "", StringComparison.Ordinal)
             );
+    }
 
     /// <summary>Returns the kinds of the manifests in Git.</summary>
     public IEnumerable<ResourceType> ReadKinds() =>

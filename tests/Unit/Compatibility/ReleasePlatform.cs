@@ -136,6 +136,8 @@ internal sealed class ReleasePlatform : IAsyncDisposable
                 new Dictionary<string, string?>
                 {
                     ["Git:Url"] = Git.Folder,
+                    // The new repository lacks the recorded commit, so the default branch would count as another one.
+                    ["Git:Branch"] = "master",
                     ["Git:PollInterval"] = "00:00:01",
                     ["Git:CacheDirectory"] = Path.Combine(_folder.Path, "cache"),
                     ["Reconciler:ResyncInterval"] = "00:00:01",

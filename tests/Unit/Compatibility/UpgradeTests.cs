@@ -68,6 +68,7 @@ public sealed class UpgradeTests
             );
         var files = release
             .ReadManifests()
+            .SetItems(release.ReadEditedManifests())
             .Select(file =>
                 ManifestParser.Parse(file.Key, Encoding.UTF8.GetBytes(file.Value!), ManifestLimits.Default)
             );
@@ -106,6 +107,8 @@ public sealed class UpgradeTests
         platform.Restore(recorded.Select(live => WithHostAddress(live, recorded)));
         await platform.RestoreSchemasAsync();
         platform.Git.Commit("Add the platform", release.ReadManifests());
+        if (release.ReadEditedManifests() is { IsEmpty: false } edited)
+            platform.Git.Commit("Follow the changelog", edited);
         var created = new ConcurrentQueue<string>();
         platform.Kubernetes.Store.Subscribe(change =>
         {
@@ -233,7 +236,15 @@ public sealed class UpgradeTests
             && (live.Key.Type == ResourceType.StatefulSets || live.Key.Type == ResourceType.ConfigMaps);
         return isRendered || ChangesWhileRunning(live)
             ? $"{live.Key} {live.Uid}"
-            : $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(live, "spec")} {Hash(live, "data")}";
+            : $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(WithoutRemovedField(live), "spec")} {Hash(live, "data")}";
+    }
+
+    private static KubeObject WithoutRemovedField(KubeObject live)
+    {
+        var json = live.ToNode();
+        foreach (var policy in json["spec"]?["policies"]?.AsArray() ?? [])
+            policy!.AsObject().Remove("acknowledgeDataLoss");
+        return KubeObject.Of(live.Key.Type, json);
     }
 
     private static string Hash(KubeObject live, string field) =>

@@ -115,7 +115,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             if (_resumeAt < _faults.Now)
                 await SuspendAsync(isSuspended: false);
             foreach (var record in Records.Where(AwaitsApproval))
-                await AnnotateAsync(record, "approve", "1");
+                await AnnotateAsync(record, "approve", "attempt=1 until 2099-01-01");
             // The revert of a final migration is blocked, and the record names this remedy.
             if (!_hasUndoneRevert && Records.Any(record => record.At("status")?.Text("reason") == "ModeChange"))
             {

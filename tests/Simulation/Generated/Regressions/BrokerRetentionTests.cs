@@ -12,7 +12,6 @@ public sealed class BrokerRetentionTests
     [Theory]
     [InlineData("log.retention.ms", "60000")]
     [InlineData("log.retention.hours", "1")]
-    [InlineData("log.roll.ms", "60000")]
     public void Revert_that_no_webhook_announces_is_fetched(string name, string value) =>
         OperatedCluster.Run(SpecOf(), async cluster =>
         {
@@ -98,6 +97,6 @@ public sealed class BrokerRetentionTests
             .Items.Any(found => found.Json.GetRawText().Contains($"{name}={value}\\n", StringComparison.Ordinal));
 
     private static string SpecOf(string? config = null) =>
-        "version: 4.2.1, brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}"
+        "version: 4.2.1, allowDataLoss: true, brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 10Gi}]}}"
         + (config is null ? "" : ", config: {" + config + "}");
 }

@@ -17,9 +17,14 @@ internal static class SimulatedApprover
     {
         var live = api.Store.Find(ResourceKinds.ObjectOf(key))!.Object;
         var needed = NeededApproval.Of(live) ?? throw new InvalidOperationException($"{key} waits for no approval");
-        var annotations = new JsonObject { [MetadataKeys.Approve] = $"{needed.Result} until 2099-01-01" };
+        return AnnotateAsync(api, live.Key, $"{needed.Result} until 2099-01-01");
+    }
+
+    public static Task AnnotateAsync(SimulatedKubernetes api, ObjectKey key, string approval)
+    {
+        var annotations = new JsonObject { [MetadataKeys.Approve] = approval };
         var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
-        return api.PatchAsync(live.Key, patch, "kubectl", default);
+        return api.PatchAsync(key, patch, "kubectl", default);
     }
 
     public static void Reconcile(SimulatedKubernetes api)
