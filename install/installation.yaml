@@ -827,7 +827,7 @@ spec:
         envFrom:
         - configMapRef:
             name: gitopskafka-settings
-        image: gitopskafka:0.2.0
+        image: gitopskafka:0.3.0
         livenessProbe:
           httpGet:
             path: /healthz
@@ -952,7 +952,7 @@ spec:
         envFrom:
         - configMapRef:
             name: gitopskafka-settings
-        image: gitopskafka:0.2.0
+        image: gitopskafka:0.3.0
         livenessProbe:
           httpGet:
             path: /healthz
@@ -1090,7 +1090,7 @@ spec:
         envFrom:
         - configMapRef:
             name: gitopskafka-settings
-        image: gitopskafka:0.2.0
+        image: gitopskafka:0.3.0
         livenessProbe:
           httpGet:
             path: /healthz
@@ -1259,10 +1259,6 @@ webhooks:
   failurePolicy: Ignore
   matchPolicy: Equivalent
   name: default.gitopskafka.io
-  objectSelector:
-    matchExpressions:
-    - key: gitopskafka.io/source
-      operator: DoesNotExist
   reinvocationPolicy: IfNeeded
   rules:
   - apiGroups:

@@ -29,7 +29,7 @@ spec:
       securityContext: {runAsNonRoot: true, runAsUser: 65532, runAsGroup: 65532, fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: console
-          image: gitopskafka:0.2.0
+          image: gitopskafka:0.3.0
           args: [/app/GitOpsKafka.Ui.dll]
           envFrom:
             - configMapRef: {name: gitopskafka-settings}

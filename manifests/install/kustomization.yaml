@@ -21,4 +21,4 @@ configMapGenerator:
     envs: [settings.env]
 images:
   - name: gitopskafka
-    newTag: 0.2.0
+    newTag: 0.3.0

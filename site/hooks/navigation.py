@@ -10,7 +10,7 @@ type Entry = str | dict[str, str | list[Entry]]
 
 FIRST_CELL = re.compile(r"^\| \[(.+?)\]\((.+?\.md)\)", re.MULTILINE)
 # A reader who searches for a task needs its guide before the reference, and the reasons for the design last.
-SEARCH_BOOSTS = {"guides": 2.0, "troubleshooting.md": 1.5, "upgrade-notes.md": 0.5, "decisions": 0.2, "repository": 0.2}
+SEARCH_BOOSTS = {"guides": 2.0, "troubleshooting.md": 1.5, "decisions": 0.2, "repository": 0.2}
 
 
 def on_config(config: MkDocsConfig) -> None:

@@ -8,7 +8,7 @@ internal static class ProductImage
     public const string Repository = "gitopskafka";
 
     /// <summary>The default tag of the chart and of <c>manifests/install</c>.</summary>
-    public const string Tag = "0.2.0";
+    public const string Tag = "0.3.0";
 
     /// <summary>Builds the image and loads it on every node.</summary>
     public static async Task LoadAsync(NodeCluster cluster)
