@@ -27,6 +27,9 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
     /// <summary>The resources whose approved deletion waits for a delay, which may outlast the approval.</summary>
     private readonly HashSet<ResourceKey> _scheduled = [];
 
+    /// <summary>The last version of each cluster that a worker has applied, also after its deletion.</summary>
+    private readonly Dictionary<ResourceKey, KubeObject> _lastClusters = [];
+
     private Consent _consent = Consent.None;
     private ObservedState _observed = ObservedState.Unknown;
     private Revision? _revision;
@@ -54,6 +57,8 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
             if (Approval.Parse(granted.Value)!.End <= now && !_scheduled.Contains(key))
                 End(key);
         }
+
+        ReadReturnedClusters(revision, observed);
 
         // The last valid commit of a restored source can precede approvals that have been used.
         _hasReadHead |= observed.Head == HeadState.Current;
@@ -87,13 +92,39 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
             End(key);
         if (value is not null && IsNew(after!.Manifest, value) && _hasReadHead && revision.Replaces is null)
             Grant(key, value, authorOf(after, revision));
+        if (before is null)
+            EndDependents(key, revision);
 
         if (ResourceKinds.Get(key.Kind).Deletion.Destroys != DestructibleType.Volume)
             return;
         if (after is null)
-            _consent = _consent with { InitialClusters = _consent.InitialClusters.Remove(key) };
+            _consent = _consent with { UnverifiedClusters = _consent.UnverifiedClusters.Remove(key) };
         else if (!_hasReadHead)
-            _consent = _consent with { InitialClusters = _consent.InitialClusters.Add(key) };
+            _consent = _consent with { UnverifiedClusters = _consent.UnverifiedClusters.Add(key) };
+    }
+
+    /// <summary>The approved release of a topic must not become its deletion when only the cluster returns.</summary>
+    private void EndDependents(ResourceKey server, Revision revision)
+    {
+        foreach (var key in _consent.Approvals.Keys.Where(key => !revision.Resources.ContainsKey(key)))
+        {
+            if (_observed.Find(ResourceKinds.ObjectOf(key)) is { } live && ResourceKinds.ParentOf(live) == server)
+                End(key);
+        }
+    }
+
+    /// <summary>A deleted cluster may use its retained volumes without an approval only with its last manifest.</summary>
+    private void ReadReturnedClusters(Revision revision, ObservedState observed)
+    {
+        foreach (var (key, live) in _lastClusters)
+        {
+            if (observed.Find(live.Key) is not null || !revision.Resources.TryGetValue(key, out var desired))
+                continue;
+            var isKnown = desired.Hash == live.Annotation(MetadataKeys.DesiredHash) || ThrowawayClusters.IsSetIn(live);
+            var unverified = isKnown ? _consent.UnverifiedClusters.Remove(key) : _consent.UnverifiedClusters.Add(key);
+            if (unverified != _consent.UnverifiedClusters)
+                _consent = _consent with { UnverifiedClusters = unverified };
+        }
     }
 
     private void ReadLive(ResourceKey key, KubeObject? before, KubeObject? after, Revision revision)
@@ -106,6 +137,11 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
 
         if (after is null)
             return;
+        if (
+            ResourceKinds.Get(key.Kind).Deletion.Destroys == DestructibleType.Volume
+            && after.Annotation(MetadataKeys.DesiredHash) is not (null or ConfirmedDeletions.Mark)
+        )
+            _lastClusters[key] = after;
         var earlier = before?.Uid == after.Uid ? before : null;
         ReadApproval(key, earlier, after, revision.Resources.GetValueOrDefault(key));
 

@@ -17,7 +17,11 @@ internal sealed class ApprovalGate(Revision revision, ObservedState observed)
             return change;
 
         var live = observed.Find(desired.Manifest.Key);
-        if (live is null && change.Operation == ChangeOperation.Create && Consent.InitialClusters.Contains(change.Key))
+        if (
+            live is null
+            && change.Operation == ChangeOperation.Create
+            && Consent.UnverifiedClusters.Contains(change.Key)
+        )
             change = change with { MayBeRebuild = true };
         var needed = FindNeeded(change, desired, live);
         if (needed is null || AllowsLoss(desired.Manifest) || Consent.Covers(change.Key, needed.Result))
@@ -62,8 +66,9 @@ internal sealed class ApprovalGate(Revision revision, ObservedState observed)
             IgnoredManifest.Code or DeletionLimits.EmptyRevision or DeletionLimits.TooManyDeletes => FindNeeded(
                 deletion
             ) ?? ForDeletion("a safeguard of pruning blocks the deletion"),
-            // An outage or a suspension does not end the wait for an approval.
-            not null when NeededApproval.Of(LiveOf(deletion.Key)) is not null => FindNeeded(deletion),
+            // An outage or a suspension neither ends the wait for an approval nor hides a force push.
+            not null when revision.Replaces is not null || NeededApproval.Of(LiveOf(deletion.Key)) is not null =>
+                FindNeeded(deletion),
             _ => null,
         };
         return needed is null ? deletion : deletion with { NeededApproval = needed };

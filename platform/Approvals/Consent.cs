@@ -14,10 +14,10 @@ public sealed record Consent(ImmutableDictionary<ResourceKey, GrantedApproval> A
     public ImmutableHashSet<ResourceKey> UnseenDeadlines { get; init; } = [];
 
     /// <summary>
-    /// The clusters that were in Git when the reconciler started. If one does not exist, this may be a rebuild, and its
-    /// manifest may have an edit that was still waiting for an approval.
+    /// The clusters that were in Git when the reconciler started, or that return with another manifest. If one does not
+    /// exist, its volumes may, and its manifest may have a retention that nobody has approved for them.
     /// </summary>
-    public ImmutableHashSet<ResourceKey> InitialClusters { get; init; } = [];
+    public ImmutableHashSet<ResourceKey> UnverifiedClusters { get; init; } = [];
 
     /// <summary>Whether the plan is only shown, and must therefore predict what a worker will find.</summary>
     public bool IsAssumed { get; private init; }

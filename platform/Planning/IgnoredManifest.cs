@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 
@@ -41,7 +42,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
 
         Change AddBlock(Change change) =>
             change.Operation == ChangeOperation.Delete
-            && (change.Blocked is null || change.IsScheduled)
+            && (change.Blocked is null or { Code: NeededApproval.Code } || change.IsScheduled)
             && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { } live
             && ReportedBlock.Of(live)?.Reason is { Code: Code } block
             && block.Explanation.Contains($"in {revision.Commit.Source.Kind}/", StringComparison.Ordinal)

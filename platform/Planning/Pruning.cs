@@ -36,7 +36,11 @@ internal static class Pruning
             || Suspension.CheckSource(revision.Commit.Source, observed) is not null
         )
             return deletions;
-        var delayed = deletions.ConvertAll(deletion => Delay(deletion, revision, observed));
+        // A delay must not start for the dependents of a cluster whose deletion is not approved.
+        var delayed = DeletionDelays
+            .HoldServers(deletions, observed)
+            .Select(deletion => Delay(deletion, revision, observed))
+            .ToList();
         return [.. DeletionDelays.HoldReferenced(DeletionDelays.HoldServers(delayed, observed), observed)];
     }
 

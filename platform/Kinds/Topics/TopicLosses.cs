@@ -14,7 +14,9 @@ public static class TopicLosses
 
     /// <summary>Returns whether only Kafka knows the retention that the write replaces.</summary>
     public static bool ReplacesInheritedRetention(TopicEffect.AlterTopicConfig alter, TopicView view) =>
-        alter.Changes.ContainsKey(RetentionMs) && !view.Config.ContainsKey(RetentionMs);
+        alter.Changes.ContainsKey(RetentionMs)
+        && !view.Config.ContainsKey(RetentionMs)
+        && view.Config.GetValueOrDefault("cleanup.policy")?.Contains("delete", StringComparison.Ordinal) != false;
 
     /// <param name="effective">The retentions that Kafka reports. A topic without one keeps its records.</param>
     public static TopicView WithRetention(TopicView view, IReadOnlyDictionary<string, TimeSpan> effective)
@@ -44,5 +46,7 @@ public static class TopicLosses
     }
 
     private static bool IsSettled(KubeObject cluster) =>
-        !ReconcileProgress.IsReconciling(cluster) && ReportedBlock.Of(cluster) is null;
+        !ReconcileProgress.IsReconciling(cluster)
+        && !cluster.IsConditionTrue("Stalled")
+        && ReportedBlock.Of(cluster) is null;
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
@@ -11,6 +12,11 @@ public sealed class RemovalApprovalTests
 {
     private const string Required = "ApprovalRequired";
     private const string Delete = $"delete{Until}";
+
+    /// <summary>A repository that lacks all original resources, but is not empty.</summary>
+    private static readonly ImmutableSortedDictionary<string, string> OtherCluster = Original
+        .Clear()
+        .Add("other.yaml", ClusterYaml.Replace("name: main", "name: other", StringComparison.Ordinal));
 
     [Fact]
     public void Removed_topic_waits_until_it_is_approved_and_the_audit_log_names_the_approver() =>
@@ -161,6 +167,54 @@ public sealed class RemovalApprovalTests
 
             Assert.Equal(uids, new[] { Cluster, Topic, User }.Select(key => platform.Find(key)?.Uid));
             Assert.Empty(await platform.Platform.FindProblemsAsync());
+        });
+
+    [Fact]
+    public void Delay_does_not_release_the_topic_of_a_cluster_whose_removal_is_not_approved() =>
+        Run(async platform =>
+        {
+            await platform.CommitAsync(ClusterFile, ClusterYaml + "  deletionDelay: 5m\n");
+
+            await platform.PushAsync(OtherCluster);
+            await platform.WaitAsync(15);
+
+            Assert.Equal(Required, platform.BlockOf(Cluster)?.Code);
+            Assert.NotNull(platform.Find(Topic));
+        });
+
+    [Fact]
+    public void Approved_release_does_not_delete_the_topic_when_only_its_cluster_returns() =>
+        Run(async platform =>
+        {
+            await platform.PushAsync(OtherCluster);
+            await platform.AnnotateAsync(Topic, Delete);
+
+            await platform.CommitAsync(ClusterFile, ClusterYaml);
+
+            Assert.True(platform.HasTopic);
+            Assert.Equal(Required, platform.BlockOf(Topic)?.Code);
+        });
+
+    [Theory]
+    [InlineData("1209600000", true)]
+    [InlineData(Hour, false)]
+    public void Deleted_cluster_returns_without_an_approval_only_with_its_last_manifest(
+        string retention,
+        bool returns
+    ) =>
+        Run(async platform =>
+        {
+            await platform.PushAsync(OtherCluster);
+            await platform.AnnotateAsync(Cluster, Delete);
+            await platform.WaitAsync(5);
+            Assert.Null(platform.Find(Cluster));
+
+            await platform.CommitAsync(
+                ClusterFile,
+                ClusterYaml.Replace("1209600000", retention, StringComparison.Ordinal)
+            );
+
+            Assert.Equal(returns, platform.Find(Cluster) is not null);
         });
 
     [Fact]
