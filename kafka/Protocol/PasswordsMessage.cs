@@ -26,12 +26,12 @@ internal static class PasswordsMessage
             new ApiRange(Key, 0, 0),
             version => Write(version, users),
             static (_, response) =>
-                Read(response)
-                    .Where(password => password.Mechanism == Sha512)
-                    .ToImmutableDictionary(
-                        password => password.User,
-                        password => password.Iterations,
-                        StringComparer.Ordinal
+                ImmutableDictionary
+                    .Create<string, int>(StringComparer.Ordinal)
+                    .SetItems(
+                        from password in Read(response)
+                        where password.Mechanism == Sha512
+                        select KeyValuePair.Create(password.User, password.Iterations)
                     )
         );
 
