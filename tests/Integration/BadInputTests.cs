@@ -106,7 +106,10 @@ public abstract class BadInputTests(LivePlatform platform, ITestOutputHelper out
             await source.CommitAsync(
                 "Rewritten",
                 isForced: true,
-                ("platform/returns.yaml", valid.Replace("{replicas: 1}", "{replicas: 2}", StringComparison.Ordinal))
+                (
+                    "platform/returns.yaml",
+                    valid.Replace("brokers: {replicas: 1", "brokers: {replicas: 2", StringComparison.Ordinal)
+                )
             );
             Assert.True(
                 (await source.WaitForRevisionAsync()).Commit.Sequence > sequence,
@@ -131,7 +134,10 @@ public abstract class BadInputTests(LivePlatform platform, ITestOutputHelper out
             await AssertNotDeletedAsync(key);
             await source.CommitAsync(
                 "The branch is back",
-                ("platform/returns.yaml", valid.Replace("{replicas: 1}", "{replicas: 3}", StringComparison.Ordinal))
+                (
+                    "platform/returns.yaml",
+                    valid.Replace("brokers: {replicas: 1", "brokers: {replicas: 3", StringComparison.Ordinal)
+                )
             );
             await source.WaitForRevisionAsync();
 
@@ -142,7 +148,10 @@ public abstract class BadInputTests(LivePlatform platform, ITestOutputHelper out
             await Platform.Git.ResumeAsync(default);
             await source.CommitAsync(
                 "The server is back",
-                ("platform/returns.yaml", valid.Replace("{replicas: 1}", "{replicas: 4}", StringComparison.Ordinal))
+                (
+                    "platform/returns.yaml",
+                    valid.Replace("brokers: {replicas: 1", "brokers: {replicas: 4", StringComparison.Ordinal)
+                )
             );
             await source.WaitForRevisionAsync();
             await Eventually.TrueAsync(

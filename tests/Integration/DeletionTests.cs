@@ -1,8 +1,10 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using Xunit.Abstractions;
 
@@ -17,7 +19,10 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
         {
             // The second cluster stays, because nothing is deleted for a commit that empties the repository.
             await Platform.PushAsync(
-                Files(("parcels/cluster.yaml", Cluster("parcels")), ("lockers/cluster.yaml", Cluster("lockers"))),
+                Files(
+                    ("parcels/cluster.yaml", Cluster("parcels", allowsLoss: "false")),
+                    ("lockers/cluster.yaml", Cluster("lockers"))
+                ),
                 "Create parcels and lockers"
             );
             await WaitForReadyAsync("KafkaCluster", "parcels");
@@ -29,6 +34,18 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
             );
 
             var sha = await Platform.PushAsync(Files(("parcels/cluster.yaml", null)), "Delete parcels");
+            await Eventually.TrueAsync(
+                async () => NeededApproval.Of(await GetLiveAsync(KeyOf("KafkaCluster", "parcels"))) is not null,
+                "the deletion to wait for an approval"
+            );
+            Assert.NotEmpty(await ListGeneratedNamesAsync(ResourceType.Pods, "parcels"));
+            await Platform.Kubectl.GetAsync(
+                default,
+                "annotate",
+                "--namespace=streaming",
+                "kafkacluster/parcels",
+                "gitopskafka.io/approve=delete until 2099-01-01"
+            );
             var request = await Platform.Events.WaitForAsync<PlatformEvent.ChangeRequested>(
                 request => request.Cause.Commit.Sha == sha && request.Resource.Name == "parcels",
                 "the delete request"
@@ -231,7 +248,11 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
         );
     }
 
-    private static string Cluster(string name, string extraSpec = "rolling: {deadlinePerNode: 5m}") =>
+    private static string Cluster(
+        string name,
+        string extraSpec = "rolling: {deadlinePerNode: 5m}",
+        string allowsLoss = "true"
+    ) =>
         $$$"""
             apiVersion: gitopskafka.io/v1alpha1
             kind: KafkaCluster
@@ -243,6 +264,7 @@ public abstract class DeletionTests(LivePlatform platform, ITestOutputHelper out
               listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
               controllers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}]}}
               brokers: {replicas: 3, storage: {volumes: [{id: 0, size: 1Gi}], reclaimPolicy: Delete}}
+              allowDataLoss: {{{allowsLoss}}}
               {{{extraSpec}}}
 
             """;

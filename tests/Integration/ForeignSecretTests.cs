@@ -105,6 +105,7 @@ public abstract class ForeignSecretTests(LivePlatform platform, ITestOutputHelpe
             metadata: {name: {{name}}, namespace: streaming}
             spec:
               version: 4.2.1
+              allowDataLoss: true
               internalTls: false
               authorization: {type: none}
               controllers: {replicas: 3, storage: {ephemeral: true} }

@@ -57,7 +57,8 @@ public sealed class ExternalClusterTests(OldServerPlatform platform, ITestOutput
 
             await team.PushAsync(team.Cluster(connection));
             await team.WaitForDeletionAsync(Invoices);
-            await team.WaitForDeletionAsync("KafkaUser/export");
+            await team.WaitForAsync("KafkaUser/export", "Blocked", "AccessRemains");
+            await team.KubectlAsync("delete", "kafkauser", "export");
             config["retention.ms"] = "7200000";
             Assert.Equal(config, (await admin.DescribeTopicsAsync(["invoices"], default))["invoices"].Config);
             Assert.Single((await admin.DescribeUsersAsync("CN=export", default))["CN=export"].Acls);

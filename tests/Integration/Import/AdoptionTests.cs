@@ -137,7 +137,7 @@ public abstract class AdoptionTests(LivePlatform platform, ITestOutputHelper out
     private async Task AssertChangeIsAppliedAsync(KafkaAdmin admin, Dictionary<string, string?> files)
     {
         var path = $"{Namespace}/topics/{ExistingClient.Topic}.yaml";
-        await Platform.PushAsync(Files((path, files[path] + "  config: {retention.ms: 86400000}\n")), "Keep one day");
+        await Platform.PushAsync(Files((path, files[path] + "  config: {retention.ms: -1}\n")), "Keep everything");
         await Eventually.TrueAsync(
             async () =>
                 !(await admin.DescribeTopicsAsync([ExistingClient.Topic], default))[ExistingClient.Topic]

@@ -38,10 +38,10 @@ public sealed class ResetHistoryTests
             await group.PushAsync(Reset("old"));
             await WaitAsync(group, minutes: 1);
 
-            await AnnotateAsync(group, "approve", "1");
+            await AnnotateAsync(group, "approve", "attempt=1 until 2099-01-01");
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
 
-            await AnnotateAsync(group, "approve", "2");
+            await AnnotateAsync(group, "approve", "attempt=2 until 2099-01-01");
             Assert.Equal((AtStart, "Approved Succeeded"), (group.Offsets, Decisions(group)));
         });
 
@@ -52,13 +52,13 @@ public sealed class ResetHistoryTests
             group.HasCluster = true;
             await group.PushAsync(Reset("old", to: "latest"));
             await WaitAsync(group, minutes: 1);
-            await AnnotateAsync(group, "approve", "2");
+            await AnnotateAsync(group, "approve", "attempt=2 until 2099-01-01");
 
             await group.PushAsync(Reset("old"));
             await WaitAsync(group, minutes: 7);
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
 
-            await AnnotateAsync(group, "approve", "3");
+            await AnnotateAsync(group, "approve", "attempt=3 until 2099-01-01");
             Assert.Equal(AtStart, group.Offsets);
         });
 
@@ -220,7 +220,7 @@ public sealed class ResetHistoryTests
             await ApplyAsync(Fields);
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
 
-            await AnnotateAsync(group, "approve", "1");
+            await AnnotateAsync(group, "approve", "attempt=1 until 2099-01-01");
             Assert.Equal(AtStart, group.Offsets);
 
             group.Consume(50, 50, 50);

@@ -112,7 +112,7 @@ public sealed class PlanCommandTests : IDisposable
         );
         var other = await _harness.RunAsync("plan", "platform", "--source", "payments");
 
-        Assert.Contains("- delete KafkaTopic/streaming/paid\n", other.Output, StringComparison.Ordinal);
+        Assert.Contains("! delete KafkaTopic/streaming/paid\n", other.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("orders.v1", other.Output, StringComparison.Ordinal);
     }
 

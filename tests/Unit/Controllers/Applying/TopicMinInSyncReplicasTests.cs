@@ -30,7 +30,7 @@ public sealed class TopicMinInSyncReplicasTests
             await _platform.WaitAsync(2);
 
             var config = (await DescribeTopicAsync()).Config;
-            Assert.Equal(("1", "1000"), (config["min.insync.replicas"], config["retention.ms"]));
+            Assert.Equal(("1", "-1"), (config["min.insync.replicas"], config["retention.ms"]));
             var ready = (await _platform.Api.GetAsync(World.Topic().Manifest.Key, default))!
                 .At("status", "conditions")!
                 .Value[0];
