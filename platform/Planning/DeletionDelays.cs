@@ -216,33 +216,46 @@ public static class DeletionDelays
     }
 
     /// <summary>
-    /// Blocks the deletion of a resource that a delayed or held one references, such as the source of a mirror. The
+    /// Blocks the deletion of a resource that a delayed, held or stuck one references, such as the source of a mirror. The
     /// webhook would deny that deletion, which no status would show.
     /// </summary>
     /// <param name="deletions">The result of <see cref="HoldServers"/>, with dependents first.</param>
     internal static IEnumerable<Change> HoldReferenced(IEnumerable<Change> deletions, ObservedState observed)
     {
-        var referrers = new Dictionary<ResourceKey, ResourceKey>();
+        var holds = new Dictionary<ResourceKey, BlockReason>();
         foreach (var planned in deletions)
         {
             var deletion = planned;
-            if (referrers.TryGetValue(planned.Key, out var referrer) && CanBeHeld(planned, observed))
-            {
-                var explanation = $"the resource is deleted after {referrer}, which references it and is delayed";
-                deletion = planned with { Blocked = new BlockReason(Pending, explanation) };
-            }
+            if (holds.TryGetValue(planned.Key, out var hold) && CanBeHeld(planned, observed))
+                deletion = planned with { Blocked = hold };
 
-            if (deletion.Blocked?.Code == Pending || IsWaiting(deletion, observed))
+            if (FindHold(deletion, observed) is { } own)
             {
-                foreach (var reference in ResourceKinds.Get(deletion.Key.Kind).References)
+                var kind = ResourceKinds.Get(deletion.Key.Kind);
+                foreach (var reference in kind.References)
                 {
-                    if (reference.TargetOf(deletion.Key.Namespace, deletion.Manifest) is { } target)
-                        referrers.TryAdd(target, deletion.Key);
+                    if (
+                        reference.TargetOf(deletion.Key.Namespace, deletion.Manifest) is { } target
+                        && (own.Code == Pending || target != kind.ParentOf(deletion.Key.Namespace, deletion.Manifest))
+                    )
+                        holds.TryAdd(target, own);
                 }
             }
 
             yield return deletion;
         }
+    }
+
+    /// <summary>Returns the block of the resources that a deletion references; null if it should end soon.</summary>
+    private static BlockReason? FindHold(Change deletion, ObservedState observed)
+    {
+        var explanation = $"the resource is deleted after {deletion.Key}, which references it";
+        if (deletion.Blocked?.Code == Pending || IsWaiting(deletion, observed))
+            return new BlockReason(Pending, $"{explanation} and is delayed");
+        var ready = observed.Find(ResourceKinds.ObjectOf(deletion.Key))!.FindCondition("Ready");
+        return ready?.Reason == "KafkaUnreachable"
+            ? new BlockReason(OrderingBlocks.DependentDeletionPending, $"{explanation} and cannot reach its server")
+            : null;
     }
 
     /// <summary>
