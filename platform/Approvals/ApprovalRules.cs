@@ -11,7 +11,7 @@ internal static class ApprovalRules
                 "GEN-148",
                 Severity.Deny,
                 "An approval names a result and an end date",
-                "An approval without them could allow a later change that nobody has reviewed.",
+                "An approval without them could allow a later change without a review.",
                 (resource, _) => Check(resource.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Approve))
             )
             .For(_ => true);

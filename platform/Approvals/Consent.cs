@@ -15,7 +15,7 @@ public sealed record Consent(ImmutableDictionary<ResourceKey, GrantedApproval> A
 
     /// <summary>
     /// The clusters that were in Git when the reconciler started, or that return with another manifest. If one does not
-    /// exist, its volumes may, and its manifest may have a retention that nobody has approved for them.
+    /// exist, its volumes may, and its manifest may have a retention that is not approved for them.
     /// </summary>
     public ImmutableHashSet<ResourceKey> UnverifiedClusters { get; init; } = [];
 

@@ -12,7 +12,7 @@ using Files = System.Collections.Immutable.ImmutableSortedDictionary<string, str
 namespace GitOpsKafka.Tests.Simulation.Approvals;
 
 /// <summary>
-/// A secured cluster with default settings, whose topic has records and a reader. Nobody approves anything.
+/// A secured cluster with default settings, whose topic has records and a reader. It has no approver.
 /// </summary>
 internal sealed class GuardedPlatform(SimulatedPlatform platform)
 {

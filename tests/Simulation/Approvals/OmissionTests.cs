@@ -5,7 +5,7 @@ using Files = System.Collections.Immutable.ImmutableSortedDictionary<string, str
 
 namespace GitOpsKafka.Tests.Simulation.Approvals;
 
-/// <summary>Generates commits, and judges them by the state of Kafka and of the brokers' configuration.</summary>
+/// <summary>Generates commits, and checks them against the state and the configuration of Kafka.</summary>
 public sealed class OmissionTests
 {
     [Fact]

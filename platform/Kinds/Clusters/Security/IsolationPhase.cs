@@ -1,6 +1,6 @@
 namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
 
-/// <summary>How far the names of the nodes and the operator are out of reach of an OAuth token.</summary>
+/// <summary>How well the names of the nodes and the operator are protected from an OAuth token.</summary>
 public enum IsolationPhase
 {
     /// <summary>The nodes use names that a token can have. The isolated names are super users too.</summary>
