@@ -80,7 +80,7 @@ internal static class Revocations
         if (
             change.Blocked is not null
             || !change.Effects.Any(effect => effect is ExternalEffect.KeepUser)
-            || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } live
+            || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { IsTerminating: false } live
             || LiveRelatedResources.Read(live) is not KafkaUser { Status.UserName: { } name } user
             || observed.Find(ResourceKinds.ObjectOf(user.ClusterKey)) is not { IsTerminating: false }
             || ServerPolicy.Of(user.ClusterKey, observed)
