@@ -25,8 +25,8 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
             return Fail(NotFound);
 
         var operation = Parse(live);
-        if (!operation.IsFinished && OperationType.Of(operation) is ApprovalOperation)
-            return await resources.ApproveAsync(operation.Resource, operation.Spec.Target, cancellationToken);
+        if (!operation.IsFinished && OperationType.Of(operation)?.ResultToApprove(operation) is { } result)
+            return await resources.ApproveAsync(operation.Resource, result, cancellationToken);
         if (!operation.IsFinished && OperationType.Of(operation) is DelayedDeletionOperation)
             return await resources.ApproveAsync(operation.Resource, reviewed: null, cancellationToken);
 
@@ -34,7 +34,7 @@ internal sealed class DecisionHandler(CliServices services, IKubernetesApi api, 
         if (FindObstacle(operation, attempt) is null && operation.NeedsApproval)
         {
             var approval = new Approval(
-                KafkaOperation.ResultOf(attempt),
+                operation.ApprovalResult,
                 services.Time.GetUtcNow() + ResourceApprover.Validity
             );
             var patch = PatchOf(live, MetadataKeys.Approve, approval.ToString());

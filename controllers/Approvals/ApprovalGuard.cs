@@ -21,7 +21,7 @@ internal sealed class ApprovalGuard(UncachedObserver observer, ApprovalReporter 
         CancellationToken cancellationToken
     )
     {
-        if (run.Request.Approval?.Covers(needed.Result) == true)
+        if (run.IsApproved(needed.Result))
             return null;
         var cluster = ResourceKinds.ParentOf(run.Desired.Manifest) ?? run.Desired.Key;
         if (ThrowawayClusters.AllowsLoss(await observer.GetLiveAsync(cluster, cancellationToken)))

@@ -49,6 +49,7 @@ internal static class ClusterModule
             .AddSingleton<SettingValidationStep>()
             .AddSingleton<RouteApiStep>()
             .AddSingleton<PreflightStep>()
+            .AddSingleton<ClusterLossGuard>()
             .AddSingleton<AddressStep>()
             .AddSingleton<CertificateCleanupStep>()
             .AddSingleton<AdmissionCheckStep>()

@@ -62,7 +62,7 @@ internal sealed class OperationLoop(
             return;
         }
 
-        await operation.ReviewAsync(cancellationToken);
+        await operation.ReviewAsync(granted: null, cancellationToken);
 
         // A type without a handler belongs to a later release.
         var record = operation.Record;
@@ -130,7 +130,7 @@ internal sealed class OperationLoop(
 
         // A canceled request must lose its annotation before its record has a result.
         if (!record.IsCancelRequested)
-            await operation.ReviewAsync(cancellationToken);
+            await operation.ReviewAsync(granted: null, cancellationToken);
         if (record.Resource != record.Parent || type is ApprovalOperation)
             await records.UpdateAsync(type, live, cached, cancellationToken);
 

@@ -49,7 +49,7 @@ internal sealed class OperationTracker(
                 return (wait, null);
 
             _followed[operation.Record.Key] = true;
-            await operation.ReviewAsync(cancellationToken);
+            await operation.ReviewAsync(run.Request.Approval, cancellationToken);
             var result = operation.Record.IsFinished
                 ? null
                 : await TakeStepAsync(run, handler, operation, step, cancellationToken);
@@ -216,7 +216,8 @@ internal sealed class OperationTracker(
         KafkaOperationStatus NewAttempt(KafkaOperation? previous) =>
             new()
             {
-                Attempt = previous is null ? 1 : NextAttemptOf(previous),
+                Attempt = previous is null ? 1 : previous.Status.Attempt + 1,
+                EndedApproval = previous?.Live?.Annotation(MetadataKeys.Approve),
                 Interrupted = previous is { IsRunning: true } ? true : previous?.Status.Interrupted,
                 ApprovalReason = previous?.Status.ApprovalReason ?? doubt ?? request.ApprovalReason,
             };
@@ -245,13 +246,6 @@ internal sealed class OperationTracker(
 
         var earlier = new KafkaOperation { Spec = SpecOf(run, request), Status = status };
         return earlier.IsFinal ? earlier : null;
-    }
-
-    /// <summary>Skips a number that is already approved, because its approver cannot have seen that attempt.</summary>
-    private static int NextAttemptOf(KafkaOperation stored)
-    {
-        var next = stored.Status.Attempt + 1;
-        return stored.Approves(next) ? next + 1 : next;
     }
 
     /// <summary>Returns whether the next step sends what the manifest requests now, which may be an edit.</summary>

@@ -118,7 +118,8 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             : Task.CompletedTask;
 
     /// <summary>Applies the decisions that people have made about a waiting operation.</summary>
-    public async Task ReviewAsync(CancellationToken cancellationToken)
+    /// <param name="granted">The approval on the resource, with which a tenant approves; null for none.</param>
+    public async Task ReviewAsync(GrantedApproval? granted, CancellationToken cancellationToken)
     {
         if (!Record.IsWaiting)
             return;
@@ -128,24 +129,22 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
             var author = Record.AuthorOf(KafkaOperation.CancelAnnotation);
             await FinishAsync(OperationPhase.Canceled, $"{author} canceled it", cancellationToken);
         }
-        else if (
-            Record is { MissingApproval: not null, HasApproval: true }
-            && Approval.Of(Record.Live!)!.End <= store.Now
-        )
+        else if (Record.MissingApproval is not null && granted?.Covers(Record.ApprovalResult) == true)
         {
-            await SaveAsync(Status with { Attempt = Status.Attempt + 1 }, cancellationToken);
+            await ApproveAsync(granted.By, cancellationToken);
         }
-        else if (Record is { MissingApproval: not null, HasApproval: true })
+        else if (Record is { MissingApproval: not null, HasApproval: true, Live: { } live })
         {
-            var author = Record.AuthorOf(MetadataKeys.Approve);
-            var message = $"{author} approved it, which was required because {Status.ApprovalReason}";
-            var next = Status with { ApprovedBy = author, Reason = null, Message = message, Unpublished = true };
-            await SaveAsync(next, cancellationToken);
-        }
-        else if (Record is { IsCancelable: false, Status.ApprovedBy: not null, HasApproval: false })
-        {
-            // The approval was removed, which is the only way to stop such an operation without a revert.
-            await SaveAsync(Status with { Attempt = Status.Attempt + 1, ApprovedBy = null }, cancellationToken);
+            if (Approval.Of(live)!.End > store.Now)
+                await ApproveAsync(Record.AuthorOf(MetadataKeys.Approve), cancellationToken);
+            else
+                await SaveAsync(
+                    Status with
+                    {
+                        EndedApproval = live.Annotation(MetadataKeys.Approve),
+                    },
+                    cancellationToken
+                );
         }
     }
 
@@ -162,5 +161,12 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
 
         Record = await store.WriteAsync(Record with { Status = status }, cancellationToken);
         Record = await store.PublishAsync(Record, cancellationToken);
+    }
+
+    private Task ApproveAsync(string author, CancellationToken cancellationToken)
+    {
+        var message = $"{author} approved it, which was required because {Status.ApprovalReason}";
+        var next = Status with { ApprovedBy = author, Reason = null, Message = message, Unpublished = true };
+        return SaveAsync(next, cancellationToken);
     }
 }

@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Kafka.Moving;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -69,7 +70,12 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
 
     /// <returns>The remaining change; null if the live state matches the desired state.</returns>
     public Change? Plan(ObservedState observed) =>
-        Planner.PlanOne(Desired, Request.Cause.ActiveCommit, observed, Request.ChangeId);
+        Planner.PlanOne(Desired, Request.Cause.ActiveCommit, observed, Request.ChangeId) is { } change
+            ? ApprovalGate.Release(change, Request.Approval)
+            : null;
+
+    /// <summary>Returns whether the request carries an approval of the result.</summary>
+    public bool IsApproved(string result) => Request.Approval?.Covers(result) == true;
 
     /// <summary>
     /// Returns whether the requested change is already complete, and the server was changed afterward. That drift is

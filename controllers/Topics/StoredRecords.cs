@@ -36,14 +36,8 @@ internal sealed class StoredRecords(IKafkaAdminProvider kafka, TopicClientReader
     }
 
     /// <summary>Returns whether Kafka has confirmed that no partition has a record.</summary>
-    public async Task<bool> IsEmptyAsync(ResourceKey cluster, TopicView topic, CancellationToken cancellationToken)
-    {
-        var ranges = await kafka.For(cluster).ListOffsetsAsync(PartitionsOf(topic), cancellationToken);
-        return ranges.Count == topic.Partitions.Length
-            && ranges.Values.All(range =>
-                range is Observed<OffsetRange>.Known { Value: var known } && known.Start == known.End
-            );
-    }
+    public Task<bool> IsEmptyAsync(ResourceKey cluster, TopicView topic, CancellationToken cancellationToken) =>
+        kafka.For(cluster).AreEmptyAsync([topic], cancellationToken);
 
     private async Task<string> DescribeTopicAsync(KafkaTopic topic, CancellationToken cancellationToken)
     {

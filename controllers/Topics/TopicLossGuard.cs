@@ -40,7 +40,7 @@ internal sealed class TopicLossGuard(
         }
 
         cache.TryGet(ResourceKinds.ObjectOf(key), out var cluster);
-        if (TopicLosses.Find(alter, view, run.Desired, cluster) is not { } needed)
+        if (TopicLosses.Find(alter, view, run.Desired, cluster, run.MayLoseData) is not { } needed)
             return null;
 
         run.HasFoundLoss = true;

@@ -19,12 +19,18 @@ public sealed record Approval(string Result, DateTimeOffset End)
     /// <summary>The result of a deletion without its delay.</summary>
     public const string ImmediateDeletion = "delete now";
 
+    /// <summary>Precedes the target in the result of a finalization.</summary>
+    public const string FinalizationPrefix = "finalize=";
+
     private const string Separator = " until ";
     private const string DateFormat = "yyyy-MM-dd";
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ssK";
 
     /// <summary>The time that a suggested approval leaves for the review of a pull request.</summary>
     private static readonly TimeSpan ReviewTime = TimeSpan.FromDays(14);
+
+    public bool IsOnlyFinalization =>
+        PartsOf(Result).All(part => part.StartsWith(FinalizationPrefix, StringComparison.Ordinal));
 
     /// <returns>Null if the value has no result or no valid end.</returns>
     public static Approval? Parse(string? value)

@@ -24,11 +24,8 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
     /// <summary>The resources whose approval a change has carried. It ends when that change is complete.</summary>
     private readonly HashSet<ResourceKey> _used = [];
 
-    /// <summary>The resources whose approved deletion waits for a delay, which may outlast the approval.</summary>
+    /// <summary>The resources whose approved change waits for a delay or a soak, which may outlast the approval.</summary>
     private readonly HashSet<ResourceKey> _scheduled = [];
-
-    /// <summary>The last version of each cluster that a worker has applied, also after its deletion.</summary>
-    private readonly Dictionary<ResourceKey, KubeObject> _lastClusters = [];
 
     private Consent _consent = Consent.None;
     private ObservedState _observed = ObservedState.Unknown;
@@ -58,8 +55,6 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
                 End(key);
         }
 
-        ReadReturnedClusters(revision, observed);
-
         // The last valid commit of a restored source can precede approvals that have been used.
         _hasReadHead |= observed.Head == HeadState.Current;
         (_revision, _observed) = (revision, observed);
@@ -73,9 +68,11 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
             return;
         foreach (var change in plan.Changes.Where(change => change.Approval is not null))
         {
-            if (change.IsScheduled)
+            if (change is { IsScheduled: true } or { IsFinalization: true, Blocked: null })
                 _scheduled.Add(change.Key);
-            else if (change is { Blocked: null, Desired: not null })
+            // One commit can start an upgrade and approve its finalization, which is a later change.
+            var isForLater = !change.IsFinalization && Approval.Parse(change.Approval!.Value)!.IsOnlyFinalization;
+            if (change is { Blocked: null, Desired: not null } && !isForLater)
                 _used.Add(change.Key);
         }
 
@@ -94,13 +91,6 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
             Grant(key, value, authorOf(after, revision));
         if (before is null)
             EndDependents(key, revision);
-
-        if (ResourceKinds.Get(key.Kind).Deletion.Destroys != DestructibleType.Volume)
-            return;
-        if (after is null)
-            _consent = _consent with { UnverifiedClusters = _consent.UnverifiedClusters.Remove(key) };
-        else if (!_hasReadHead)
-            _consent = _consent with { UnverifiedClusters = _consent.UnverifiedClusters.Add(key) };
     }
 
     /// <summary>The approved release of a topic must not become its deletion when only the cluster returns.</summary>
@@ -110,20 +100,6 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
         {
             if (_observed.Find(ResourceKinds.ObjectOf(key)) is { } live && ResourceKinds.ParentOf(live) == server)
                 End(key);
-        }
-    }
-
-    /// <summary>A deleted cluster may use its retained volumes without an approval only with its last manifest.</summary>
-    private void ReadReturnedClusters(Revision revision, ObservedState observed)
-    {
-        foreach (var (key, live) in _lastClusters)
-        {
-            if (observed.Find(live.Key) is not null || !revision.Resources.TryGetValue(key, out var desired))
-                continue;
-            var isKnown = desired.Hash == live.Annotation(MetadataKeys.DesiredHash) || ThrowawayClusters.IsSetIn(live);
-            var unverified = isKnown ? _consent.UnverifiedClusters.Remove(key) : _consent.UnverifiedClusters.Add(key);
-            if (unverified != _consent.UnverifiedClusters)
-                _consent = _consent with { UnverifiedClusters = unverified };
         }
     }
 
@@ -137,11 +113,6 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
 
         if (after is null)
             return;
-        if (
-            ResourceKinds.Get(key.Kind).Deletion.Destroys == DestructibleType.Volume
-            && after.Annotation(MetadataKeys.DesiredHash) is not (null or ConfirmedDeletions.Mark)
-        )
-            _lastClusters[key] = after;
         var earlier = before?.Uid == after.Uid ? before : null;
         ReadApproval(key, earlier, after, revision.Resources.GetValueOrDefault(key));
 

@@ -5,9 +5,31 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Approvals;
 
 /// <summary>Blocks the changes that destroy records until they are approved. Pure. See decision 0091.</summary>
-internal sealed class ApprovalGate(Revision revision, ObservedState observed)
+public sealed class ApprovalGate(Revision revision, ObservedState observed)
 {
     private Consent Consent => observed.Consent;
+
+    /// <summary>Ends the block of a change that its kind has planned to wait for an approval, if it has that one.</summary>
+    public static Change Release(Change change, GrantedApproval? granted) =>
+        change.NeededApproval is { } needed && granted?.Covers(needed.Result) == true
+            ? change with
+            {
+                Blocked = null,
+                NeededApproval = null,
+            }
+            : change;
+
+    /// <inheritdoc cref="Release(Change, GrantedApproval)"/>
+    public Change Release(Change change)
+    {
+        if (change.NeededApproval is null)
+            return change;
+        var granted = Consent.Approvals.GetValueOrDefault(change.Key);
+        // A preview cannot know the approvals of the reconciler, but the status reports a missing one.
+        if (Consent.IsAssumed && LiveOf(change.Key) is var live && NeededApproval.Of(live) is null)
+            granted ??= live.Annotation(MetadataKeys.Approve) is { } value ? new GrantedApproval(value, "") : null;
+        return Release(change, granted);
+    }
 
     /// <summary>Returns an update or a creation with its approval, or blocked until it has one.</summary>
     /// <param name="change">A change with its risks.</param>
@@ -17,12 +39,6 @@ internal sealed class ApprovalGate(Revision revision, ObservedState observed)
             return change;
 
         var live = observed.Find(desired.Manifest.Key);
-        if (
-            live is null
-            && change.Operation == ChangeOperation.Create
-            && Consent.UnverifiedClusters.Contains(change.Key)
-        )
-            change = change with { MayBeRebuild = true };
         var needed = FindNeeded(change, desired, live);
         if (needed is null || AllowsLoss(desired.Manifest) || Consent.Covers(change.Key, needed.Result))
             return WithApproval(change);
@@ -76,18 +92,21 @@ internal sealed class ApprovalGate(Revision revision, ObservedState observed)
 
     private NeededApproval? FindNeeded(Change change, DesiredResource desired, KubeObject? live)
     {
-        if (!ResourceKinds.Of(desired.Value).IsLossFoundByWorker)
-            return NeededApproval.ForUpdate(change.Hazards, desired);
+        var kind = ResourceKinds.Of(desired.Value);
+        var found = live is null ? null : NeededApproval.Of(live);
+        if (found?.ManifestHash != desired.Hash)
+            found = null;
+        if (kind.IsLossFoundByWorker && found is not null)
+            return change.Effects.Any(effect => effect is not Effect.ApplyObject) ? found : null;
 
-        var writesToServer = change.Effects.Any(effect => effect is not Effect.ApplyObject);
-        if (live is not null && NeededApproval.Of(live) is { } found && found.ManifestHash == desired.Hash)
-            return writesToServer ? found : null;
-        return Consent.IsAssumed && NeededApproval.ForUpdate(change.Hazards, desired) is { } predicted
-            ? predicted with
-            {
-                Reason = $"{predicted.Reason}, unless the topic is empty",
-            }
-            : null;
+        var predicted = NeededApproval.ForUpdate(change.Hazards, desired);
+        if (predicted is null || found?.Result == predicted.Result)
+            return predicted;
+        var exemption = kind.IsLossFoundByWorker ? "the topic is empty" : kind.FindExemption(predicted.Result);
+        if (exemption is null)
+            return predicted;
+        // Only a worker can check the exemption, and it reports the need in the status.
+        return Consent.IsAssumed ? predicted with { Reason = $"{predicted.Reason}, unless {exemption}" } : null;
     }
 
     private NeededApproval? FindNeeded(Change deletion)

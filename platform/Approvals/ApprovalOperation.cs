@@ -21,9 +21,11 @@ public sealed class ApprovalOperation : OperationType
         if (NeededApproval.Of(live) is not { } needed || FindGranted(needed.Result, live, observed) is not null)
             yield break;
         var key = ResourceKinds.ResourceOf(live.Key);
-        var description = needed.ManifestHash is null ? $"delete {key}" : $"set {needed.Result} on {key}";
+        var description = needed.ManifestHash is null ? $"delete {key}" : $"apply {needed.Result} to {key}";
         yield return new DueOperation(needed.Result, description);
     }
+
+    public override string ResultToApprove(KafkaOperation record) => record.Spec.Target;
 
     public override OperationResult Conclude(KafkaOperation record, KubeObject live, ObservedState observed) =>
         FindGranted(record.Spec.Target, live, observed) is { } granted

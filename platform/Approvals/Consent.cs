@@ -13,12 +13,6 @@ public sealed record Consent(ImmutableDictionary<ResourceKey, GrantedApproval> A
     /// <summary>The resources with a deletion deadline that may come from a restore of Kubernetes.</summary>
     public ImmutableHashSet<ResourceKey> UnseenDeadlines { get; init; } = [];
 
-    /// <summary>
-    /// The clusters that were in Git when the reconciler started, or that return with another manifest. If one does not
-    /// exist, its volumes may, and its manifest may have a retention that is not approved for them.
-    /// </summary>
-    public ImmutableHashSet<ResourceKey> UnverifiedClusters { get; init; } = [];
-
     /// <summary>Whether the plan is only shown, and must therefore predict what a worker will find.</summary>
     public bool IsAssumed { get; private init; }
 

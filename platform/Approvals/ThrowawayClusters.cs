@@ -10,9 +10,9 @@ public static class ThrowawayClusters
 {
     internal const string Description =
         "If true, removing the cluster or its topics from Git, and settings that delete records, need no approval. "
-        + "Use it only for throwaway clusters. Adding it to an existing cluster needs an approval itself.";
+        + "Use it only for throwaway clusters. Setting it on a cluster with records, or on an external cluster, needs an approval itself.";
 
-    private const string Field = "allowDataLoss";
+    internal const string Field = "allowDataLoss";
 
     /// <summary>
     /// Returns whether a worker has applied the field. An edit with kubectl is live before it is approved.

@@ -121,13 +121,6 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsOnlyMove { get; init; }
 
-        /// <summary>
-        /// Whether the change creates a cluster that was in Git before the reconciler started. Absent from the JSON
-        /// when false.
-        /// </summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-        public bool MayBeRebuild { get; init; }
-
         /// <summary>The approval of the change, and who gave it. Absent if it has none.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public GrantedApproval? Approval { get; init; }

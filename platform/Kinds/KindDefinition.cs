@@ -87,6 +87,13 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>Whether only a comparison with the server shows that an update needs an approval.</summary>
     internal bool IsLossFoundByWorker => OverwriteRisk == RiskClass.DataLoss;
 
+    /// <summary>
+    /// Returns the fact that makes a loss harmless if a worker finds it in the server, as a phrase that follows "unless".
+    /// Default null, with which the loss always needs an approval.
+    /// </summary>
+    /// <param name="result">What an approval of the loss would name.</param>
+    internal virtual string? FindExemption(string result) => null;
+
     /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
     internal virtual bool CanPlanInvalid => true;
 

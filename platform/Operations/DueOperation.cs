@@ -8,9 +8,6 @@ public sealed record DueOperation(string Target, string Description)
     /// <summary>Whether the live objects show that it is running. Otherwise its step marks the start.</summary>
     public bool HasStarted { get; init; }
 
-    /// <summary>Why a person must approve the operation, as a phrase that follows "because"; otherwise null.</summary>
-    public string? ApprovalReason { get; init; }
-
     /// <summary>The value for <see cref="KafkaOperationStatus.State"/>; null to keep the stored one.</summary>
     public object? State { get; init; }
 

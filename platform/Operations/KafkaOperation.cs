@@ -65,15 +65,23 @@ public sealed record KafkaOperation
     /// <summary>Whether a person must still approve. A worker may not have stored a given approval yet.</summary>
     public bool NeedsApproval => MissingApproval is not null && !HasApproval;
 
-    /// <summary>Whether the annotation approves this attempt. A worker checks its end before it stores it.</summary>
+    /// <summary>What an approval names: the request, with the start of the hash of its parameters.</summary>
     [JsonIgnore]
-    public bool HasApproval => Approves(Status.Attempt);
+    public string ApprovalResult =>
+        Approval.OfSetting(Spec.Type, Spec.Hash is { Length: > 6 } hash ? $"{Spec.Request}@{hash[..6]}" : Spec.Request);
+
+    /// <summary>Whether the annotation approves this request. A worker checks its end before it stores it.</summary>
+    [JsonIgnore]
+    public bool HasApproval =>
+        Live?.Annotation(MetadataKeys.Approve) is { } value
+        && value != Status.EndedApproval
+        && Approval.Parse(value)?.Covers(ApprovalResult) == true;
 
     /// <summary>Why the operation waits for a person, with the way out; null if it does not.</summary>
     public string? MissingApproval =>
-        IsWaiting && Status is { ApprovalReason: { } reason, ApprovedBy: null }
-            ? $"{(ResourceUid is null ? $"request {Spec.Request}" : $"the {Spec.Type}")} needs an approval, because {reason}; remove the request, or approve it: "
-                + ApproveCommand
+        IsWaiting && ResourceUid is null && Status is { ApprovalReason: { } reason, ApprovedBy: null }
+            ? $"request {Spec.Request} needs an approval, because {reason}; remove the request, set the annotation "
+                + $"{Approval.LineFor(ApprovalResult)}, or approve it: {ApproveCommand}"
             : null;
 
     /// <summary>It names the attempt, so that it cannot approve a request that was edited after it was shown.</summary>
@@ -125,12 +133,6 @@ public sealed record KafkaOperation
         static bool IsResource(string text) =>
             ResourceKey.TryParse(text, out var key) && ResourceKinds.Find(key.Kind) is not null;
     }
-
-    /// <summary>Returns the result that an approval of one attempt names.</summary>
-    public static string ResultOf(int attempt) => Approval.OfSetting("attempt", $"{attempt}");
-
-    /// <summary>Returns whether the annotation names an attempt, whatever its end is.</summary>
-    public bool Approves(int attempt) => Live is not null && Approval.Of(Live)?.Covers(ResultOf(attempt)) == true;
 
     /// <summary>Returns the object to apply. It has no owner, so that it outlives the resources.</summary>
     public KubeObject ToObject() =>

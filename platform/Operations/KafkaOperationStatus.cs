@@ -38,6 +38,9 @@ public sealed record KafkaOperationStatus
         init => field = string.IsNullOrEmpty(value) ? null : value;
     }
 
+    [Description("A value of the annotation gitopskafka.io/approve that has expired, or that predates this attempt.")]
+    public string? EndedApproval { get; init; }
+
     [Description("The ID of the change that last advanced the operation.")]
     public string? Change { get; init; }
 

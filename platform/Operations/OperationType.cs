@@ -31,6 +31,9 @@ public abstract class OperationType(string name)
     /// <summary>Returns the operations that are requested or must be completed, each with another target.</summary>
     public abstract IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed);
 
+    /// <summary>Returns what an approval on the resource must name for this operation; null if none applies.</summary>
+    public virtual string? ResultToApprove(KafkaOperation record) => null;
+
     /// <summary>Returns the result of an operation that is no longer due, or null while it is unknown.</summary>
     public abstract OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed);
 
@@ -38,7 +41,7 @@ public abstract class OperationType(string name)
     public virtual OperationResult ConcludeWithoutResource(KafkaOperation record)
     {
         // Only a type that can be canceled always stores its start before its first write.
-        var hasNoEffect = record.IsWaiting && (IsCancelable || record.MissingApproval is not null);
+        var hasNoEffect = record.IsWaiting && IsCancelable;
         return new(
             hasNoEffect ? OperationPhase.Withdrawn : OperationPhase.Unconfirmed,
             $"{record.Resource} was deleted"

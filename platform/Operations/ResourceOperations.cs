@@ -98,11 +98,7 @@ public static class ResourceOperations
 
     private static RecordUpdate Update(KafkaOperation record, DueOperation operation)
     {
-        var status = record.Status with
-        {
-            Phase = operation.HasStarted ? OperationPhase.Running : record.Status.Phase,
-            ApprovalReason = record.Status.ApprovedBy is null ? operation.ApprovalReason : record.Status.ApprovalReason,
-        };
+        var status = operation.HasStarted ? record.Status with { Phase = OperationPhase.Running } : record.Status;
         return new RecordUpdate(
             record with
             {

@@ -51,9 +51,6 @@ public sealed record Change(
     /// <summary>The approval that the resource has; null if it has none that counts.</summary>
     public GrantedApproval? Approval { get; init; }
 
-    /// <summary>Whether the change creates one of the <see cref="Consent.UnverifiedClusters"/>.</summary>
-    public bool MayBeRebuild { get; init; }
-
     /// <summary>The step that the status reports for work in progress; null if there is none.</summary>
     public string? Step { get; init; }
 

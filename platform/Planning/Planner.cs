@@ -56,6 +56,9 @@ public static class Planner
         var available = observed.Others.IsEmpty
             ? resources
             : SourceOwnership.AvailableResources(resources, observed, ownedElsewhere);
+        var approvals = new ApprovalGate(revision, observed);
+        var planUnapproved = planResource;
+        planResource = desired => planUnapproved(desired) is { } change ? approvals.Release(change) : null;
         // The resources are sorted by key, and the sort by kind is stable.
         var desiredChanges = available
             .Select(planResource.Invoke)
@@ -87,7 +90,7 @@ public static class Planner
             .Apply(rated)
             .Select(change => Suspension.Apply(change, sourceBlock, observed))
             .Select(change => PolicyGate.Apply(change, policy))
-            .Select(new ApprovalGate(revision, observed).CheckUpdate)
+            .Select(approvals.CheckUpdate)
             .Select(change => UnknownHeads.BlockRetry(change, observed))
             .Select(parents.Apply)
             .Where(change => change is not { IsOnlyMove: true, Blocked: not null })

@@ -75,13 +75,12 @@ internal static class ResolvedBlocks
     private static bool MayStillApply(ReportedBlock reported, KubeObject live, ObservedState observed)
     {
         var kind = ResourceKinds.Get(reported.Key.Kind);
+        var needed = NeededApproval.Of(live);
+        if (needed is not null && reported.Approval?.Covers(needed.Result) == true)
+            return false;
         // The write that waits for an approval is planned only with a view of the server.
-        if (NeededApproval.Of(live) is { ManifestHash: { } hash } needed)
-        {
-            return hash == live.Annotation(MetadataKeys.DesiredHash)
-                && reported.Approval?.Covers(needed.Result) != true
-                && !kind.IsServerObserved(live, observed);
-        }
+        if (needed is { ManifestHash: { } hash } && reported.Reason.Code == NeededApproval.Code)
+            return hash == live.Annotation(MetadataKeys.DesiredHash) && !kind.IsServerObserved(live, observed);
 
         return reported.Reason.Code is PolicyGate.Paused or PolicyGate.DriftReportOnly
             ? !kind.IsServerObserved(live, observed)

@@ -82,7 +82,6 @@ internal static class ReconcilerEvents
                 IsHeadUnknown = attempt.IsHeadUnknown,
                 HasNewRequest = attempt.HasNewRequest,
                 Approval = change.Approval,
-                MayBeRebuild = change.MayBeRebuild,
                 IsParentRemoved = change.IsParentRemoved,
                 IsOnlyMove = change.IsOnlyMove,
                 File = change.Desired is { } desired ? ManifestOrigin.FileOf(desired, cause.Commit) : null,

@@ -34,6 +34,10 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
 
     /// <summary>The ID of the last blocked change or ended block that was published for each resource.</summary>
     private readonly Dictionary<ResourceKey, string> _lastBlockEvents = [];
+
+    /// <summary>The approval that was last published for each resource of the plan.</summary>
+    private readonly Dictionary<ResourceKey, GrantedApproval> _approvals = [];
+
     private readonly ProgressWatchdog _watchdog = new(time, repeatAfter);
     private readonly RetrySchedule _retries = new(time, repeatAfter, dependencies ?? new DependencyStates());
 
@@ -42,6 +46,10 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     {
         _watchdog.Update(plan);
         _retries.Update(plan);
+        if (_approvals.Count == 0)
+            return;
+        foreach (var key in _approvals.Keys.Except(plan.Changes.Select(change => change.Key)).ToList())
+            _approvals.Remove(key);
     }
 
     /// <summary>Forgets all requests, because a commit that returns after a rewrite repeats their IDs.</summary>
@@ -51,15 +59,17 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
         _lastBlockEvents.Clear();
     }
 
-    /// <summary>Returns whether a change has an approval, or needs a deadline, that no worker knows of.</summary>
+    /// <summary>Returns whether a change has gained or lost an approval, or needs a deadline that no worker knows of.</summary>
     public bool HasNewConsent(Change change)
     {
-        if (change is { Approval: null, Delay: null })
-            return false;
-        if (!_requested.TryGetValue(change.Id, out var last))
-            return false;
-        return (change.Approval is not null && change.Approval != last.Approval)
-            || (change.Delay is not null && change.Delay != last.Delay);
+        if (
+            change.Approval != _approvals.GetValueOrDefault(change.Key)
+            && (change.Approval is not null || change.IsInProgress)
+        )
+            return true;
+        return change.Delay is not null
+            && _requested.TryGetValue(change.Id, out var last)
+            && change.Delay != last.Delay;
     }
 
     /// <summary>Returns whether the change is to be published in this pass.</summary>
@@ -114,7 +124,11 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             else if (_lastBlockEvents.GetValueOrDefault(change.Key) == change.Id)
                 _lastBlockEvents.Remove(change.Key);
             var count = _requested.GetValueOrDefault(change.Id).Count + 1;
-            _requested[change.Id] = new Request(now, change.Blocked?.Code, count, change.Approval, change.Delay);
+            _requested[change.Id] = new Request(now, change.Blocked?.Code, count, change.Delay);
+            if (change.Approval is null)
+                _approvals.Remove(change.Key);
+            else
+                _approvals[change.Key] = change.Approval;
             _watchdog.RecordRequest(change.Key);
             _retries.RecordRequest(change);
         }
@@ -215,11 +229,5 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
 
     /// <param name="Blocked">The reason for which the change was blocked; null if it was requested.</param>
     /// <param name="Count">The number of publications with the same ID.</param>
-    private readonly record struct Request(
-        long At,
-        string? Blocked,
-        int Count,
-        GrantedApproval? Approval = null,
-        TimeSpan? Delay = null
-    );
+    private readonly record struct Request(long At, string? Blocked, int Count, TimeSpan? Delay = null);
 }

@@ -89,7 +89,7 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
         await CreateAsync();
 
         await DecideFlashAsync("first", KafkaOperation.CancelAnnotation, "true", "Canceled");
-        await DecideFlashAsync("second", MetadataKeys.Approve, "attempt=1 until 2099-01-01", "Succeeded");
+        await DecideFlashAsync("second", MetadataKeys.Approve, "banner-flash=second until 2099-01-01", "Succeeded");
 
         var approval = await _wait.EventAsync<PlatformEvent.OperationDecided>(found => found.Decision == "Approved");
         Assert.StartsWith("field manager ada approved it", approval.Message, StringComparison.Ordinal);

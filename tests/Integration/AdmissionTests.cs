@@ -229,7 +229,7 @@ public abstract class AdmissionTests(LivePlatform platform, ITestOutputHelper ou
                 .. $"--as=ada --as-group=system:masters -n streaming annotate kafkaoperation {key.Name} -o json".Split(
                     ' '
                 ),
-                "gitopskafka.io/approve=attempt=1 until 2099-01-01",
+                "gitopskafka.io/approve=group-reset=replay until 2099-01-01",
             ];
             await ApplyAsync(Platform.Webhook.MutatingConfiguration, mustPass: true);
             try

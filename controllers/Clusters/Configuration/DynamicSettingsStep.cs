@@ -1,6 +1,4 @@
-using System.Net;
 using GitOpsKafka.Contracts;
-using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Balancing;
@@ -23,7 +21,7 @@ internal sealed class DynamicSettingsStep(
     SettingReverter reverter,
     PendingSettingsWriter pendingSettings,
     WriteGate gate,
-    ApprovalGuard approvals,
+    ClusterLossGuard losses,
     KubernetesEventRecorder events,
     IEventPublisher publisher
 ) : IClusterStep
@@ -165,12 +163,7 @@ internal sealed class DynamicSettingsStep(
         }
 
         // The reconciler may not have seen a retention that someone has raised directly in Kafka.
-        if (
-            CleanupWrites.FindLoss(effect, run.Desired, snapshot.Observed) is { } needed
-            && await approvals.CheckAsync(run, needed, cancellationToken) is { } unapproved
-        )
-            throw new KubernetesApiException(HttpStatusCode.Forbidden, unapproved.Code, unapproved.Explanation);
-
+        await losses.RequireAsync(run, snapshot, cancellationToken);
         run.DeletesRecordsSooner |= effect.Changes.Any(change =>
             CleanupWrites.DeletesSooner(change, run.Cluster, run.Request.Deltas)
         );

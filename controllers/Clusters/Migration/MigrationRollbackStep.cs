@@ -43,7 +43,7 @@ internal sealed class MigrationRollbackStep(
         {
             return record.Phase switch
             {
-                not RemovingControllers when IsForced(run, snapshot) => await BeginRemovalAsync(
+                not RemovingControllers when IsForced(run) => await BeginRemovalAsync(
                     run,
                     snapshot,
                     record,
@@ -67,10 +67,7 @@ internal sealed class MigrationRollbackStep(
         }
     }
 
-    private bool IsForced(ClusterRun run, ClusterSnapshot snapshot) =>
-        Approval
-            .Of(snapshot.Observed.Find(run.Desired.Manifest.Key)!)
-            ?.Covers(MigrationPlanning.ForcedRollback, time.GetUtcNow()) == true;
+    private static bool IsForced(ClusterRun run) => run.IsApproved(MigrationPlanning.ForcedRollback);
 
     private static bool AreBrokersReverted(ClusterSnapshot snapshot) =>
         snapshot.Nodes.Roles[^1].IsSettled && snapshot.FindEffect<ClusterEffect.RestartNodes>() is null;
@@ -89,7 +86,7 @@ internal sealed class MigrationRollbackStep(
             .For(run.Cluster.Key)
             .DescribeZooKeeperAsync(MigrationEndpoints.ZooKeeperOf(run.Cluster, record), cancellationToken);
         if (
-            IsForced(run, snapshot)
+            IsForced(run)
             || MigrationReadiness.RollbackWaitReason(run.Cluster, record, zooKeeper, quorum) is not { } reason
         )
             return await writer.EnterAsync(run, snapshot, record, RemovingControllers, cancellationToken);
@@ -110,10 +107,7 @@ internal sealed class MigrationRollbackStep(
         CancellationToken cancellationToken
     )
     {
-        if (
-            !IsForced(run, snapshot)
-            && await writer.CheckRemovalAsync(run, snapshot, Role, cancellationToken) is { } held
-        )
+        if (!IsForced(run) && await writer.CheckRemovalAsync(run, snapshot, Role, cancellationToken) is { } held)
             return held;
         var wait = new ClusterStepResult.Wait("the controllers to terminate");
         var pods = LiveMigration.ObjectsOf(run.Cluster, ResourceType.Pods, Role, snapshot.Observed).Count();

@@ -1,6 +1,5 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
@@ -40,22 +39,13 @@ internal sealed class MigrationStep(
         if (record.Phase == RemovingZooKeeper)
             return await RemoveEnsembleAsync(run, snapshot, record, cancellationToken);
 
-        var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
-        var now = time.GetUtcNow();
-        // A rollback of this migration would skip its checks, although the approval was meant for an earlier one.
-        if (record.Phase == Preparing && Approval.Of(live)?.Covers(MigrationPlanning.ForcedRollback, now) == true)
+        // A rollback of this migration would skip its checks, although none of them has failed yet.
+        if (record.Phase == Preparing && run.IsApproved(MigrationPlanning.ForcedRollback))
             return new ClusterStepResult.Wait($"the approval of {MigrationPlanning.ForcedRollback} to be removed");
-        // An expired approval must not end a soak time.
-        var isApproved =
-            FinalizationOperation.IsApproved(MigrationPlanning.Target, live, snapshot.Observed)
-            && !(
-                Approval.Of(live) is { } approval
-                && approval.End <= now
-                && run.Cluster.Spec.Upgrade.MigrationSoak is not null
-            );
+        var isApproved = run.IsApproved(FinalizationOperation.ResultOf(MigrationPlanning.Target));
         if (
             record.Phase == DualWrite
-            && MigrationReadiness.SoakWaitReason(run.Cluster, record, isApproved, now) is { } soak
+            && MigrationReadiness.SoakWaitReason(run.Cluster, record, isApproved, time.GetUtcNow()) is { } soak
         )
             return new ClusterStepResult.Wait(soak) { IsIntentional = true };
         try

@@ -1,7 +1,6 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Deletions;
-using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -84,14 +83,6 @@ internal sealed class SecurityStep(
 
         if ((conversion.Phase, next) is (Permissive, AllowingEveryone))
             return await FindAclWaitReasonAsync(cluster, cancellationToken);
-
-        // The approval was meant for an earlier conversion, and would end the permissive phase immediately.
-        var approval = Approval.Of(snapshot.Observed.Find(ResourceKinds.ObjectOf(cluster.Key))!);
-        if (
-            conversion is { Phase: StartingAuthorizer, Target: Enforced, NeedsApproval: true }
-            && FinalizationOperation.Covers(approval, SecurityPlanning.Target)
-        )
-            return $"the approval of {approval!.Result} to be removed";
 
         var listener = InternalListener.ForVoters(next)[0];
         if (listener.Port == current.Port)

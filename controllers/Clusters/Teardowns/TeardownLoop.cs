@@ -16,8 +16,12 @@ namespace GitOpsKafka.Controllers.Clusters.Teardowns;
 /// Tears down terminating clusters, regardless of who deleted them. It takes the next step after each watch event. Its
 /// only in-memory state is what it has already reported.
 /// </summary>
-internal sealed class TeardownLoop(IKubernetesApi kubernetes, ClusterReader observer, TeardownReporter reporter)
-    : ControlLoop
+internal sealed class TeardownLoop(
+    IKubernetesApi kubernetes,
+    ClusterReader observer,
+    TeardownReporter reporter,
+    ClusterLossGuard losses
+) : ControlLoop
 {
     public override LoopSettings Settings { get; } =
         new("tear down", ResourceKinds.Clusters) { Watches = WatchCaches.IsWorkloadType };
@@ -56,6 +60,7 @@ internal sealed class TeardownLoop(IKubernetesApi kubernetes, ClusterReader obse
                 await new CaRetainer(kubernetes, ReadableClusters.Read(cluster), cluster.Uid).RetainAsync(
                     cancellationToken
                 );
+            await losses.MarkVolumesAsync(cluster, cancellationToken);
             // Nodes that were orphaned keep running, and still need their certificates.
             if (!HasPods(cluster, observed))
                 await new AdoptedSecretReleaser(kubernetes, ReadableClusters.Read(cluster), cluster.Uid).WithdrawAsync(

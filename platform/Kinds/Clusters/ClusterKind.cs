@@ -265,8 +265,8 @@ public sealed class ClusterKind
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         reason.Code == FinalizePlanning.NotApproved
         && (
-            FinalizePlanning.IsAwaitingApproval(live, observed)
-            || MigrationPlanning.IsAwaitingApproval(live, observed)
+            FinalizePlanning.IsAwaitingApproval(live)
+            || MigrationPlanning.IsAwaitingApproval(live)
             || SecurityPlanning.IsAwaitingApproval(live, observed)
         );
 
@@ -277,9 +277,15 @@ public sealed class ClusterKind
         ClusterRisks.Between((KafkaCluster)previous, (KafkaCluster)desired);
 
     internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
-        effect is ClusterEffect.Reconfigure reconfigure
-            ? ClusterRisks.Of(reconfigure, (KafkaCluster)resource, context)
-            : QuotaRisks.Of(effect);
+        effect switch
+        {
+            ClusterEffect.Reconfigure reconfigure => ClusterRisks.Of(reconfigure, (KafkaCluster)resource, context),
+            Effect.ApplyObject write => ClusterRisks.Of(write, (KafkaCluster)resource, context),
+            _ => QuotaRisks.Of(effect),
+        };
+
+    internal override string? FindExemption(string result) =>
+        ClusterLosses.DependsOnTopics(result) ? "no topic with records is affected" : null;
 
     internal override object AssumeStatus(AssumedResource assumed) =>
         AssumedCluster.StatusOf((KafkaCluster)assumed.Value, assumed.Uid);

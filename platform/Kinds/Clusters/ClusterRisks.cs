@@ -1,5 +1,7 @@
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Quotas;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -23,17 +25,38 @@ internal static class ClusterRisks
     }
 
     /// <summary>Rates the correction of the values that were set directly in Kafka.</summary>
-    public static IEnumerable<Hazard> Of(ClusterEffect.Reconfigure effect, KafkaCluster cluster, RiskContext context)
+    public static IEnumerable<Hazard> Of(ClusterEffect.Reconfigure effect, KafkaCluster cluster, RiskContext context) =>
+        OfReplaced(effect.Changes.Select(change => (change.Name, change.Before)), cluster, context);
+
+    /// <summary>Finds the losses in a new file of the nodes that an edit of the live spec with kubectl hides.</summary>
+    public static IEnumerable<Hazard> Of(Effect.ApplyObject write, KafkaCluster cluster, RiskContext context)
+    {
+        if (write.Desired.Key.Type != ResourceType.ConfigMaps)
+            return [];
+        var after = SettingFiles.SettingsIn(write.Desired);
+        var replaced =
+            from setting in SettingFiles.SettingsIn(context.Observed.FindIfObserved(write.Desired.Key))
+            where setting.Value != after.GetValueOrDefault(setting.Key)
+            select (setting.Key, (string?)setting.Value);
+        return OfReplaced(replaced, cluster, context).Where(hazard => hazard.Result is not null);
+    }
+
+    /// <summary>Omits the values that the live spec has, because the rating of the manifest covers them.</summary>
+    private static IEnumerable<Hazard> OfReplaced(
+        IEnumerable<(string Name, string? Before)> settings,
+        KafkaCluster cluster,
+        RiskContext context
+    )
     {
         var live = context.FindLive(cluster.Key) as KafkaCluster ?? cluster;
         var desired = SettingComparison.ConfigOf(cluster.DeclaredConfig());
         var version = cluster.VersionOrNewest();
-        return from change in effect.Changes
-            where change.Before is not null && change.Before != live.Settings().Text(change.Name)
-            where BrokerSettingRisks.IsRated(change.Name)
+        return from setting in settings
+            where BrokerSettingRisks.IsRated(setting.Name)
+            where setting.Before is not null && setting.Before != live.Settings().Text(setting.Name)
             let active = new Dictionary<string, string>(desired, StringComparer.Ordinal)
             {
-                [change.Name] = change.Before!,
+                [setting.Name] = setting.Before!,
             }
             from hazard in BrokerSettingRisks.Of(new SettingComparison(active, desired), version, version)
             select hazard;

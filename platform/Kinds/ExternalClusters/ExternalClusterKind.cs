@@ -96,7 +96,11 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
             );
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
-        QuotaRisks.Between(null, WrittenQuotasOf(desired));
+        QuotaRisks
+            .Between(null, WrittenQuotasOf(desired))
+            .Concat(
+                ThrowawayClusters.Rate(allowedLoss: false, ((ExternalKafkaCluster)desired).Spec.AllowDataLoss == true)
+            );
 
     internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
         QuotaRisks.Of(effect);

@@ -26,16 +26,19 @@ public static class TopicLosses
     }
 
     /// <param name="cluster">The live parent; null if it is unknown.</param>
+    /// <param name="isRatedAsLoss">Whether the plan has found a loss, possibly from defaults that are not live yet.</param>
     /// <returns>Null if the write deletes nothing.</returns>
     public static NeededApproval? Find(
         TopicEffect.AlterTopicConfig alter,
         TopicView view,
         DesiredResource desired,
-        KubeObject? cluster
+        KubeObject? cluster,
+        bool isRatedAsLoss
     )
     {
         // While a cluster changes, its spec does not show which default a removed setting would get.
-        var isKnown = cluster is not null && (IsSettled(cluster) || !alter.Changes.ContainsValue(null));
+        var isKnown =
+            cluster is not null && ((IsSettled(cluster) && !isRatedAsLoss) || !alter.Changes.ContainsValue(null));
         var parent = isKnown ? LiveRelatedResources.Read(cluster!) : null;
         var context = new RiskContext(ObservedState.Unknown, Revision: null)
         {
@@ -48,5 +51,5 @@ public static class TopicLosses
     private static bool IsSettled(KubeObject cluster) =>
         !ReconcileProgress.IsReconciling(cluster)
         && !cluster.IsConditionTrue("Stalled")
-        && ReportedBlock.Of(cluster) is null;
+        && (ReportedBlock.Of(cluster) is null || !UnmanagedResources.IsUnmanaged(cluster));
 }

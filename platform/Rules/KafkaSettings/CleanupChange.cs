@@ -27,6 +27,9 @@ internal sealed class CleanupChange(SettingComparison settings, bool areDefaults
     /// <summary>Whether the topic may not be compacted before the change, and may be compacted after it.</summary>
     public bool EnablesCompaction => settings.IsChanged(Policy) && Gains("compact");
 
+    /// <summary>Returns whether a key is rated here, and a topic without it gets the default of its cluster.</summary>
+    public static bool IsInherited(string key) => key != RemoteStorage && Keys.Contains(key);
+
     /// <summary>Returns the changed settings that let Kafka delete records sooner. May be empty.</summary>
     public IEnumerable<string> FindHarmfulKeys() => FindCandidates().Where(settings.IsChanged);
 

@@ -39,7 +39,7 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
         Manifest(
             "ExternalKafkaCluster",
             name,
-            $"connection: {JsonSerializer.Serialize(connection, ResourceJson.Options)}, allowDataLoss: true, {spec}"
+            $"connection: {JsonSerializer.Serialize(connection, ResourceJson.Options)}, {spec}"
         );
 
     public string Topic(string name, string spec = "partitions: 1", string cluster = $"name: {Legacy}") =>

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
@@ -63,6 +64,17 @@ internal sealed class GuardedPlatform(SimulatedPlatform platform)
           partitions: 2
           config:
             retention.ms: {Month}
+
+        """;
+
+    /// <summary>The name of a topic that has the retention of its cluster.</summary>
+    public const string InheritingTopic = "receipts";
+
+    public const string InheritingTopicYaml = $$"""
+        apiVersion: gitopskafka.io/v1alpha1
+        kind: KafkaTopic
+        metadata: {name: {{InheritingTopic}}, namespace: streaming}
+        spec: {clusterRef: {name: main}, partitions: 1}
 
         """;
 
@@ -138,6 +150,19 @@ internal sealed class GuardedPlatform(SimulatedPlatform platform)
         Head = files;
         await platform.PushAsync(new HistoryStep("Edit the manifests", files));
         await WaitAsync();
+    }
+
+    /// <summary>Adds a topic with records that has no manifest.</summary>
+    public Task AddInheritingTopicAsync()
+    {
+        Kafka.Topics.Create(InheritingTopic, 1, 3, ImmutableDictionary<string, string>.Empty);
+        return ProduceAsync(InheritingTopic);
+    }
+
+    public Task ProduceAsync(string topic)
+    {
+        Kafka.SetTraffic(topic, recordsPerSecond: 5, since: platform.Environment.Clock.GetUtcNow());
+        return WaitAsync(1);
     }
 
     public Task WaitAsync(double minutes = 3) => platform.WaitAsync(TimeSpan.FromMinutes(minutes));

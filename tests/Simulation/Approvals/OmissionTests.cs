@@ -12,6 +12,7 @@ public sealed class OmissionTests
     public void Omitting_any_line_field_file_or_folder_deletes_no_record_and_admits_no_stranger() =>
         Run(async platform =>
         {
+            await platform.AddInheritingTopicAsync();
             var topic = platform.Kafka.Topics.Find(Topic.Name);
             var guarded = GuardedSettings(platform);
             Assert.Contains(guarded, line => line.StartsWith("authorizer.class.name=", StringComparison.Ordinal));
@@ -30,6 +31,47 @@ public sealed class OmissionTests
 
             Assert.True(omissions.Count > 45, $"only {omissions.Count} omissions");
             Assert.Empty(await platform.Platform.FindProblemsAsync());
+        });
+
+    /// <summary>Each commit adds something that its parent lacks, and the last one even allows a deletion.</summary>
+    [Fact]
+    public void Moving_the_branch_back_to_any_commit_deletes_no_record_and_admits_no_stranger() =>
+        Run(async platform =>
+        {
+            var secured = ClusterYaml.Replace("1209600000", Month, StringComparison.Ordinal);
+            var head = Original
+                .SetItem(ClusterFile, secured)
+                .SetItem(TopicFile, TopicYaml + "  deletionPolicy: Delete\n")
+                .Add("inheriting.yaml", InheritingTopicYaml);
+            Files[] ancestors =
+            [
+                Original.Clear().Add("README.md", "Kafka"),
+                Original.Remove(TopicFile).Remove(UserFile),
+                Original.SetItem(TopicFile, TopicWith(Day)),
+                Original.SetItem(TopicFile, WithApproval(TopicWith(Hour), $"retention.ms={Hour}{Until}")),
+                Original.SetItem(ClusterFile, ClusterYaml + "  allowDataLoss: true\n").Remove(TopicFile),
+                Original,
+            ];
+            await platform.PushAsync(head);
+            await platform.ProduceAsync(InheritingTopic);
+            var topics = TopicsOf(platform);
+            var guarded = GuardedSettings(platform);
+
+            foreach (var (index, files) in ancestors.Index())
+            {
+                await platform.Platform.PushAsync(new("Move the branch back", files), isForced: true);
+                await platform.WaitAsync(5);
+
+                Assert.True(topics.SequenceEqual(TopicsOf(platform), ReferenceEqualityComparer.Instance), $"{index}");
+                Assert.True(platform.Retention == Month, $"{index}");
+                Assert.True(guarded.SequenceEqual(GuardedSettings(platform)), $"{index}");
+                await platform.PushAsync(head);
+            }
+
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
+
+            static object?[] TopicsOf(GuardedPlatform platform) =>
+                [platform.Kafka.Topics.Find(Topic.Name), platform.Kafka.Topics.Find(InheritingTopic)];
         });
 
     [Fact]

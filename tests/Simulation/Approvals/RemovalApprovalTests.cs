@@ -198,7 +198,7 @@ public sealed class RemovalApprovalTests
     [Theory]
     [InlineData("1209600000", true)]
     [InlineData(Hour, false)]
-    public void Deleted_cluster_returns_without_an_approval_only_with_its_last_manifest(
+    public void Deleted_cluster_returns_without_an_approval_only_with_its_last_retention(
         string retention,
         bool returns
     ) =>
@@ -208,6 +208,8 @@ public sealed class RemovalApprovalTests
             await platform.AnnotateAsync(Cluster, Delete);
             await platform.WaitAsync(5);
             Assert.Null(platform.Find(Cluster));
+            platform.Platform.Kill("reconciler");
+            await platform.WaitAsync();
 
             await platform.CommitAsync(
                 ClusterFile,

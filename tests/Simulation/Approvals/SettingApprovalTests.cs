@@ -153,79 +153,14 @@ public sealed class SettingApprovalTests
         });
 
     [Fact]
-    public void Lower_default_of_the_cluster_waits() =>
+    public void Dropped_line_waits_if_its_commit_lowers_the_default() =>
         Run(async platform =>
         {
-            var dropped = ClusterYaml[..ClusterYaml.IndexOf("  config:", StringComparison.Ordinal)];
-            await platform.CommitAsync(ClusterFile, dropped);
-            Assert.NotNull(platform.Find(Cluster)!.At("spec", "config", "log.retention.ms"));
-            Assert.Matches(
-                "14d → 7d.*the topics of the cluster have .* of records",
-                platform.BlockOf(Cluster)!.Explanation
-            );
+            await platform.CommitAsync(ClusterFile, ClusterYaml.Replace("1209600000", Month, StringComparison.Ordinal));
+            var dropped = TopicYaml[..TopicYaml.IndexOf("  config:", StringComparison.Ordinal)];
 
-            await platform.AnnotateAsync(Cluster, platform.SuggestionOf(Cluster));
-            await platform.WaitAsync();
+            await platform.PushAsync(Original.SetItem(TopicFile, dropped));
 
-            Assert.Null(platform.Find(Cluster)!.At("spec", "config", "log.retention.ms"));
-            Assert.Empty(await platform.Platform.FindProblemsAsync());
-        });
-
-    [Fact]
-    public void Turning_off_the_guard_needs_an_approval_and_does_not_release_its_own_commit() =>
-        Run(async platform =>
-        {
-            var throwaway = ClusterYaml + "  allowDataLoss: true\n";
-            await platform.PushAsync(Original.SetItem(ClusterFile, throwaway).SetItem(TopicFile, TopicWith(Hour)));
-            Assert.Equal((Month, Required), (platform.Retention, platform.BlockOf(Cluster)?.Code));
-
-            await platform.CommitAsync(ClusterFile, WithApproval(throwaway, $"allowDataLoss=true{Until}"));
-            Assert.Equal(Hour, platform.Retention);
-
-            await platform.PushAsync(platform.Head.SetItem(ClusterFile, ClusterYaml).Remove(TopicFile));
-            Assert.True(platform.HasTopic);
-        });
-
-    [Fact]
-    public void Field_that_kubectl_adds_to_the_cluster_turns_off_nothing() =>
-        Run(async platform =>
-        {
-            var patch = JsonNode.Parse("""{"spec": {"allowDataLoss": true}}""")!.AsObject();
-            await platform.Platform.Environment.Kubernetes.PatchAsync(
-                ResourceKinds.ObjectOf(Cluster),
-                patch,
-                "kubectl",
-                default
-            );
-
-            await platform.CommitAsync(TopicFile, TopicWith(Hour));
-
-            Assert.Equal(Month, platform.Retention);
-        });
-
-    [Fact]
-    public void Cluster_of_a_rebuild_waits_before_it_uses_existing_volumes() =>
-        Run(async platform =>
-        {
-            await platform.Platform.CreateAsync(
-                """
-                apiVersion: v1
-                kind: PersistentVolumeClaim
-                metadata: {name: data-0-restored-brokers-0, namespace: streaming}
-                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
-                """
-            );
-            var key = ResourceKey.Of(Cluster.Kind, Cluster.Namespace, "restored");
-            var restored = ClusterYaml.Replace("name: main", "name: restored", StringComparison.Ordinal);
-            platform.Platform.Kill("reconciler");
-            await platform.CommitAsync("restored.yaml", restored);
-            Assert.Null(platform.Find(key));
-            Assert.Contains(platform.Platform.Events, found =>
-                found is PlatformEvent.ChangeFailed { Reason: Required }
-            );
-
-            await platform.CommitAsync("restored.yaml", WithApproval(restored, $"reuse-volumes{Until}"));
-
-            Assert.NotNull(platform.Find(key));
+            Assert.Equal((Month, Required), (platform.Retention, platform.BlockOf(Topic)?.Code));
         });
 }

@@ -210,10 +210,7 @@ public sealed class OffsetRequestTests : ServiceScenario
             Assert.Equal("9", Offsets);
             await AssertReasonAsync(renamed, "Ready", "ApprovalRequired");
             var record = KafkaOperation.Read(Assert.Single(api.Store.List(ResourceType.KafkaOperations, null).Items))!;
-            var approval = new JsonObject
-            {
-                [MetadataKeys.Approve] = $"attempt={record.Status.Attempt} until 2099-01-01",
-            };
+            var approval = new JsonObject { [MetadataKeys.Approve] = $"{record.ApprovalResult} until 2099-01-01" };
             var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = approval } };
             await api.PatchAsync(record.Key, patch, "kubectl", default);
             await Platform.WaitAsync(minutes: 7);

@@ -220,11 +220,13 @@ public sealed class OracleTests
                 metadata: {name: legacy, namespace: streaming}
                 spec:
                   connection: {bootstrapServers: "kafka.test:9092"}
-                  allowDataLoss: true
                 ---
                 apiVersion: gitopskafka.io/v1alpha1
                 kind: KafkaTopic
-                metadata: {name: orders, namespace: streaming}
+                metadata:
+                  name: orders
+                  namespace: streaming
+                  annotations: {gitopskafka.io/approve: retention.ms={{retention}} until 2099-01-01}
                 spec:
                   clusterRef: {kind: ExternalKafkaCluster, name: legacy}
                   topicName: legacy.orders

@@ -21,7 +21,7 @@ public sealed class SimulatedPlatformTests
 
     private static readonly string External = Manifest(
         "ExternalKafkaCluster/streaming/legacy",
-        "connection: {bootstrapServers: 'kafka.test:9092'}, mode: Manage, allowDataLoss: true"
+        "connection: {bootstrapServers: 'kafka.test:9092'}, mode: Manage"
     );
 
     [Theory]
@@ -35,6 +35,12 @@ public sealed class SimulatedPlatformTests
 
             var preview = await platform.PlanAsync(FilesOf(External, ExternalTopic(config)));
             await CommitAsync(platform, External, ExternalTopic(config));
+            if (risk != "safe")
+            {
+                var topic = ResourceKey.Parse("KafkaTopic/streaming/orders");
+                await SimulatedApprover.ApproveAsync(platform.Environment.Kubernetes, topic);
+                await platform.WaitAsync(TimeSpan.FromMinutes(5));
+            }
 
             Assert.Equal(risk, preview.Risk);
             Assert.Equal(records, (await platform.SnapshotAsync()).Get(Orders).Number("records"));

@@ -1,8 +1,10 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 using GitOpsKafka.Tests.Support.Histories;
 using static GitOpsKafka.Tests.Simulation.Groups.GroupPlatform;
 
@@ -29,37 +31,58 @@ public sealed class ResetHistoryTests
         });
 
     [Fact]
-    public void Reset_of_a_rebuilt_platform_needs_an_approval_of_its_current_attempt() =>
+    public void Approval_of_a_reset_does_not_cover_its_edit() =>
         Run(async group =>
         {
             group.HasCluster = true;
             await group.PushAsync(Reset("old", to: "latest"));
             await WaitAsync(group, minutes: 1);
+            var reviewed = ResultOf(group);
             await group.PushAsync(Reset("old"));
             await WaitAsync(group, minutes: 1);
 
-            await AnnotateAsync(group, "approve", "attempt=1 until 2099-01-01");
+            await AnnotateAsync(group, "approve", $"{reviewed} until 2099-01-01");
+            await AnnotateAsync(group, "approve", $"{ResultOf(group)} until 2025-12-31");
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
 
-            await AnnotateAsync(group, "approve", "attempt=2 until 2099-01-01");
+            await AnnotateAsync(group, "approve", $"{ResultOf(group)} until 2099-01-01");
             Assert.Equal((AtStart, "Approved Succeeded"), (group.Offsets, Decisions(group)));
         });
 
     [Fact]
-    public void Approval_of_a_future_attempt_does_not_approve_an_edit() =>
+    public void Approval_of_an_earlier_attempt_does_not_return_with_its_request() =>
         Run(async group =>
         {
             group.HasCluster = true;
+            await group.PushAsync(Reset("old"));
+            await WaitAsync(group, minutes: 1);
+            group.StartMember();
+            await AnnotateAsync(group, "approve", $"{ResultOf(group)} until 2099-01-01");
+
             await group.PushAsync(Reset("old", to: "latest"));
             await WaitAsync(group, minutes: 1);
-            await AnnotateAsync(group, "approve", "attempt=2 until 2099-01-01");
-
             await group.PushAsync(Reset("old"));
+            await WaitAsync(group, minutes: 1);
+            group.StopMember();
             await WaitAsync(group, minutes: 7);
-            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
 
-            await AnnotateAsync(group, "approve", "attempt=3 until 2099-01-01");
-            Assert.Equal(AtStart, group.Offsets);
+            Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
+        });
+
+    [Fact]
+    public void Editor_of_the_group_approves_its_reset_with_the_line_in_its_status() =>
+        Run(async group =>
+        {
+            group.HasCluster = true;
+            await group.PushAsync(Reset("old"));
+            await WaitAsync(group, minutes: 5);
+            var line = group.Live!.FindCondition("Ready")!.Value.Message.Split("gitopskafka.io/approve: ")[1];
+
+            var approval = line.Split("YYYY-MM-DD")[0] + "2099-01-01";
+            await SimulatedApprover.AnnotateAsync(group.Platform.Environment.Kubernetes, group.Live.Key, approval);
+            await WaitAsync(group, minutes: 1);
+
+            Assert.Equal((AtStart, "Approved Succeeded"), (group.Offsets, Decisions(group)));
         });
 
     [Fact]
@@ -220,7 +243,7 @@ public sealed class ResetHistoryTests
             await ApplyAsync(Fields);
             Assert.Equal(("ApprovalRequired", Untouched), (group.Reason, group.Offsets));
 
-            await AnnotateAsync(group, "approve", "attempt=1 until 2099-01-01");
+            await AnnotateAsync(group, "approve", $"{ResultOf(group)} until 2099-01-01");
             Assert.Equal(AtStart, group.Offsets);
 
             group.Consume(50, 50, 50);
@@ -333,6 +356,8 @@ public sealed class ResetHistoryTests
 
     private static KubeObject RecordOf(GroupPlatform group) =>
         Assert.Single(group.Platform.Environment.Kubernetes.Store.List(ResourceType.KafkaOperations, null).Items);
+
+    private static string ResultOf(GroupPlatform group) => KafkaOperation.Read(RecordOf(group))!.ApprovalResult;
 
     private static string Decisions(GroupPlatform group) =>
         string.Join(

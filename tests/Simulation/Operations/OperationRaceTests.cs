@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Tests.Support.Generated.Model;
@@ -70,37 +69,50 @@ public sealed class OperationRaceTests
         });
 
     [Fact]
-    public void Finalization_whose_approval_is_removed_waits_for_a_new_one() =>
+    public void Finalization_whose_approval_is_withdrawn_waits_for_a_new_one() =>
         OperatedCluster.Run($"version: 4.2.1, upgrade: {{finalize: Manual}}, {Spec}", async cluster =>
         {
-            await cluster.PushAsync($"version: 4.3.1, upgrade: {{finalize: Manual}}, {Spec}");
-            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Waiting"]);
-            await ApproveAsync("attempt=1 until 2099-01-01");
-            await cluster.WaitUntilAsync(() => Record().At("status", "approvedBy") is not null);
-
-            await ApproveAsync(null);
+            await cluster.PushAsync($"version: 4.3.1, upgrade: {{finalize: Manual, soak: 20m}}, {Spec}");
             await cluster.WaitUntilAsync(() => cluster.Status.Contains("FinalizeNotApproved"));
-            await cluster.WaitAsync(minutes: 2);
-            Assert.DoesNotContain(cluster.Platform.Writes, write => write.Detail == "raise-features");
-
-            await ApproveAsync("attempt=2 until 2025-12-31");
-            await cluster.WaitAsync(minutes: 2);
             await cluster.AnnotateAsync("gitopskafka.io/approve", "finalize=4.3.1 until 2025-12-31");
-            await cluster.WaitUntilAsync(() => cluster.Status.Contains("a new approval of finalize=4.3.1"));
-            Assert.DoesNotContain(cluster.Platform.Writes, write => write.Detail == "raise-features");
+            await cluster.WaitAsync(minutes: 2);
+            Assert.Contains("FinalizeNotApproved", cluster.Status);
 
             await cluster.ApproveAsync("finalize=4.3.1");
-            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded"]);
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("soak"));
+            await cluster.AnnotateAsync("gitopskafka.io/approve", "finalize=4.4.0 until 2099-01-01");
+            await cluster.WaitAsync(minutes: 40);
+            Assert.False(IsFinalized(cluster));
 
-            KubeObject Record() => Assert.Single(cluster.All(ResourceType.KafkaOperations));
-
-            Task ApproveAsync(string? value)
-            {
-                var annotations = new JsonObject { ["gitopskafka.io/approve"] = value };
-                var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
-                return cluster.Kubernetes.PatchAsync(Record().Key, patch, "kubectl", default);
-            }
+            await cluster.AnnotateAsync("gitopskafka.io/approve", "finalize=4.3.1 until 2099-02-01");
+            await cluster.WaitUntilAsync(() => IsFinalized(cluster));
         });
+
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void Commit_approves_the_finalization_of_its_upgrade_only_for_the_running_reconciler(
+        bool isRestarted,
+        bool isFinalized
+    ) => OperatedCluster.Run($"version: 4.2.1, upgrade: {{finalize: Manual}}, {Spec}", async cluster =>
+        {
+            var files = OperatedCluster.FilesOf($"version: 4.3.1, upgrade: {{finalize: Manual}}, {Spec}");
+            const string Approved =
+                "streaming, annotations: {gitopskafka.io/approve: finalize=4.3.1 until 2099-01-01}}";
+            if (isRestarted)
+                cluster.Platform.Kill("reconciler");
+
+            await cluster.Platform.PushAsync(
+                new("Upgrade", files.SetItem("orders.yaml", files["orders.yaml"].Replace("streaming}", Approved)))
+            );
+            await cluster.WaitAsync(minutes: 20);
+
+            Assert.Equal(isFinalized, IsFinalized(cluster));
+            Assert.Equal(!isFinalized, cluster.Status.Contains("FinalizeNotApproved"));
+        });
+
+    private static bool IsFinalized(OperatedCluster cluster) =>
+        cluster.Platform.Writes.Any(write => write.Detail == "raise-features");
 
     private static string[] PhasesOf(OperatedCluster cluster) =>
         [.. cluster.All(ResourceType.KafkaOperations).Select(record => record.Text("status", "phase")!)];

@@ -13,6 +13,9 @@ namespace GitOpsKafka.Tests.Support.Histories;
 internal sealed record Push(string Message, ImmutableSortedDictionary<string, string> Files, int CommitCount)
 {
     public string Author { get; init; } = "Ada <ada@example.com>";
+
+    /// <summary>Whether the commit does not descend from the previous head.</summary>
+    public bool IsForced { get; init; }
 }
 
 /// <summary>An in-memory branch whose commits are read with the real parser and rules.</summary>
@@ -87,7 +90,11 @@ internal sealed class InMemoryRepository(TimeProvider clock)
             .Files.Select(file =>
                 ManifestParser.Parse(file.Key, Encoding.UTF8.GetBytes(file.Value), ManifestLimits.Default)
             );
-        return RevisionReader.Read(history[0].Commit, files) with { History = history };
+        return RevisionReader.Read(history[0].Commit, files) with
+        {
+            History = history,
+            Replaces = PushOf(sha).IsForced ? history[1].Commit.Sha : null,
+        };
     }
 }
 

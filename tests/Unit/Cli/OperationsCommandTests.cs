@@ -44,7 +44,7 @@ public sealed class OperationsCommandTests : IDisposable
 
         Assert.Equal(0, result.Code);
         Assert.StartsWith(
-            "attempt=2 until 20",
+            "group-reset=",
             (await _api.GetAsync(key, default))!.Annotation("gitopskafka.io/approve"),
             StringComparison.Ordinal
         );

@@ -16,7 +16,7 @@ internal static class AnnotationsPage
             "[Approves](../guides/deletion.md#approve-a-change) one result until a date, such as "
                 + "`retention.ms=86400000 until 2027-02-01`. On a [KafkaOperation]"
                 + "(../guides/operations.md#approve-or-cancel-an-operation), the result is "
-                + "`attempt=` and `status.attempt`.",
+                + "the one that `status.message` shows.",
         ],
         ["gitopskafka.io/cancel", "KafkaOperation", "`true` cancels an operation."],
         ["gitopskafka.io/approved-by", "Resource, KafkaOperation", "The webhook records the approval and its user."],
@@ -161,6 +161,11 @@ internal static class AnnotationsPage
         ["gitopskafka.io/replace-reason", "KafkaCluster", "Why self-healing has requested a replacement."],
         ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
+        [
+            "gitopskafka.io/retained-config",
+            "PersistentVolumeClaim",
+            "A hash of the configuration with which a deleted cluster may return without an approval.",
+        ],
         [
             "gitopskafka.io/former-reclaim-policy",
             "PersistentVolume",

@@ -59,7 +59,7 @@ public static class MigrationPlanning
         var id = Planner.Hash(["finalize migration", difference.Desired.Key.ToString(), live.Uid, $"{record.Step}"]);
         if (difference.ChangeId is { } currentId && currentId != id)
             return null;
-        return new Change(
+        var finalization = new Change(
             id,
             difference.Desired.Key,
             ChangeOperation.Update,
@@ -68,18 +68,26 @@ public static class MigrationPlanning
             difference.Desired.Manifest.Json,
             [new FieldDelta(PhasePath, ToJson(MigrationPhase.DualWrite), ToJson(MigrationPhase.Completed))],
             [ToEffect(cluster, record), .. RebalancePlanning.ConcurrentEffects(live, cluster, observed)],
-            CheckApproval(cluster, live, observed)
+            Blocked: null
         )
         {
             HasFixedId = true,
             IsFinalization = true,
         };
+        const string Reason =
+            "all nodes run in KRaft mode, and the controllers still write to ZooKeeper: until the migration is "
+            + "finalized, you can revert it in Git";
+        return cluster.Spec.Upgrade.MigrationSoak is null
+            ? FinalizationOperation.AwaitApproval(finalization, Target, Reason)
+            : finalization;
     }
 
-    internal static bool IsAwaitingApproval(KubeObject live, ObservedState observed) =>
+    internal static bool IsAwaitingApproval(KubeObject live) =>
         ReadableClusters.TryRead(live)
-            is { Spec.Zookeeper: null, Status.Migration.Phase: MigrationPhase.DualWrite } cluster
-        && CheckApproval(cluster, live, observed) is not null;
+            is {
+                Spec: { Zookeeper: null, Upgrade.MigrationSoak: null },
+                Status.Migration.Phase: MigrationPhase.DualWrite
+            };
 
     private static bool AwaitsFinalization(KafkaCluster cluster) =>
         cluster is { Spec.Zookeeper: null, Layout.Migration.Phase: MigrationPhase.DualWrite };
@@ -98,18 +106,6 @@ public static class MigrationPlanning
         new ClusterIdentity(cluster, "")
             .Roles.Where(isSelected)
             .SelectMany(role => role.DesiredOrdinals.Select(role.PodName));
-
-    private static BlockReason? CheckApproval(KafkaCluster cluster, KubeObject live, ObservedState observed)
-    {
-        if (cluster.Spec.Upgrade.MigrationSoak is not null || FinalizationOperation.IsApproved(Target, live, observed))
-            return null;
-        var missing =
-            "all nodes run in KRaft mode, and the controllers still write to ZooKeeper: until the migration is "
-            + "finalized, you can revert it in Git. "
-            + $"To finalize it, {FinalizationOperation.DescribeApproval(Target)}";
-        var denial = EffectGate.Decide(EffectClass.MigrationFinalization, new() { MissingApproval = missing });
-        return denial?.ToBlock(FinalizePlanning.NotApproved);
-    }
 
     private static JsonElement ToJson(MigrationPhase phase) => JsonSerializer.SerializeToElement($"{phase}");
 }

@@ -1,4 +1,3 @@
-using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
@@ -34,17 +33,6 @@ public static class CleanupWrites
         else
             active.Remove(change.Name);
         return BrokerSettingRisks.DeletesSooner(new SettingComparison(active, desired), cluster.VersionOrNewest());
-    }
-
-    /// <returns>Null unless the running brokers keep records that the new dynamic settings delete.</returns>
-    public static NeededApproval? FindLoss(
-        ClusterEffect.Reconfigure effect,
-        DesiredResource desired,
-        ObservedState observed
-    )
-    {
-        var context = new RiskContext(observed, Revision: null);
-        return NeededApproval.ForUpdate(ClusterRisks.Of(effect, (KafkaCluster)desired.Value, context), desired);
     }
 
     private static bool IsCoarserRetention(FieldDelta delta) =>

@@ -46,39 +46,44 @@ public static class FinalizePlanning
             return null;
         // The id excludes the commit. Otherwise every commit would report the change as blocked again.
         var id = Planner.Hash(["finalize", difference.Desired.Key.ToString(), live.Uid, from, to]);
-        return difference.ChangeId is { } currentId && currentId != id
-            ? null
-            : new Change(
-                id,
-                difference.Desired.Key,
-                ChangeOperation.Update,
-                difference.DesiredStateCause,
-                difference.Desired,
-                difference.Desired.Manifest.Json,
-                [new FieldDelta(Path, JsonSerializer.SerializeToElement(from), JsonSerializer.SerializeToElement(to))],
-                [
-                    new ClusterEffect.Finalize(from, to) { IsProtocolUpgrade = cluster.Spec.Zookeeper is not null },
-                    // The worker may have to update the registrations of removed controllers.
-                    .. ClusterObjects.PlanControllerAccess(cluster, live.Uid, observed),
-                    .. RebalancePlanning.ConcurrentEffects(live, cluster, observed),
-                ],
-                CheckApproval(cluster, version, live, observed)
-            )
-            {
-                HasFixedId = true,
-                IsFinalization = true,
-            };
+        if (difference.ChangeId is { } currentId && currentId != id)
+            return null;
+        var finalization = new Change(
+            id,
+            difference.Desired.Key,
+            ChangeOperation.Update,
+            difference.DesiredStateCause,
+            difference.Desired,
+            difference.Desired.Manifest.Json,
+            [new FieldDelta(Path, JsonSerializer.SerializeToElement(from), JsonSerializer.SerializeToElement(to))],
+            [
+                new ClusterEffect.Finalize(from, to) { IsProtocolUpgrade = cluster.Spec.Zookeeper is not null },
+                // The worker may have to update the registrations of removed controllers.
+                .. ClusterObjects.PlanControllerAccess(cluster, live.Uid, observed),
+                .. RebalancePlanning.ConcurrentEffects(live, cluster, observed),
+            ],
+            Blocked: null
+        )
+        {
+            HasFixedId = true,
+            IsFinalization = true,
+        };
+        if (cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto)
+            return finalization;
+        var reason =
+            $"all nodes run Kafka {version.Text}, and spec.upgrade.finalize is Manual: "
+            + "until the upgrade is finalized, you can revert it in Git";
+        return FinalizationOperation.AwaitApproval(finalization, version.Text, reason);
     }
 
     /// <summary>
-    /// Returns whether the live cluster has a finalization that is not approved, regardless of any other planned or
+    /// Returns whether the live cluster has a finalization that needs an approval, regardless of any other planned or
     /// pending change.
     /// </summary>
-    internal static bool IsAwaitingApproval(KubeObject live, ObservedState observed) =>
-        ReadableClusters.TryRead(live) is { } cluster
+    internal static bool IsAwaitingApproval(KubeObject live) =>
+        ReadableClusters.TryRead(live) is { Spec.Upgrade.Finalize: FinalizePolicy.Manual } cluster
         && KafkaVersions.Find(cluster.Spec.Version) is { } version
-        && TargetMetadataVersion(version, live) is not null
-        && CheckApproval(cluster, version, live, observed) is not null;
+        && TargetMetadataVersion(version, live) is not null;
 
     /// <summary>Returns whether the upgrade from a version is finalized without a further approval.</summary>
     internal static bool FollowsUpgrade(string from, KafkaCluster cluster, KubeObject live)
@@ -87,7 +92,8 @@ public static class FinalizePlanning
         // A patch release has the metadata version of its release line.
         var isNewLine =
             KafkaVersions.IsOlder(from, version) && KafkaVersions.LineOf(from) != KafkaVersions.LineOf(version);
-        var isApproved = FinalizationOperation.Covers(Approval.Of(cluster) ?? Approval.Of(live), version);
+        var isApproved =
+            (Approval.Of(cluster) ?? Approval.Of(live))?.Covers(FinalizationOperation.ResultOf(version)) == true;
         return isNewLine && (cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto || isApproved);
     }
 
@@ -100,24 +106,5 @@ public static class FinalizePlanning
         return MetadataSupport.HighestLevel(version, ObservedReleases.Of(live)) is { } highest && current < highest
             ? MetadataVersions.NameOf(highest)
             : null;
-    }
-
-    private static BlockReason? CheckApproval(
-        KafkaCluster cluster,
-        KafkaVersion version,
-        KubeObject live,
-        ObservedState observed
-    )
-    {
-        if (
-            cluster.Spec.Upgrade.Finalize == FinalizePolicy.Auto
-            || FinalizationOperation.IsApproved(version.Text, live, observed)
-        )
-            return null;
-        var missing =
-            $"all nodes run Kafka {version.Text}, and spec.upgrade.finalize is Manual: "
-            + "until the upgrade is finalized, you can revert it in Git. "
-            + $"To finalize it, {FinalizationOperation.DescribeApproval(version.Text)}";
-        return EffectGate.Decide(EffectClass.Finalization, new() { MissingApproval = missing })?.ToBlock(NotApproved);
     }
 }

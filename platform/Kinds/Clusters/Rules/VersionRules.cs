@@ -155,7 +155,7 @@ internal static class VersionRules
             && status.Version == cluster.Spec.Version
             && KafkaVersions.Find(status.Version) is { } running
             && MetadataVersions.LevelOf(status.MetadataVersion) < MetadataSupport.HighestLevel(running, status.Releases)
-            && !FinalizationOperation.Covers(Approval.Of(cluster), running.Text)
+            && Approval.Of(cluster)?.Covers(FinalizationOperation.ResultOf(running.Text)) != true
         )
         {
             yield return Finding.Remark(

@@ -36,7 +36,7 @@ public static class SecurityPlanning
         var id = Planner.Hash(["enforce", $"{cluster.Key}", live.Uid, $"{conversion.Record.Since:O}"]);
         if (difference.ChangeId is { } currentId && currentId != id)
             return null;
-        return new Change(
+        var enforcement = new Change(
             id,
             cluster.Key,
             ChangeOperation.Update,
@@ -45,12 +45,18 @@ public static class SecurityPlanning
             difference.Desired.Manifest.Json,
             [new FieldDelta(PhasePath, ToJson(conversion.Phase), ToJson(conversion.Target))],
             [ToEffect(cluster, conversion), .. RebalancePlanning.ConcurrentEffects(live, cluster, observed)],
-            CheckApproval(conversion, live, observed)
+            Blocked: null
         )
         {
             HasFixedId = true,
             IsFinalization = true,
         };
+        const string Reason =
+            "every client may still do everything, because spec.authorization.permissiveUntilApproved is true; "
+            + "the worker enforces the ACLs when you remove that field or approve the enforcement";
+        return conversion.NeedsApproval
+            ? FinalizationOperation.AwaitApproval(enforcement, Target, Reason)
+            : enforcement;
     }
 
     /// <summary>Holds an enforcement while a user of its cluster may lack its ACLs.</summary>
@@ -103,8 +109,7 @@ public static class SecurityPlanning
 
     internal static bool IsAwaitingApproval(KubeObject live, ObservedState observed) =>
         ReadableClusters.TryRead(live) is { } cluster
-        && SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true } conversion
-        && CheckApproval(conversion, live, observed) is not null;
+        && SecurityConversion.Of(cluster, observed) is { AwaitsEnforcement: true, NeedsApproval: true };
 
     private static ClusterEffect.ConvertSecurity ToEffect(KafkaCluster cluster, SecurityConversion conversion)
     {
@@ -116,17 +121,6 @@ public static class SecurityPlanning
         };
 
         static IEnumerable<string> PodsOf(NodeRoleView role) => role.DesiredOrdinals.Select(role.PodName);
-    }
-
-    private static BlockReason? CheckApproval(SecurityConversion conversion, KubeObject live, ObservedState observed)
-    {
-        if (!conversion.NeedsApproval || FinalizationOperation.IsApproved(Target, live, observed))
-            return null;
-        var missing =
-            "every client may still do everything, because spec.authorization.permissiveUntilApproved is true. "
-            + $"To enforce the ACLs, remove that field in Git, {FinalizationOperation.DescribeApproval(Target)}";
-        var denial = EffectGate.Decide(EffectClass.Finalization, new() { MissingApproval = missing });
-        return denial?.ToBlock(FinalizePlanning.NotApproved);
     }
 
     private static JsonElement ToJson(SecurityPhase phase) => JsonSerializer.SerializeToElement($"{phase}");

@@ -50,7 +50,9 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     public IReadOnlyList<RecordedWrite> Writes => _faults.Writes;
 
     private IEnumerable<KubeObject> Records =>
-        cluster.All(ResourceType.KafkaOperations).Where(record => record.Text("spec", "type") != "user-history");
+        cluster
+            .All(ResourceType.KafkaOperations)
+            .Where(record => record.Text("spec", "type") is not ("user-history" or "approval"));
 
     /// <summary>The times of the effects. Only Kafka knows whether a request that it has accepted has changed anything.</summary>
     private IEnumerable<TimeSpan> Effects =>
@@ -114,8 +116,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                 operation.Release?.Invoke(cluster);
             if (_resumeAt < _faults.Now)
                 await SuspendAsync(isSuspended: false);
-            foreach (var record in Records.Where(AwaitsApproval))
-                await AnnotateAsync(record, "approve", "attempt=1 until 2099-01-01");
+            await ApproveFinalizationAsync();
             // The revert of a final migration is blocked, and the record names this remedy.
             if (!_hasUndoneRevert && Records.Any(record => record.At("status")?.Text("reason") == "ModeChange"))
             {
@@ -136,11 +137,15 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     }
 
     /// <summary>The approver waits until the finalization is all that is left.</summary>
-    private bool AwaitsApproval(KubeObject record) =>
-        record.At("status")?.Text("reason") == "ApprovalRequired"
-        && record.Annotation("gitopskafka.io/approve") is null
-        && cluster.Find(ResourceKinds.Clusters, OperatedCluster.Key.Name)?.FindTrueCondition("Blocked")?.Reason
-            == "FinalizeNotApproved";
+    private async Task ApproveFinalizationAsync()
+    {
+        if (
+            cluster.Find(ResourceKinds.Clusters, OperatedCluster.Key.Name) is { } live
+            && live.FindTrueCondition("Blocked")?.Reason == "FinalizeNotApproved"
+            && live.Annotation("gitopskafka.io/approve") is null
+        )
+            await AnnotateAsync(live, "approve", $"{live.At("status", "approval", "result")} until 2099-01-01");
+    }
 
     private async Task DisturbAsync()
     {
@@ -226,7 +231,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     {
         var results = cluster
             .Platform.Events.OfType<PlatformEvent.OperationDecided>()
-            .Where(decided => decided.Decision != "Approved")
+            .Where(decided => decided.Decision != "Approved" && !decided.Operation.Contains("/approval-"))
             .DistinctBy(decided => decided.EventId)
             .ToLookup(decided => $"{decided.Operation} {decided.Attempt}", decided => decided.Decision);
         foreach (var record in Records)

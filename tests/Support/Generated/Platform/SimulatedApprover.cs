@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
 
@@ -12,6 +13,9 @@ namespace GitOpsKafka.Tests.Support.Generated.Platform;
 /// </summary>
 internal static class SimulatedApprover
 {
+    /// <summary>The field of a manifest's metadata that approves <c>allowDataLoss</c>.</summary>
+    public const string OfDataLoss = "annotations: {gitopskafka.io/approve: allowDataLoss=true until 2099-01-01}";
+
     /// <summary>Approves the change of a resource that waits, as <c>operations approve</c> does.</summary>
     public static Task ApproveAsync(SimulatedKubernetes api, ResourceKey key)
     {
@@ -27,11 +31,17 @@ internal static class SimulatedApprover
         return api.PatchAsync(key, patch, "kubectl", default);
     }
 
+    /// <summary>Returns an approval of a record's request, with another value for each attempt.</summary>
+    public static string ApprovalOf(KubeObject live) =>
+        KafkaOperation.Read(live) is { } record
+            ? $"{record.ApprovalResult} until {2098 + record.Status.Attempt}-01-01"
+            : "";
+
     public static void Reconcile(SimulatedKubernetes api)
     {
         foreach (var record in api.Store.List(ResourceType.KafkaOperations, null).Items)
         {
-            var approval = $"attempt={record.At("status", "attempt")} until 2099-01-01";
+            var approval = ApprovalOf(record);
             if (
                 record.At("status")?.Text("approvalReason")?.EndsWith("a rebuild", StringComparison.Ordinal) == true
                 && record.Annotation("gitopskafka.io/approve") != approval

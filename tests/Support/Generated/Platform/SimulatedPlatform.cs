@@ -163,16 +163,25 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
         );
     }
 
-    public Task<string> PushAsync(HistoryStep step)
+    public Task<string> PushAsync(HistoryStep step) => PushAsync(step, isForced: false);
+
+    public Task<string> PushAsync(HistoryStep step, bool isForced)
     {
         Environment.Trace.Add($"push {step.Description}");
         _infrastructure.CreateNamespacesOf(step.Files.Values);
-        Environment.Repository.Push(new Push(step.Description, step.Files, ++_commits));
+        Environment.Repository.Push(new Push(step.Description, step.Files, ++_commits) { IsForced = isForced });
         if (_commits == 1)
             Start();
         else
             _processes.Hook?.Signal();
         return Task.FromResult(Environment.Repository.Head);
+    }
+
+    /// <summary>Starts with a commit without manifests, so that the reconciler sees the next approvals arrive.</summary>
+    public async Task StartEmptyAsync()
+    {
+        await PushAsync(new HistoryStep("Start", ImmutableSortedDictionary<string, string>.Empty));
+        await WaitAsync(TimeSpan.FromMinutes(1));
     }
 
     /// <summary>Fills the repository with commits, given by their files. Call <see cref="Start"/> afterward.</summary>

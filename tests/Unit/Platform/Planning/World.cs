@@ -63,10 +63,12 @@ internal sealed partial class World
         return this;
     }
 
-    /// <summary>Adds approvals of deletions that the reconciler has seen arrive.</summary>
-    public World ApprovesDeletionOf(params DesiredResource[] resources)
+    public World ApprovesDeletionOf(params DesiredResource[] resources) => Approves("delete", resources);
+
+    /// <summary>Adds approvals that the reconciler has seen arrive.</summary>
+    public World Approves(string result, params DesiredResource[] resources)
     {
-        var approval = new GrantedApproval("delete until 2099-01-01", "ada");
+        var approval = new GrantedApproval($"{result} until 2099-01-01", "ada");
         foreach (var resource in resources)
             _consent = _consent with { Approvals = _consent.Approvals.SetItem(resource.Key, approval) };
         return this;

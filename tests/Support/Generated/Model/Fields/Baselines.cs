@@ -33,7 +33,8 @@ internal static class Baselines
         var key = ((string)resource["key"]!).Split('/');
         var spec = resource["spec"]!.DeepClone();
         // The generated histories delete topics and shorten retentions, which the tests of approvals cover.
-        if (key[0] is "KafkaCluster" or "ExternalKafkaCluster")
+        // An external cluster would need an approval of that field, which a restart of the reconciler ends.
+        if (key[0] == "KafkaCluster")
             spec["allowDataLoss"] ??= true;
         return new JsonObject
         {

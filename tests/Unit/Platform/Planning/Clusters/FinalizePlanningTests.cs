@@ -77,12 +77,7 @@ public sealed class FinalizePlanningTests
     {
         var world = Upgraded(Manual, "4.2-IV1");
         if (approved is not null)
-            world.Annotate(
-                Manual.Manifest.Key.Type,
-                "orders",
-                MetadataKeys.Approve,
-                $"finalize={approved} until 2099-01-01"
-            );
+            world.Approves($"finalize={approved}", Manual);
 
         var change = Assert.Single(world.Plan().Changes);
 

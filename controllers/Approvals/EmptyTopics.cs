@@ -1,0 +1,30 @@
+using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Observation;
+using GitOpsKafka.Platform.Ports;
+
+namespace GitOpsKafka.Controllers.Approvals;
+
+/// <summary>Finds out whether a change has no records to delete, and therefore needs no approval.</summary>
+internal static class EmptyTopics
+{
+    /// <summary>Returns whether Kafka has confirmed that no partition of the topics has a record.</summary>
+    public static async Task<bool> AreEmptyAsync(
+        this IKafkaAdmin kafka,
+        IEnumerable<TopicView> topics,
+        CancellationToken cancellationToken
+    )
+    {
+        ImmutableArray<PartitionId> partitions =
+        [
+            .. from topic in topics from partition in topic.Partitions select new PartitionId(topic.Name, partition.Id),
+        ];
+        if (partitions.IsEmpty)
+            return true;
+        var ranges = await kafka.ListOffsetsAsync(partitions, cancellationToken);
+        return ranges.Count == partitions.Length
+            && ranges.Values.All(range =>
+                range is Observed<OffsetRange>.Known { Value: var known } && known.Start == known.End
+            );
+    }
+}

@@ -1,0 +1,113 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Approvals;
+using GitOpsKafka.Controllers.Clusters.Healing;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Clusters;
+
+/// <summary>Requires an approval for a change of a cluster that would delete records. Thread-safe.</summary>
+internal sealed class ClusterLossGuard(
+    IKubernetesApi kubernetes,
+    IKafkaAdminProvider kafka,
+    VolumeRetainer volumes,
+    ApprovalGuard approvals,
+    TimeProvider time
+)
+{
+    /// <summary>Returns if the remaining change deletes no records, or if it is approved.</summary>
+    /// <exception cref="KubernetesApiException">The change must wait for an approval.</exception>
+    public async Task RequireAsync(ClusterRun run, ClusterSnapshot snapshot, CancellationToken cancellationToken)
+    {
+        if (snapshot.Change is not { } change)
+            return;
+        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is null)
+            await RequireReuseAsync(run, change, cancellationToken);
+        else if (
+            ClusterLosses.Find(change, snapshot.Observed) is { } needed
+            && !run.IsApproved(needed.Result)
+            && await AffectsRecordsAsync(run, needed, cancellationToken)
+            && await approvals.CheckAsync(run, needed, cancellationToken) is { } unapproved
+        )
+            throw new KubernetesApiException(HttpStatusCode.Forbidden, unapproved.Code, unapproved.Explanation);
+    }
+
+    /// <summary>Lets a deleted cluster return to its volumes without an approval, if it keeps their records.</summary>
+    public async Task MarkVolumesAsync(KubeObject cluster, CancellationToken cancellationToken)
+    {
+        var mark = ClusterLosses.MarkOf(ReadableClusters.Read(cluster));
+        var claims = await kubernetes.ListAsync(
+            ResourceType.PersistentVolumeClaims,
+            cluster.Key.Namespace,
+            $"{MetadataKeys.Cluster}={cluster.Key.Name}",
+            cancellationToken
+        );
+        foreach (var claim in claims.Items.Where(IsUnmarked))
+        {
+            var metadata = new JsonObject
+            {
+                ["annotations"] = new JsonObject { [ClusterLosses.RetainedConfig] = mark },
+            };
+            var options = new ApplyOptions(MetadataKeys.DeletionManager);
+            await kubernetes.ApplyAsync(claim.ToApplyPatch("metadata", metadata), options, cancellationToken);
+        }
+
+        bool IsUnmarked(KubeObject claim) =>
+            !claim.IsTerminating
+            && !ForeignObjects.IsForeign(claim)
+            && claim.Annotation(ClusterLosses.RetainedConfig) != mark;
+    }
+
+    private async Task<bool> AffectsRecordsAsync(
+        ClusterRun run,
+        NeededApproval needed,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!ClusterLosses.DependsOnTopics(needed.Result))
+            return true;
+        try
+        {
+            var admin = kafka.For(run.Cluster.Key);
+            var topics = await admin.DescribeTopicsAsync(names: null, cancellationToken);
+            var affected = topics.Values.Where(topic => ClusterLosses.Affects(needed.Result, topic));
+            return !await admin.AreEmptyAsync(affected, cancellationToken);
+        }
+        catch (ServerApiException)
+        {
+            // Unknown is not empty. The message of the wait says that Kafka does not respond.
+            return true;
+        }
+    }
+
+    /// <summary>No plan sees the <see cref="RestoredClaims"/> that a new cluster would mount.</summary>
+    private async Task RequireReuseAsync(ClusterRun run, Change change, CancellationToken cancellationToken)
+    {
+        if (run.Request.Operation != ChangeOperation.Create || run.IsApproved(ClusterLosses.ReuseVolumes))
+            return;
+        var keys =
+            from write in change.Effects.OfType<Effect.ApplyObject>()
+            where write.Desired.Key.Type == ResourceType.StatefulSets
+            from key in StatefulSetMembers.AddedBy(write.Desired, live: null)
+            where key.Type == ResourceType.PersistentVolumeClaims
+            select key;
+        var claims = await volumes.ReadPvcsAsync([.. keys], cancellationToken);
+        if (claims.TrueForAll(claim => claim.IsTerminating || ClusterLosses.KeepsRecordsOf(claim, run.Cluster)))
+            return;
+
+        var current = run.Desired.Manifest.Annotation(MetadataKeys.Approve);
+        throw new KubernetesApiException(
+            HttpStatusCode.Forbidden,
+            NeededApproval.Code,
+            "the volumes of the cluster exist, and the retention in this manifest would apply to their records; "
+                + NeededApproval.DescribeLine(ClusterLosses.ReuseVolumes, time.GetUtcNow(), current)
+        );
+    }
+}
