@@ -98,7 +98,7 @@ internal static class ApiBodies
     /// Builds a patch that replaces the managed fields. It includes the resource version, so the server rejects it if
     /// the object was modified and may have other field managers.
     /// </summary>
-    public static byte[] ForManagedFields(KubeObject live, JsonArray managedFields) =>
+    public static byte[] ForMetadata(KubeObject live, string field, JsonArray items) =>
         ToUtf8(
             new JsonObject
             {
@@ -106,7 +106,7 @@ internal static class ApiBodies
                 {
                     ["uid"] = live.Uid,
                     ["resourceVersion"] = live.ResourceVersion,
-                    ["managedFields"] = managedFields.DeepClone(),
+                    [field] = items.DeepClone(),
                 },
             }
         );

@@ -149,11 +149,12 @@ public sealed class KubernetesHttpApi : IKubernetesApi, IDisposable
     public Task<bool> RemoveFinalizerAsync(KubeObject live, string finalizer, CancellationToken cancellationToken) =>
         MergePatchAsync(live, ApiBodies.ForFinalizerRemoval(live, finalizer), cancellationToken);
 
-    public Task<bool> SetManagedFieldsAsync(
+    public Task<bool> SetMetadataAsync(
         KubeObject live,
-        JsonArray managedFields,
+        string field,
+        JsonArray items,
         CancellationToken cancellationToken
-    ) => MergePatchAsync(live, ApiBodies.ForManagedFields(live, managedFields), cancellationToken);
+    ) => MergePatchAsync(live, ApiBodies.ForMetadata(live, field, items), cancellationToken);
 
     public Task CreateAsync(KubeObject desired, CancellationToken cancellationToken) =>
         RequestAsync(

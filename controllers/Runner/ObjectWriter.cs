@@ -153,7 +153,7 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
             && await kubernetes.GetAsync(known.Key, cancellationToken) is { } live
             && SharedFields.Release(live, effect.Desired) is { } managedFields
         )
-            await kubernetes.SetManagedFieldsAsync(live, managedFields, cancellationToken);
+            await kubernetes.SetMetadataAsync(live, "managedFields", managedFields, cancellationToken);
     }
 
     /// <summary>
@@ -166,6 +166,6 @@ internal sealed class ObjectWriter(IKubernetesApi kubernetes, AcceptanceGuard? a
             await kubernetes.GetAsync(key, cancellationToken) is { } live
             && StatefulSetTakeover.Of(live) is { } managedFields
         )
-            await kubernetes.SetManagedFieldsAsync(live, managedFields, cancellationToken);
+            await kubernetes.SetMetadataAsync(live, "managedFields", managedFields, cancellationToken);
     }
 }

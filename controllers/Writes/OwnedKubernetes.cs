@@ -71,14 +71,15 @@ internal sealed class OwnedKubernetes(IKubernetesApi inner, NameConflicts confli
         return await inner.RemoveFinalizerAsync(live, finalizer, cancellationToken);
     }
 
-    public async Task<bool> SetManagedFieldsAsync(
+    public async Task<bool> SetMetadataAsync(
         KubeObject live,
-        JsonArray managedFields,
+        string field,
+        JsonArray items,
         CancellationToken cancellationToken
     )
     {
         await RequireAsync(live.Key, cancellationToken);
-        return await inner.SetManagedFieldsAsync(live, managedFields, cancellationToken);
+        return await inner.SetMetadataAsync(live, field, items, cancellationToken);
     }
 
     /// <summary>The API server itself rejects the request if the name is taken.</summary>

@@ -51,11 +51,12 @@ public abstract class DelegatingKubernetesApi(IKubernetesApi inner) : IKubernete
         CancellationToken cancellationToken
     ) => WriteAsync("release", live.Key, () => inner.RemoveFinalizerAsync(live, finalizer, cancellationToken));
 
-    public virtual Task<bool> SetManagedFieldsAsync(
+    public virtual Task<bool> SetMetadataAsync(
         KubeObject live,
-        JsonArray managedFields,
+        string field,
+        JsonArray items,
         CancellationToken cancellationToken
-    ) => WriteAsync("apply", live.Key, () => inner.SetManagedFieldsAsync(live, managedFields, cancellationToken));
+    ) => WriteAsync("apply", live.Key, () => inner.SetMetadataAsync(live, field, items, cancellationToken));
 
     public virtual Task CreateAsync(KubeObject desired, CancellationToken cancellationToken) =>
         inner.CreateAsync(desired, cancellationToken);

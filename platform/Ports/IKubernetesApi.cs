@@ -81,11 +81,11 @@ public interface IKubernetesApi
     /// <returns>False if the object did not exist.</returns>
     Task<bool> RemoveFinalizerAsync(KubeObject live, string finalizer, CancellationToken cancellationToken);
 
-    /// <summary>Replaces the field ownership of an object, without changing the values of the fields.</summary>
+    /// <summary>Replaces a list in the metadata of an object, regardless of which field managers own its items.</summary>
     /// <param name="live">The object. The call fails with a conflict if it was modified after it was read.</param>
-    /// <param name="managedFields">The complete new value of <c>metadata.managedFields</c>.</param>
+    /// <param name="field">Either <c>managedFields</c> or <c>ownerReferences</c>.</param>
     /// <returns>False if the object did not exist.</returns>
-    Task<bool> SetManagedFieldsAsync(KubeObject live, JsonArray managedFields, CancellationToken cancellationToken);
+    Task<bool> SetMetadataAsync(KubeObject live, string field, JsonArray items, CancellationToken cancellationToken);
 
     /// <summary>
     /// Creates an object, such as a Kubernetes event. The server may generate its name from

@@ -127,9 +127,10 @@ public sealed class SimulatedKubernetes : IKubernetesApi
             cancellationToken
         );
 
-    public Task<bool> SetManagedFieldsAsync(
+    public Task<bool> SetMetadataAsync(
         KubeObject live,
-        JsonArray managedFields,
+        string field,
+        JsonArray items,
         CancellationToken cancellationToken
     ) =>
         Execute(
@@ -137,16 +138,26 @@ public sealed class SimulatedKubernetes : IKubernetesApi
             {
                 if (Store.Find(live.Key) is null)
                     return false;
-                Writer.Write(
-                    live.Key,
-                    new WriteRequest(MetadataKeys.FieldManager, "", SimulatedUser.Operator),
-                    stored =>
-                        stored is { Object: var current } && current.ResourceVersion == live.ResourceVersion
-                            ? new ObjectDraft(
-                                ObjectDraft.Copy(current),
-                                [.. managedFields.Select(entry => ManagedFieldsEntry.Read(entry!.AsObject()))]
-                            )
-                            : throw ApiErrors.Modified(live.Key)
+                var request = new WriteRequest(MetadataKeys.FieldManager, "", SimulatedUser.Operator);
+                if (field != "managedFields")
+                {
+                    var metadata = new JsonObject
+                    {
+                        ["resourceVersion"] = live.ResourceVersion,
+                        [field] = items.Count == 0 ? null : items.DeepClone(),
+                    };
+                    var patch = new JsonObject { ["metadata"] = metadata };
+                    Verbs.Update(live.Key, request, json => JsonMergePatch.Apply(json, patch));
+                    return true;
+                }
+
+                Writer.Write(live.Key, request, stored =>
+                    stored is { Object: var current } && current.ResourceVersion == live.ResourceVersion
+                        ? new ObjectDraft(
+                            ObjectDraft.Copy(current),
+                            [.. items.Select(entry => ManagedFieldsEntry.Read(entry!.AsObject()))]
+                        )
+                        : throw ApiErrors.Modified(live.Key)
                 );
                 return true;
             },

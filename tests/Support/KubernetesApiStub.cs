@@ -51,9 +51,10 @@ internal abstract class KubernetesApiStub : IKubernetesApi
         CancellationToken cancellationToken
     ) => throw Unexpected.Call();
 
-    public virtual Task<bool> SetManagedFieldsAsync(
+    public virtual Task<bool> SetMetadataAsync(
         KubeObject live,
-        JsonArray managedFields,
+        string field,
+        JsonArray items,
         CancellationToken cancellationToken
     ) => throw Unexpected.Call();
 

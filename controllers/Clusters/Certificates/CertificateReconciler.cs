@@ -142,10 +142,9 @@ internal sealed class CertificateReconciler(
         };
         var writeBuilder = new CertificateSecretRenderer(cluster, live.Uid, desired);
         var started = ClusterCertificates.StartTimes(cluster, observed);
-        var adopted = new AdoptedSecretReleaser(kubernetes, cluster, live.Uid);
+        var retainer = new SecretRetainer(kubernetes, cluster, live.Uid);
         var secrets = await ReadOwnSecretsAsync(cluster, desired, live.Uid, cancellationToken);
-        secrets = await adopted.DisownAsync(secrets, cancellationToken);
-        secrets = await new CaRetainer(kubernetes, cluster, live.Uid).AdoptAsync(secrets, cancellationToken);
+        secrets = await retainer.DisownAsync(secrets, cancellationToken);
         for (var steps = 0; ; steps++)
         {
             var state = CertificateState.Of(desired, secrets, served, time.GetUtcNow()) with { StartTimes = started };
@@ -154,7 +153,7 @@ internal sealed class CertificateReconciler(
                 return new CertificateReconcileResult(live, plan, state, desired);
             var write = writeBuilder.Render(step, state, time.GetUtcNow());
             var previous = secrets.GetValueOrDefault(write.Secret.Key);
-            write = adopted.KeepDisowned(write, previous);
+            write = retainer.KeepDisowned(write, previous);
             if (SecretDrift.Detect(cluster.Key, step, state, write.Secret, previous) is { } drift)
                 await PublishDriftAsync(cluster.Key, drift, cancellationToken);
             KubeObject? written = null;

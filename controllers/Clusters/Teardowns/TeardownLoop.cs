@@ -56,14 +56,11 @@ internal sealed class TeardownLoop(
 
         if (teardown.Stage == TeardownStage.Done)
         {
-            if (ClusterKind.Instance.Deletion.RetainsAccess(cluster))
-                await new CaRetainer(kubernetes, ReadableClusters.Read(cluster), cluster.Uid).RetainAsync(
-                    cancellationToken
-                );
             await losses.MarkVolumesAsync(cluster, cancellationToken);
             // Nodes that were orphaned keep running, and still need their certificates.
             if (!HasPods(cluster, observed))
-                await new AdoptedSecretReleaser(kubernetes, ReadableClusters.Read(cluster), cluster.Uid).WithdrawAsync(
+                await new SecretRetainer(kubernetes, ReadableClusters.Read(cluster), cluster.Uid).ReleaseAsync(
+                    ClusterKind.Instance.Deletion.RetainsAccess(cluster),
                     cancellationToken
                 );
             await kubernetes.RemoveFinalizerAsync(cluster, MetadataKeys.TeardownFinalizer, cancellationToken);

@@ -71,9 +71,6 @@ public sealed class ClusterKind
                 where volume.Policy == ReclaimPolicy.Delete
                 select volume.Claim,
             PlansUnmanagedDeletion = true,
-            ForegroundWarning =
-                "foreground deletion terminates brokers and controllers concurrently, before the worker can stop "
-                + "them in order or retain the CAs; use --cascade=background (Argo CD: PrunePropagationPolicy=background)",
         };
 
     internal override Change RefinePreview(Change change, Plan plan, ObservedState observed) =>

@@ -46,8 +46,9 @@ public sealed class ReturningClusterTests
             Assert.DoesNotContain(platform.Writes, write =>
                 write.Detail.StartsWith("remove-acls", StringComparison.Ordinal)
             );
-            foreach (var name in CaSecrets.Append(User.Name))
-                Assert.True(Assert.Single(OwnerReference.AllOf(await FindSecretAsync(platform, name))).IsResource);
+            Assert.True(Assert.Single(OwnerReference.AllOf(await FindSecretAsync(platform, User.Name))).IsResource);
+            foreach (var name in CaSecrets)
+                Assert.Empty(OwnerReference.AllOf(await FindSecretAsync(platform, name)));
         });
     }
 

@@ -89,15 +89,16 @@ public sealed class FaultyKubernetes(IKubernetesApi inner, FaultPlan plan, Proce
             cancellationToken
         );
 
-    public Task<bool> SetManagedFieldsAsync(
+    public Task<bool> SetMetadataAsync(
         KubeObject live,
-        JsonArray managedFields,
+        string field,
+        JsonArray items,
         CancellationToken cancellationToken
     ) =>
         WriteAsync(
-            $"set field managers of {live.Key}",
+            $"set {field} of {live.Key}",
             live.Key,
-            () => inner.SetManagedFieldsAsync(live, managedFields, cancellationToken),
+            () => inner.SetMetadataAsync(live, field, items, cancellationToken),
             cancellationToken
         );
 

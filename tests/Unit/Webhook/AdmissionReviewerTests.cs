@@ -225,9 +225,9 @@ public sealed class AdmissionReviewerTests
     }
 
     [Theory]
-    [InlineData("Foreground", true)]
-    [InlineData("Background", false)]
-    public void Foreground_deletion_of_a_cluster_returns_a_warning(string policy, bool expectsWarning)
+    [InlineData("Foreground")]
+    [InlineData("Background")]
+    public void Cluster_is_deleted_with_any_propagation_policy(string policy)
     {
         var review = Reviews
             .Delete(Reviews.Prod, "KafkaCluster")
@@ -236,14 +236,10 @@ public sealed class AdmissionReviewerTests
                 $"\"dryRun\":false,\"options\":{{\"kind\":\"DeleteOptions\",\"propagationPolicy\":\"{policy}\"}}"
             );
 
-        Assert.True(Reviews.Submit(review).IsAllowed());
-        Assert.Equal(
-            expectsWarning,
-            Reviews
-                .Submit(review)
-                .Warnings()
-                .Any(warning => warning.EndsWith("PrunePropagationPolicy=background)", StringComparison.Ordinal))
-        );
+        var response = Reviews.Submit(review);
+
+        Assert.True(response.IsAllowed());
+        Assert.DoesNotContain(response.Warnings(), warning => warning.Contains("cascade", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -3,6 +3,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Certificates;
@@ -37,9 +38,21 @@ public sealed class SecretOwnership(KafkaCluster cluster, string uid)
         && !ForeignObjects.IsForeign(secret, Expected(secret.Key))
         && !HasOnlyGeneratedCa(_identity.Name, secret);
 
-    /// <summary>Returns whether the cluster's owner reference would make Kubernetes delete foreign data.</summary>
+    /// <summary>Returns whether a Secret has a CA of the cluster, and neither data nor an owner of another tool.</summary>
+    public bool IsOwnCa(KubeObject secret) =>
+        CaKeys.Contains(secret.Key)
+        && secret.Label(MetadataKeys.Cluster) == _identity.Name
+        && !IsAdopted(secret)
+        && OwnerReference
+            .AllOf(secret)
+            .All(owner => owner.Uid == uid || owner.IsOfType(ResourceType.PersistentVolumeClaims));
+
+    /// <summary>
+    /// Returns whether the cluster's owner reference would make Kubernetes delete foreign data or a CA. A foreground
+    /// deletion removes the dependents of a cluster before the worker can retain them.
+    /// </summary>
     public bool MustHaveNoOwner(KubeObject secret) =>
-        IsAdopted(secret) && OwnerReference.AllOf(secret).All(owner => owner.IsResource);
+        IsOwnCa(secret) || (IsAdopted(secret) && OwnerReference.AllOf(secret).All(owner => owner.IsResource));
 
     /// <summary>Returns an empty Secret with the labels and the owner of a generated one.</summary>
     public KubeObject Expected(ObjectKey key) =>

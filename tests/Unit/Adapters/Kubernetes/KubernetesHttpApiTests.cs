@@ -236,7 +236,7 @@ public sealed class KubernetesHttpApiTests
         await using var server = await ApiServerFake.StartAsync((200, TopicText("orders", "6")));
         using var api = server.Connect();
 
-        Assert.True(await api.SetManagedFieldsAsync(Topic("orders", "5"), [], default));
+        Assert.True(await api.SetMetadataAsync(Topic("orders", "5"), "managedFields", [], default));
 
         var request = server.Requests.Single();
         Assert.Equal("application/merge-patch+json", request.ContentType);

@@ -29,21 +29,22 @@ public sealed class CertificateReconcilerTests : IDisposable
     }
 
     [Fact]
-    public async Task Live_cluster_gets_all_its_Secrets_and_owns_them()
+    public async Task Live_cluster_gets_all_its_Secrets_and_owns_none_of_its_CAs()
     {
         await _fixture.ApplyClusterAsync();
 
         await _fixture.ReconcileAsync(_fixture.CreateWorker());
 
         foreach (var name in SecretNames)
+        {
+            var secret = await _fixture.GetSecretAsync(name);
+            Assert.NotNull(secret);
             Assert.Equal(
-                "orders",
-                (await _fixture.GetSecretAsync(name))!
-                    .At("metadata", "ownerReferences")!
-                    .Value[0]
-                    .GetProperty("name")
-                    .GetString()
+                name == "orders-brokers-certs" ? "orders" : null,
+                OwnerReference.AllOf(secret).SingleOrDefault()?.Name
             );
+        }
+
         Assert.Null(await _fixture.GetSecretAsync("orders-controllers-certs"));
         Assert.Contains(
             "Normal IssueLeaves: issue certificates: orders-brokers-0 (missing), orders-brokers-1 (missing)",
