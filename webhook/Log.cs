@@ -112,6 +112,14 @@ internal static partial class Log
     public static partial void CaStepApplied(this ILogger logger, WebhookCaStep step);
 
     [LoggerMessage(
+        EventId = 3013,
+        EventName = "NamespaceNotLabeled",
+        Level = LogLevel.Warning,
+        Message = "Failed to update the label that protects a namespace with retained volumes: {Problem}"
+    )]
+    public static partial void NamespaceNotLabeled(this ILogger logger, string problem);
+
+    [LoggerMessage(
         EventId = 3020,
         EventName = "Draining",
         Level = LogLevel.Information,

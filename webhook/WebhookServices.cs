@@ -52,6 +52,7 @@ internal static class WebhookServices
         services.AddSingleton(CreateCaches);
         services.AddKubernetes(builder.Configuration.GetSection("Kubernetes").Bind).AddKubernetesWatches();
         services.AddSingleton<IHostedService>(CreateCertificateService);
+        services.AddHostedService<NamespaceLabelLoop>();
         services.AddHostedService(provider => provider.GetRequiredService<ShutdownDrain>());
         services.AddSingleton(provider => new WarmUp(
             () => ActivatorUtilities.CreateInstance<WarmUpReviews>(provider).Run(),

@@ -15,7 +15,17 @@ internal static class RuleCatalog
     private const string SeeManifestLimits = "See 'gitopskafka docs limits.md#manifests'.";
 
     public static ImmutableArray<RuleInfo> All { get; } =
-    [.. RuleSet.All, .. Yaml(), .. Schema(), .. Git(), .. Certificates(), Scale(), WorkerMetadata(), Namespaces()];
+    [
+        .. RuleSet.All,
+        .. Yaml(),
+        .. Schema(),
+        .. Git(),
+        .. Certificates(),
+        Scale(),
+        WorkerMetadata(),
+        Namespaces(),
+        Definitions(),
+    ];
 
     private static RuleInfo[] Yaml() =>
         [
@@ -305,6 +315,13 @@ internal static class RuleCatalog
             "GEN-187",
             "A namespace with retained Kafka volumes cannot be deleted",
             "Kubernetes deletes the PVCs of a namespace regardless of the reclaim policy and deletion protection."
+        );
+
+    private static RuleInfo Definitions() =>
+        Error(
+            "GEN-188",
+            "A CRD cannot be deleted while resources use it",
+            "Kubernetes deletes every resource of a CRD regardless of approvals and deletion protection."
         );
 
     private static RuleInfo Scale() =>

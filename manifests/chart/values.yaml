@@ -80,7 +80,7 @@ events:
 
 # The namespaces to manage in addition to the release namespace. If the list is empty, all namespaces are managed,
 # unless `namespaceScoped` is true. With a list, the release has a Role in each namespace, and ClusterRoles only for
-# nodes, StorageClasses, its own namespace and the webhook configurations. Only the worker then checks whether a
+# nodes, StorageClasses, these namespaces and the webhook configurations. Only the worker then checks whether a
 # StorageClass allows volume expansion.
 watchNamespaces: []
 # Whether to create only namespaced objects. The release then has no CRDs, ClusterRoles or admission webhook, and does

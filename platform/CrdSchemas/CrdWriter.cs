@@ -51,7 +51,12 @@ public static class CrdWriter
         {
             ["apiVersion"] = Definitions.ApiVersion,
             ["kind"] = Definitions.Kind,
-            ["metadata"] = new JsonObject { ["name"] = $"{kind.Type}" },
+            ["metadata"] = new JsonObject
+            {
+                // The webhook configuration selects this label, so that it is not called for other CRDs.
+                ["labels"] = new JsonObject { ["app.kubernetes.io/name"] = "gitopskafka" },
+                ["name"] = $"{kind.Type}",
+            },
             ["spec"] = new JsonObject
             {
                 ["group"] = kind.Type.Group,

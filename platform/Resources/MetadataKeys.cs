@@ -50,7 +50,7 @@ public static class MetadataKeys
     /// <summary>The field manager of the request to grow volumes.</summary>
     public const string GrowthManager = "gitopskafka-growth";
 
-    /// <summary>The field manager of the fields that let the volumes and Secrets of a cluster outlive it.</summary>
+    /// <summary>The field manager of the fields that protect retained volumes.</summary>
     public const string RetentionManager = "gitopskafka-retention";
 
     /// <summary>The field manager of the certificate annotations on pods.</summary>
@@ -295,6 +295,12 @@ public static class MetadataKeys
     /// because any tenant can label a pod, but not a namespace.
     /// </summary>
     public const string Operator = Prefix + "operator";
+
+    /// <summary>
+    /// The label with the value <c>true</c> on a namespace that has retained PVCs. The API server deletes such a
+    /// namespace only if the webhook allows it.
+    /// </summary>
+    public const string RetainedVolumes = Prefix + "retained-volumes";
 
     /// <summary>
     /// The label on generated objects that names their owner. For a KafkaCluster, the value is its name. For a

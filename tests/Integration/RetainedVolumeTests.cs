@@ -23,19 +23,26 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
             await ApplyClusterAsync("Retain");
             var volume = await WaitForVolumeAsync();
             await WaitForVolumeStateAsync(volume, "Bound Retain");
-            await CreateCaSecretAsync();
+            var ca = await WaitForCaAsync();
+
+            // An earlier release made the cluster the owner, with a request that no apply undoes.
+            var uid = await KubectlAsync("get", "kafkacluster", "crates", "--output=jsonpath={.metadata.uid}");
+            var owner = $$"""
+                {"metadata": {"ownerReferences": [
+                  {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaCluster", "name": "crates", "uid": "{{uid}}"}]} }
+                """;
+            await KubectlAsync("patch", "secret", CaSecret, "--type=merge", "-p", owner);
+            await WaitForCaOwnersAsync("");
+
+            await KubectlAsync("delete", "kafkacluster", "crates", "--cascade=foreground", "--timeout=90s");
+            await WaitForCaOwnersAsync("PersistentVolumeClaim");
+            await ApplyClusterAsync("Retain");
+            await WaitForCaOwnersAsync("");
+            Assert.Equal(ca, await WaitForCaAsync());
 
             await KubectlAsync("delete", "kafkacluster", "crates", "--timeout=90s");
-            await Eventually.TrueAsync(
-                async () =>
-                    await KubectlAsync(
-                        "get",
-                        "secret",
-                        CaSecret,
-                        "--output=jsonpath={.metadata.ownerReferences[*].kind}"
-                    ) == "PersistentVolumeClaim",
-                "the CA to belong only to the PVC"
-            );
+            await WaitForCaOwnersAsync("PersistentVolumeClaim");
+            await WaitForGuardAsync(Namespace, "true");
             var denied = await Platform.Kubectl.RunAsync(default, "delete", "namespace", Namespace);
             Assert.Contains("GEN-187", denied.Error, StringComparison.Ordinal);
 
@@ -49,8 +56,98 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
 
             await ApplyClusterAsync("Delete");
             await WaitForVolumeStateAsync(volume, "Bound Delete");
+            await WaitForGuardAsync(Namespace, "");
+            await KubectlAsync("delete", "kafkacluster", "crates", "--cascade=foreground", "--timeout=90s");
+            await Eventually.TrueAsync(
+                async () =>
+                    !(await KubectlAsync("get", "secret,pvc", "--output=name")).Contains(
+                        "crates",
+                        StringComparison.Ordinal
+                    ),
+                "the CAs and the PVC to be deleted"
+            );
             await KubectlAsync("delete", "namespace", Namespace, "--timeout=120s");
         });
+
+    [SkippableFact]
+    public Task Volume_of_a_backup_protects_its_namespace_and_only_that_one_while_the_webhook_is_unavailable() =>
+        RunOnPlatformAsync(async () =>
+        {
+            await KubectlAsync("create", "namespace", Namespace);
+            await KubectlAsync("create", "namespace", "scratch");
+            await ApplyClusterAsync("Delete");
+            const string Backup = $$"""
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: archive, namespace: {{Namespace}} }
+                spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi} } }
+                ---
+                apiVersion: gitopskafka.io/v1alpha1
+                kind: KafkaBackup
+                metadata: {name: crates, namespace: {{Namespace}} }
+                spec: {clusterRef: {name: crates}, image: registry.test/gitopskafka:1.0.0, storage: {volume: {claimName: archive} } }
+
+                """;
+            (await Platform.Kubectl.ApplyAsync(Backup, default)).EnsureSuccess();
+            await WaitForVolumeStateAsync(await WaitForVolumeAsync("archive"), "Bound Retain");
+            var definition = await Platform.Kubectl.RunAsync(
+                default,
+                "delete",
+                "crd",
+                "kafkabackups.gitopskafka.io",
+                "--dry-run=server"
+            );
+            Assert.Contains("GEN-188", definition.Error, StringComparison.Ordinal);
+            await KubectlAsync("delete", "kafkabackup", "crates", "--timeout=90s");
+            await WaitForGuardAsync(Namespace, "true");
+            Assert.Contains("such as archive", await TryDeleteNamespaceAsync(Namespace), StringComparison.Ordinal);
+
+            await SetWebhookUrlAsync($"{Platform.Webhook.Url}/missing");
+            try
+            {
+                await Eventually.TrueAsync(
+                    async () =>
+                        (await TryDeleteNamespaceAsync(Namespace)).Contains(
+                            "failed calling webhook",
+                            StringComparison.Ordinal
+                        ),
+                    "the deletion to fail without the webhook"
+                );
+                await KubectlAsync("delete", "namespace", "scratch", "--wait=false");
+            }
+            finally
+            {
+                await SetWebhookUrlAsync($"{Platform.Webhook.Url}");
+            }
+
+            await KubectlAsync("delete", "pvc", "archive", "--wait=false");
+            await WaitForGuardAsync(Namespace, "");
+            await KubectlAsync("delete", "namespace", Namespace, "--timeout=120s");
+        });
+
+    private async Task<string> TryDeleteNamespaceAsync(string name) =>
+        (await Platform.Kubectl.RunAsync(default, "delete", "namespace", name, "--dry-run=server")).Error;
+
+    private Task<string> SetWebhookUrlAsync(string url) =>
+        KubectlAsync(
+            "patch",
+            "validatingwebhookconfiguration/gitopskafka",
+            "-p",
+            $$"""{"webhooks": [{"name": "namespaces.gitopskafka.io", "clientConfig": {"url": "{{url}}"} }]}"""
+        );
+
+    private Task WaitForGuardAsync(string name, string value) =>
+        WaitForValueAsync($"namespace/{name}", @".metadata.labels.gitopskafka\.io/retained-volumes", value);
+
+    private Task WaitForCaOwnersAsync(string kinds) =>
+        WaitForValueAsync($"secret/{CaSecret}", ".metadata.ownerReferences[*].kind", kinds);
+
+    private Task WaitForValueAsync(string name, string path, string value) =>
+        Eventually.TrueAsync(
+            async () => await KubectlAsync("get", name, $"--output=jsonpath={{{path}}}") == value,
+            $"{path} of {name} to be '{value}'",
+            TimeSpan.FromSeconds(90)
+        );
 
     private static async Task<string> ReadDocumentedPatchAsync()
     {
@@ -74,17 +171,17 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
               version: 4.2.1
               brokers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}], reclaimPolicy: {{policy}} } }
               internalTls: false
-              listeners: [{name: plain, port: 9092, tls: false, authentication: {type: none} }]
+              listeners: [{name: secure, port: 9093, tls: true, authentication: {type: none} }]
               authorization: {type: none}
 
             """;
         (await Platform.Kubectl.ApplyAsync(manifest, default)).EnsureSuccess();
     }
 
-    private Task<string> WaitForVolumeAsync() =>
+    private Task<string> WaitForVolumeAsync(string claim = "data-0-crates-brokers-0") =>
         Eventually.GetAsync(
             async () =>
-                await KubectlAsync("get", "pvc", "--output=jsonpath={.items[*].spec.volumeName}")
+                await KubectlAsync("get", "pvc", claim, "--ignore-not-found", "--output=jsonpath={.spec.volumeName}")
                     is { Length: > 0 } name
                     ? name
                     : null,
@@ -105,21 +202,20 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
             TimeSpan.FromSeconds(60)
         );
 
-    /// <summary>The broker that stands in for the cluster has no TLS, so the worker generates no CA.</summary>
-    private async Task CreateCaSecretAsync()
-    {
-        var uid = await KubectlAsync("get", "kafkacluster", "crates", "--output=jsonpath={.metadata.uid}");
-        var manifest = $$"""
-            apiVersion: v1
-            kind: Secret
-            metadata:
-              name: {{CaSecret}}
-              namespace: {{Namespace}}
-              labels: {gitopskafka.io/cluster: crates}
-              ownerReferences:
-                - {apiVersion: gitopskafka.io/v1alpha1, kind: KafkaCluster, name: crates, uid: {{uid}}, controller: true}
-
-            """;
-        (await Platform.Kubectl.ApplyAsync(manifest, default)).EnsureSuccess();
-    }
+    /// <returns>The identity and the contents of the CA Secret.</returns>
+    private Task<string> WaitForCaAsync() =>
+        Eventually.GetAsync(
+            async () =>
+                await KubectlAsync(
+                    "get",
+                    "secret",
+                    CaSecret,
+                    "--ignore-not-found",
+                    "--output=jsonpath={.metadata.uid}{.data}"
+                )
+                    is { Length: > 0 } ca
+                    ? ca
+                    : null,
+            "the CA to be generated"
+        );
 }

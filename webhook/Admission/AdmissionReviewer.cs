@@ -140,8 +140,8 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
             {
                 CachedObject = Observe()?.Find(new ObjectKey(kind.Type, request.Namespace, request.Name)),
             };
-        var decision = NamespaceDeletions.IsRequestedBy(request)
-            ? NamespaceDeletions.Decide(request, Observe())
+        var decision = ContainerDeletions.IsRequestedBy(request)
+            ? ContainerDeletions.Decide(request, Observe())
             : new AdmissionValidator(getRelated(), preview, time, requester).Decide(request);
         var summary = new ReviewSummary(
             request.Operation,

@@ -134,6 +134,9 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- /* A webhook that is limited to some namespaces does not watch StorageClasses. */}}
 {{- if not .Values.watchNamespaces }}
 - {apiGroups: [storage.k8s.io], resources: [storageclasses], verbs: [list, watch]}
+- {apiGroups: [""], resources: [namespaces], verbs: [get, list, patch]}
+{{- else }}
+- {apiGroups: [""], resources: [namespaces], resourceNames: {{ include "gitopskafka.namespaces" . }}, verbs: [get, patch]}
 {{- end }}
 {{- if not (include "gitopskafka.certificateSecret" .) }}
 - apiGroups: [admissionregistration.k8s.io]

@@ -7,6 +7,6 @@ the annotations keep Helm and Argo CD from doing that.
 {{- $metadata := dict "labels" (include "gitopskafka.labels" (dict "root" $) | fromYaml) "annotations" $annotations }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 ---
-{{ $.Files.Get $path | replace "\nmetadata:\n" (printf "\nmetadata:%s\n" (toYaml $metadata | nindent 2)) }}
+{{ $.Files.Get $path | replace "\nmetadata:\n  labels:\n    app.kubernetes.io/name: gitopskafka\n" (printf "\nmetadata:%s\n" (toYaml $metadata | nindent 2)) }}
 {{- end }}
 {{- end }}

@@ -19,10 +19,13 @@ clientConfig:
   {{- with .root.Values.webhook.caCertificate }}
   caBundle: {{ b64enc . }}
   {{- end }}
+{{- $selector := dict }}
+{{- with .namespaceLabels }}{{ $_ := set $selector "matchLabels" . }}{{ end }}
 {{- with include "gitopskafka.namespaces" .root | fromJsonArray }}
-namespaceSelector:
-  matchExpressions:
-    - {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson . }}}
+{{- $_ := set $selector "matchExpressions" (list (dict "key" "kubernetes.io/metadata.name" "operator" "In" "values" .)) }}
+{{- end }}
+{{- with $selector }}
+namespaceSelector: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
@@ -36,12 +39,20 @@ webhooks:
     failurePolicy: {{ .Values.webhook.failurePolicy }}
     sideEffects: NoneOnDryRun
     rules: {{- include "gitopskafka.rules.validating" . | fromYamlArray | toYaml | nindent 6 }}
-  {{- /* An outage of the webhook must not block the deletion of unrelated namespaces. */}}
+  {{- /* The webhook labels the namespaces that have retained volumes, so its outage blocks no other. */}}
+  {{- $retained := dict "gitopskafka.io/retained-volumes" "true" }}
   - name: namespaces.gitopskafka.io
-    {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
-    failurePolicy: Ignore
+    {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate" "namespaceLabels" $retained) | nindent 4 }}
+    failurePolicy: Fail
     sideEffects: None
     rules: [{apiGroups: [""], apiVersions: [v1], resources: [namespaces], operations: [DELETE], scope: Cluster}]
+  - name: crds.gitopskafka.io
+    {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
+    objectSelector:
+      matchLabels: {app.kubernetes.io/name: gitopskafka}
+    failurePolicy: Fail
+    sideEffects: None
+    rules: [{apiGroups: [apiextensions.k8s.io], apiVersions: [v1], resources: [customresourcedefinitions], operations: [DELETE], scope: Cluster}]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

@@ -37,6 +37,10 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [list, watch]
+  # The webhook labels the namespaces that have retained PVCs, so that they stay protected while it is unavailable.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get, list, patch]
   # The webhook updates the caBundle of its own webhook configurations, and adds its entry for the audit log.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations]

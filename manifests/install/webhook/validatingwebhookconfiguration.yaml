@@ -46,8 +46,8 @@ webhooks:
     # The webhook writes its results to the audit log, except for dry runs.
     sideEffects: NoneOnDryRun
     timeoutSeconds: 5
-  # Denies the deletion of a namespace that has retained Kafka volumes. It is called for every namespace, so an outage of
-  # the webhook is ignored. The PersistentVolumes then remain, because they have the reclaim policy Retain.
+  # Denies the deletion of a namespace that has retained volumes. The webhook labels these namespaces, so its outage
+  # blocks no other.
   - name: namespaces.gitopskafka.io
     admissionReviewVersions: [v1]
     clientConfig:
@@ -62,7 +62,30 @@ webhooks:
         resources: [namespaces]
         operations: [DELETE]
         scope: Cluster
-    failurePolicy: Ignore
+    namespaceSelector:
+      matchLabels: {gitopskafka.io/retained-volumes: "true"}
+    failurePolicy: Fail
+    matchPolicy: Equivalent
+    sideEffects: None
+    timeoutSeconds: 5
+  # Denies the deletion of a CRD of GitOpsKafka while resources use it, because Kubernetes would delete them all.
+  - name: crds.gitopskafka.io
+    admissionReviewVersions: [v1]
+    clientConfig:
+      service:
+        namespace: gitopskafka
+        name: gitopskafka-webhook
+        path: /validate
+        port: 443
+    objectSelector:
+      matchLabels: {app.kubernetes.io/name: gitopskafka}
+    rules:
+      - apiGroups: [apiextensions.k8s.io]
+        apiVersions: [v1]
+        resources: [customresourcedefinitions]
+        operations: [DELETE]
+        scope: Cluster
+    failurePolicy: Fail
     matchPolicy: Equivalent
     sideEffects: None
     timeoutSeconds: 5

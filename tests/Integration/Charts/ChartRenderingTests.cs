@@ -350,8 +350,13 @@ public sealed class ChartRenderingTests : IDisposable
                 "storageclasses",
                 "validatingwebhookconfigurations",
             ],
-            clusterWide.Order(StringComparer.Ordinal)
+            clusterWide.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)
         );
+        var labeling = Assert.Single(
+            chart.Get("ClusterRole", "gitopskafka-webhook-operators")["rules"]!.AsArray(),
+            rule => rule!["resources"]![0]!.ToString() == "namespaces"
+        );
+        AssertIs("['2027', operators, streaming]", labeling!["resourceNames"]);
         Assert.Equal("gitopskafka-operators", chart.Variable("webhook", "Webhook__ConfigurationName"));
         var webhook = chart.Get("ValidatingWebhookConfiguration", "gitopskafka-operators")["webhooks"]![0]!;
         AssertIs("['2027', operators, streaming]", webhook["namespaceSelector"]!["matchExpressions"]![0]!["values"]);

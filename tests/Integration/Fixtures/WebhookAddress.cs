@@ -42,10 +42,11 @@ internal sealed class WebhookAddress
     /// </summary>
     public string WithLocalAddress(string configuration, string path = "validate") =>
         Regex.Replace(
-            Regex.Replace(configuration, @" +objectSelector: .*\n", ""),
-            @"(?<indent> +)clientConfig:\n(?:\k<indent> .*\n)+",
+            configuration,
+            @"(?<indent> +)clientConfig:\n(?:\k<indent> .*\n)+(?:\k<indent>objectSelector:\n(?<labels>.*\n))?",
             $"${{indent}}clientConfig: {{url: 'https://{Port.Address}/{path}', caBundle: {_ca.CaBundle}}}\n"
-                + $"${{indent}}objectSelector: {{matchExpressions: [{{key: {BypassLabel}, operator: DoesNotExist}}]}}\n"
+                + "${indent}objectSelector:\n${labels}"
+                + $"${{indent}}  matchExpressions: [{{key: {BypassLabel}, operator: DoesNotExist}}]\n"
         );
 
     private static string ReadInstallManifest(string file) =>

@@ -300,7 +300,7 @@ internal static class AnnotationsPage
     [
         [
             "gitopskafka.io/cluster",
-            "Generated objects",
+            "Generated objects, and the PVC of a backup",
             "The name of the resource that the object belongs to. The prefix `connect.`, `registry.`, `proxy.`, "
                 + "`backup.` or `restore.` marks a kind other than KafkaCluster. The ConfigMap "
                 + "`gitopskafka-repository` has the value `repository.gitopskafka`.",
@@ -309,6 +309,11 @@ internal static class AnnotationsPage
             "gitopskafka.io/operator",
             "Namespace",
             "`true` on the namespace of the worker. The NetworkPolicies of the clusters require it.",
+        ],
+        [
+            "gitopskafka.io/retained-volumes",
+            "Namespace",
+            "`true` while the namespace has retained PVCs. The webhook sets it, and denies the deletion of the namespace.",
         ],
         ["gitopskafka.io/pool", "Pods of a broker pool and their objects", "The name in `spec.brokerPools`."],
         ["gitopskafka.io/route-kind", "Service", "The kind of the route that leads to the Service."],
@@ -360,7 +365,7 @@ internal static class AnnotationsPage
         ],
         [
             "gitopskafka-retention",
-            "The reclaim policy of a cluster's PersistentVolumes, and the owners of its CA Secrets after it was deleted.",
+            "The reclaim policy of retained PersistentVolumes, the label of a backup's PVC, and the label of their namespace.",
         ],
         ["gitopskafka-logging", "The annotation `gitopskafka.io/log-levels`."],
         ["gitopskafka-machines", "The annotation `gitopskafka.io/stranded`."],

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -14,7 +15,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace GitOpsKafka.Tests.Unit.Webhook;
 
-public sealed class NamespaceDeletionTests
+public sealed class ContainerDeletionTests
 {
     [Theory]
     [InlineData("Retain", false, false)]
@@ -54,12 +55,23 @@ public sealed class NamespaceDeletionTests
         Assert.True(Delete("streaming", Observe(Claim(deletedAt: "2027-01-01T00:00:00Z"))).IsAllowed());
 
     [Fact]
-    public void Stale_caches_allow_the_deletion_with_a_warning()
+    public void Stale_caches_deny_the_deletion()
     {
-        var response = Delete("streaming", observed: null);
+        Assert.False(Delete("streaming", observed: null).IsAllowed());
+        Assert.False(Delete("kafkatopics.gitopskafka.io", observed: null, CrdWriter.Definitions).IsAllowed());
+        Assert.True(Delete("kafkatopics.kafka.strimzi.io", observed: null, CrdWriter.Definitions).IsAllowed());
+    }
 
-        Assert.True(response.IsAllowed());
-        Assert.Contains("did not check", Assert.Single(response.Warnings()), StringComparison.Ordinal);
+    [Theory]
+    [InlineData("kafkaclusters.gitopskafka.io", false)]
+    [InlineData("kafkaoperations.operations.gitopskafka.io", false)]
+    [InlineData("kafkatopics.gitopskafka.io", true)]
+    public void CRD_is_deleted_only_if_no_resource_uses_it(string name, bool isAllowed)
+    {
+        var observed = Observe(KubeObject.Of(ResourceKinds.Clusters, JsonNode.Parse(Reviews.Prod)!));
+
+        Assert.Equal(isAllowed, Delete(name, observed, CrdWriter.Definitions).IsAllowed());
+        Assert.True(Delete(name, Observe(), CrdWriter.Definitions).IsAllowed());
     }
 
     private static KubeObject Claim(string? deletedAt = null)
@@ -86,11 +98,13 @@ public sealed class NamespaceDeletionTests
                 )
         );
 
-    private static ReviewResponse Delete(string name, ObservedState? observed)
+    private static ReviewResponse Delete(string name, ObservedState? observed, ResourceType? type = null)
     {
+        type ??= ResourceType.Namespaces;
         var review = $$$"""
             {"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1",
-             "request": {"uid": "{{{Reviews.Uid}}}", "kind": {"group": "", "version": "v1", "kind": "Namespace"},
+             "request": {"uid": "{{{Reviews.Uid}}}",
+               "kind": {"group": "{{{type.Group}}}", "version": "v1", "kind": "{{{type.Kind}}}"},
                "name": "{{{name}}}", "operation": "DELETE", "userInfo": {"username": "ada", "groups": ["system:masters"]},
                "oldObject": {"metadata": {"name": "{{{name}}}"} } } }
             """;

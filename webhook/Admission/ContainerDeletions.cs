@@ -1,0 +1,105 @@
+using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Webhook.Admission;
+
+/// <summary>
+/// Guards the objects whose deletion removes their contents without any other check: a namespace with retained or
+/// protected PVCs (GEN-187), and a CRD with resources (GEN-188). Pure. See decision 0008.
+/// </summary>
+internal static class ContainerDeletions
+{
+    public static bool IsRequestedBy(ReviewRequest request) =>
+        request is { Operation: Operation.Delete, SubResource: "" }
+        && (IsOfType(request, ResourceType.Namespaces) || IsOfType(request, CrdWriter.Definitions));
+
+    /// <param name="observed">Null if the caches may be stale.</param>
+    public static AdmissionDecision Decide(ReviewRequest request, ObservedState? observed)
+    {
+        // The namespace controller sends the last deletion of a terminating namespace.
+        if (DeletionTimestamp.IsSet(request.OldObject))
+            return AdmissionDecision.Allow;
+        return IsOfType(request, ResourceType.Namespaces)
+            ? DecideNamespace(request.Name, observed)
+            : DecideDefinition(request.Name, observed);
+    }
+
+    /// <summary>Returns the PVCs that a resource retains or protects, or that a deleted resource has left.</summary>
+    public static List<ObjectKey> FindRetained(string @namespace, ObservedState observed)
+    {
+        var disposable =
+            from kind in ResourceKinds.All
+            from server in observed.InNamespace(kind.Type, @namespace)
+            where !DeletionProtection.IsEnabled(server)
+            from claim in kind.Deletion.FindDisposableClaims(server, observed)
+            select claim.Key;
+        return
+        [
+            .. observed
+                .InNamespace(ResourceType.PersistentVolumeClaims, @namespace)
+                .Where(claim => !claim.IsTerminating && claim.Label(MetadataKeys.Cluster) is not null)
+                .Select(claim => claim.Key)
+                .Except(disposable)
+                .Order(),
+        ];
+    }
+
+    private static AdmissionDecision DecideNamespace(string name, ObservedState? observed)
+    {
+        const string RuleId = "GEN-187";
+        if (observed is null)
+            return DenyUnchecked(RuleId, "the namespace for retained PVCs");
+        if (FindRetained(name, observed) is not [var first, ..] retained)
+            return AdmissionDecision.Allow;
+        return Deny(
+            RuleId,
+            $"the namespace has {Print.Count(retained.Count, "retained PVC")} with Kafka data, such as {first.Name}; "
+                + $"to delete that data, first run: kubectl -n {name} delete pvc -l {MetadataKeys.Cluster} --wait=false"
+        );
+    }
+
+    private static AdmissionDecision DecideDefinition(string name, ObservedState? observed)
+    {
+        const string RuleId = "GEN-188";
+        // The records of operations list revoked credentials and unfinished work, which any resource may need.
+        var kinds = ResourceKinds
+            .All.Where(kind => name == $"{kind.Type}" || name == $"{ResourceType.KafkaOperations}")
+            .ToList();
+        if (kinds.Count == 0)
+            return AdmissionDecision.Allow;
+        if (observed is null)
+            return DenyUnchecked(RuleId, "the CRD for resources");
+        var resources = kinds.SelectMany(kind => observed.OfType(kind.Type).Keys).ToList();
+        if (resources.Count == 0)
+            return AdmissionDecision.Allow;
+        return Deny(
+            RuleId,
+            $"the CRD is in use by {Print.Count(resources.Count, "resource")}, such as {resources.Min()}; "
+                + "to uninstall GitOpsKafka, see 'gitopskafka docs install.md#uninstall'"
+        );
+    }
+
+    private static bool IsOfType(ReviewRequest request, ResourceType type) =>
+        request.Group == type.Group && request.Kind == type.Kind;
+
+    private static AdmissionDecision DenyUnchecked(string ruleId, string subject) =>
+        Deny(ruleId, $"the caches of the webhook are outdated, so it cannot check {subject}; try again later");
+
+    private static AdmissionDecision Deny(string ruleId, string detail) =>
+        new(
+            [
+                new Violation(
+                    ruleId,
+                    Severity.Deny,
+                    FieldPath.Metadata.Field("name"),
+                    FieldErrorType.Forbidden,
+                    null,
+                    detail
+                ),
+            ],
+            []
+        );
+}
