@@ -32,6 +32,7 @@ internal static class BackupModule
             .AddSingleton<BackupPodObserver>()
             .AddSingleton<RestoreFinalizer>()
             .AddSingleton<BackupMonitor>()
+            .AddLoop<BackupVolumeLoop>()
             .AddLoop<BackupLoop>();
     }
 }

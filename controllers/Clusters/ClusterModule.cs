@@ -110,6 +110,7 @@ internal static class ClusterModule
             .AddLoop<ReplacementThrottleLoop>()
             .AddLoop<PodSupervisionLoop>()
             .AddLoop<RestoredClaimLoop>()
+            .AddSingleton<VolumePolicyWriter>()
             .AddLoop<VolumeRetentionLoop>()
             .AddLoop<NodeFactsLoop>();
 }

@@ -74,6 +74,18 @@ internal sealed class OwnershipCheck(IKubernetesApi kubernetes, NameConflicts? c
             return !RestoredClaims.IsLabeling(desired, live, pods);
         }
 
+        if (
+            live.Key.Type == ResourceType.PersistentVolumeClaims
+            && live.Label(MetadataKeys.Cluster) is null
+            && desired?.Label(MetadataKeys.Cluster) is { } label
+        )
+        {
+            var selector = $"{MetadataKeys.Cluster}={label}";
+            var users = await ListAsync(ResourceType.StatefulSets, live.Key.Namespace, selector, cancellationToken);
+            if (users.Any(statefulSet => ProvidedClaims.IsLabeling(desired, live, statefulSet)))
+                return false;
+        }
+
         if (live.Key.Type != ResourceType.PersistentVolumes)
             return ForeignObjects.IsForeign(live, desired);
         var @namespace = live.At("spec", "claimRef")?.Text("namespace");

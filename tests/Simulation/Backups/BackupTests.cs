@@ -244,7 +244,7 @@ public sealed class BackupTests
             await _platform.CommitAsync("backup.yaml", null);
             Assert.Null(await _platform.FindStatefulSetAsync(BackupKey));
             Assert.Null(await _platform.FindAsync(BackupToken.KeyOf(BackupKey)));
-            Assert.NotNull(await _platform.FindAsync(claim));
+            Assert.Equal("backup.orders", (await _platform.FindAsync(claim))!.Label(MetadataKeys.Cluster));
         });
 
     [Fact]

@@ -190,6 +190,7 @@ internal sealed class SimulatedProcesses(SimulationEnvironment environment, Rand
         {
             types.AddRange(
                 typeof(BackupLoop),
+                typeof(BackupVolumeLoop),
                 typeof(TopicRemovalLoop),
                 typeof(UserSecretLoop),
                 typeof(ExternalRegistryLoop),

@@ -15,6 +15,8 @@ internal static class BackgroundWrites
                 "Annotations give a scheduled pod its rack, its addresses and its restart requests.",
             ("Pod" or "PersistentVolumeClaim", "create") when IsOwnedBy("KafkaCluster") && FollowsRetiredBroker() =>
                 "The worker recreates a detached pod and its PVCs, as a StatefulSet would.",
+            ("PersistentVolumeClaim", "update") when IsNewBackupClaim() =>
+                "The PVC that a user provides for a backup gets the label that protects its namespace.",
             ("Secret", not "delete") when IsOwnedBy("KafkaCluster") && !IsOwnerDenied() =>
                 "The CAs and the certificates of a cluster are issued and renewed when they are needed.",
             ("Secret", "update") when (IsOwnedBy("KafkaUser") || IsOwnedBy("KafkaMirror")) && KeepsPassword() =>
@@ -28,6 +30,11 @@ internal static class BackgroundWrites
         };
 
         bool IsOwnedBy(string kind) => WriteMatching.OwnersOf(step, write.Target).Any(owner => owner.Kind == kind);
+
+        bool IsNewBackupClaim() =>
+            step.Before.Get(write.Target).Text("metadata", "labels", "gitopskafka.io/cluster") is null
+            && step.After.Under($"kubernetes/KafkaBackup/{name.Scope}/")
+                .Any(backup => backup.Value.Text("spec", "storage", "volume", "claimName") == name.Name);
 
         bool FollowsRetiredBroker() =>
             step.Before.Get(write.Target).Exists()

@@ -343,6 +343,16 @@ internal static partial class LegitimateDifferences
                     && earlier.Incidents.OfType<Incident.NamespaceDeleted>().Any()
                 ),
         },
+        new("PersistentVolumeClaim", @"metadata\.labels\b.*", "A PVC that has stored a backup stays protected.")
+        {
+            When = (difference, step) =>
+                step
+                    .History.SelectMany(earlier => earlier.After.Under("kubernetes/KafkaBackup/"))
+                    .Any(backup =>
+                        backup.Value.Text("spec", "storage", "volume", "claimName")
+                        == ObjectName.Parse(difference.Name).Name
+                    ),
+        },
         new("KafkaCluster", @"status\.automation\b.*", "It records the automatic actions of the past."),
         new(
             "PersistentVolumeClaim",
