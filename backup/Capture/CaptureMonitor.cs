@@ -69,6 +69,7 @@ internal sealed class CaptureMonitor(CaptureMetrics metrics, TimeSpan stallThres
         ];
         if (checkpoint is { IsComplete: true, HeldGroups: { } held } && checkpoint.Time - held.Since >= stallThreshold)
             warnings.Add(CaptureWarnings.GroupsHeld(held));
+        warnings.AddRange(plan.Cut.HiddenPatterns.Take(MaxWarningsPerReason).Select(CaptureWarnings.TopicsHidden));
         if (plan.Cut.Groups.Failure is { } groupFailure)
             warnings.Insert(0, CaptureWarnings.GroupsUnread(groupFailure));
 

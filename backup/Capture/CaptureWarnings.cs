@@ -63,6 +63,13 @@ internal static class CaptureWarnings
                 + "Check the brokers."
         );
 
+    public static JobFault TopicsHidden(string pattern) =>
+        new(
+            BackupReasons.TopicsHidden,
+            $"The principal may not describe every topic that matches '{pattern}', so the backup may omit some. "
+                + "Grant it Read and DescribeConfigs on them, or list only its own topics in spec.topics.include."
+        );
+
     /// <summary>Describes any exception. Only the log has the message of an unexpected one.</summary>
     public static JobFault FaultOf(Exception failure) =>
         (failure as BackupException)?.ToFault()

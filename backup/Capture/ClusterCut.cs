@@ -22,6 +22,9 @@ internal sealed record ClusterCut(
     /// <summary>See <see cref="Format.Checkpoint.Unreadable"/>. Empty if ACLs and quotas were read.</summary>
     public IReadOnlyList<string> Unreadable { get; init; } = [];
 
+    /// <summary>The included patterns for which <see cref="Topics"/> may be incomplete.</summary>
+    public IReadOnlyList<string> HiddenPatterns { get; init; } = [];
+
     public IEnumerable<PartitionCut> Partitions => Topics.SelectMany(topic => topic.Partitions);
 }
 

@@ -27,6 +27,8 @@ internal sealed class CutReader(ClusterClient client, BackupSettings settings, T
 
     private static readonly TimeSpan TransactionPollDelay = TimeSpan.FromMilliseconds(100);
 
+    private readonly HiddenTopics _hidden = new(client, settings.Topics, time);
+
     /// <summary>Compares a cut with what has been copied before.</summary>
     public RollbackDetector Rollbacks { get; } = new(client, settings.MaxBytesPerSecond, time);
 
@@ -85,6 +87,7 @@ internal sealed class CutReader(ClusterClient client, BackupSettings settings, T
         return new ClusterCut(startedAt, cluster.ClusterId, cuts, groups, acls, quotas ?? [])
         {
             Unreadable = unreadable,
+            HiddenPatterns = await _hidden.FindPatternsAsync(cancellationToken),
         };
     }
 

@@ -32,6 +32,7 @@ public static class BackupReasons
     public const string StorageUnavailable = nameof(StorageUnavailable);
     public const string StorageUnsupported = nameof(StorageUnsupported);
     public const string TargetNotEmpty = nameof(TargetNotEmpty);
+    public const string TopicsHidden = nameof(TopicsHidden);
     public const string TransactionOpen = nameof(TransactionOpen);
     public const string UnexpectedFailure = nameof(UnexpectedFailure);
 }

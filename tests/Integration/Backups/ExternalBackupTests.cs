@@ -64,6 +64,11 @@ public sealed class ExternalBackupTests : IAsyncLifetime, IDisposable
         pod.UpdateSecret(secret);
         var backup = await pod.Process.CheckpointAsync();
         Assert.Equal(["acls", "quotas"], backup.Unreadable);
+        Assert.Equal((1, BackupReasons.TopicsHidden), (backup.Topics, Assert.Single(backup.Warnings).Reason));
+
+        var own = new NameSelection { Include = ["billing.*"] };
+        await pod.StartAsync(Backup with { Spec = Backup.Spec with { Topics = own } }, cluster, secret);
+        backup = await pod.Process.CheckpointAsync();
         Assert.Equal((1, 0), (backup.Topics, backup.Warnings.Count));
 
         await pod.StartAsync(RestoreTo("billing.copy"), cluster, secret);

@@ -208,6 +208,11 @@ internal static class BackupReasonRows
             "Restore under another name, or delete the topic, which loses its records.",
         ],
         [
+            "TopicsHidden",
+            "The principal of an external cluster may not describe all selected topics, so the backup may omit some.",
+            "Grant the permissions, or narrow `spec.topics.include`. The backup checks again every 10 minutes.",
+        ],
+        [
             "TransactionOpen",
             "An open transaction keeps the backup of a partition from advancing.",
             "Finish the transaction, or abort it with `kafka-transactions.sh`.",
