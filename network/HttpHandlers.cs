@@ -25,9 +25,10 @@ public static class HttpHandlers
 
     /// <summary>Creates a handler for pods, whose requests must not reach a proxy for Git or for a store.</summary>
     /// <param name="forwarder">Connects from outside the cluster; null inside it.</param>
-    public static SocketsHttpHandler ForPods(IPortForwarder? forwarder)
+    /// <param name="tls">Null to trust the CAs of the system.</param>
+    public static SocketsHttpHandler ForPods(IPortForwarder? forwarder, SslClientAuthenticationOptions? tls = null)
     {
-        var handler = Create(proxy: null, tls: null);
+        var handler = Create(proxy: null, tls);
         handler.ConnectTimeout = TimeSpan.FromSeconds(5);
         handler.ConnectCallback = forwarder is null ? null : forwarder.ConnectHttpAsync;
         return handler;

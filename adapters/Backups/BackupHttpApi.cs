@@ -1,5 +1,5 @@
-using System.Net;
 using System.Net.Http.Headers;
+using System.Security.Authentication;
 using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Adapters.Kafka;
@@ -18,9 +18,7 @@ namespace GitOpsKafka.Adapters.Backups;
 /// Reaches the first pod of a backup or a restore by its DNS name or at a configured address. Thread-safe.
 /// </summary>
 /// <param name="forwarder">Null if every pod is reached directly.</param>
-public sealed class BackupHttpApi(IOptions<KafkaAdminOptions> options, PortForwarder? forwarder = null)
-    : IBackupApi,
-        IDisposable
+public sealed class BackupHttpApi(IOptions<KafkaAdminOptions> options, PortForwarder? forwarder = null) : IBackupApi
 {
     /// <summary>The lists in a report are bounded. The limit also bounds what a pod can add to a status.</summary>
     private const int MaxResponseBytes = 256 << 10;
@@ -28,12 +26,6 @@ public sealed class BackupHttpApi(IOptions<KafkaAdminOptions> options, PortForwa
     private static readonly JsonSerializerOptions Json = new(ResourceJson.Options)
     {
         RespectNullableAnnotations = true,
-    };
-
-    private readonly HttpClient _http = new(HttpHandlers.ForPods(forwarder))
-    {
-        Timeout = options.Value.Timeout,
-        MaxResponseContentBufferSize = MaxResponseBytes,
     };
 
     public async Task<JobReport> SyncAsync(
@@ -46,17 +38,35 @@ public sealed class BackupHttpApi(IOptions<KafkaAdminOptions> options, PortForwa
         var url = options.Value.Bootstrap.TryGetValue(resource.ToString(), out var configured)
             ? configured
             : BackupRenderer.UrlOf(resource);
-        using var message = new HttpRequestMessage(HttpMethod.Post, new Uri(new Uri(url), BackupJob.SyncRoute))
+        // Only this token verifies the certificate of the pod, so the call has its own connection.
+        using var http = new HttpClient(
+            HttpHandlers.ForPods(forwarder, TokenCertificates.ClientOptions(token.Reveal()))
+        )
+        {
+            Timeout = options.Value.Timeout,
+            MaxResponseContentBufferSize = MaxResponseBytes,
+        };
+        var address = new UriBuilder(url) { Scheme = Uri.UriSchemeHttps, Path = BackupJob.SyncRoute };
+        using var message = new HttpRequestMessage(HttpMethod.Post, address.Uri)
         {
             Content = new StringContent(JsonSerializer.Serialize(request, Json), Encoding.UTF8, "application/json"),
         };
         message.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token.Reveal());
         try
         {
-            using var response = await _http.SendAsync(message, cancellationToken);
+            using var response = await http.SendAsync(message, cancellationToken);
             if (!response.IsSuccessStatusCode)
-                throw Failure(resource, DescribeStatus(response.StatusCode), code: (int)response.StatusCode);
+                throw Failure(
+                    resource,
+                    $"responded with HTTP {(int)response.StatusCode}",
+                    code: (int)response.StatusCode
+                );
             return Parse(await response.Content.ReadAsByteArrayAsync(cancellationToken));
+        }
+        catch (HttpRequestException failure) when (failure.InnerException is AuthenticationException)
+        {
+            const string Hint = "a regenerated token reaches the pod within about a minute";
+            throw Failure(resource, $"has no certificate for the token; {Hint}", failure);
         }
         catch (HttpRequestException failure)
         {
@@ -71,8 +81,6 @@ public sealed class BackupHttpApi(IOptions<KafkaAdminOptions> options, PortForwa
             throw Failure(resource, "sent an invalid report; check that its image is a GitOpsKafka image", malformed);
         }
     }
-
-    public void Dispose() => _http.Dispose();
 
     private static JobReport Parse(byte[] content)
     {
@@ -99,11 +107,6 @@ public sealed class BackupHttpApi(IOptions<KafkaAdminOptions> options, PortForwa
             && backup.Gaps.All(gap => gap?.Topic is not null)
             && (report.Restore?.Warnings ?? []).All(warning => warning is not null);
     }
-
-    private static string DescribeStatus(HttpStatusCode status) =>
-        status == HttpStatusCode.Unauthorized
-            ? "rejected the token; a regenerated token reaches the pod within about a minute"
-            : $"responded with HTTP {(int)status}";
 
     private static ServerApiException Failure(
         ResourceKey resource,

@@ -3,7 +3,9 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Backup.Capture;
 using GitOpsKafka.Platform.BackupProtocol;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -27,6 +29,16 @@ internal static class BackupServices
             .AddSingleton<JobService>()
             .AddSingleton<JobEndpoints>()
             .AddHostedService(provider => provider.GetRequiredService<JobService>());
+        builder.WebHost.UseKestrelHttpsConfiguration();
+        services
+            .AddOptions<KestrelServerOptions>()
+            .Configure<IServiceProvider>(
+                (kestrel, provider) =>
+                    kestrel.ConfigureHttpsDefaults(https =>
+                        https.ServerCertificateSelector = (_, _) =>
+                            provider.GetRequiredService<JobContext>().Token.GetCertificate()
+                    )
+            );
     }
 
     /// <summary>Maps the routes. The pod is ready whenever it runs, so that the worker can read a fault.</summary>

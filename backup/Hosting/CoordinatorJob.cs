@@ -6,12 +6,11 @@ using GitOpsKafka.Platform.BackupProtocol;
 namespace GitOpsKafka.Backup.Hosting;
 
 /// <summary>The job of shard 0 of a backup: the rounds, the retention, the samples and the drills.</summary>
-internal sealed class CoordinatorJob : IJob, IDisposable
+internal sealed class CoordinatorJob : IJob
 {
     /// <summary>A transaction times out after one minute, unless its producer has raised the timeout.</summary>
     private static readonly TimeSpan StallThreshold = TimeSpan.FromMinutes(5);
 
-    private readonly HttpClient _http = HttpShard.CreateClient();
     private readonly CaptureMonitor _monitor;
     private readonly CaptureLoop _loop;
     private readonly DrillLoop _drills;
@@ -27,7 +26,7 @@ internal sealed class CoordinatorJob : IJob, IDisposable
     )
     {
         var time = context.Time;
-        var remotes = settings.Shards.Skip(1).Select(url => new HttpShard(_http, new Uri(url), context.Token, time));
+        var remotes = settings.Shards.Skip(1).Select(url => new HttpShard(new Uri(url), context.Token, time));
         _monitor = new CaptureMonitor(metrics, StallThreshold, context.Logger);
         var rounds = new CaptureRounds(
             settings,
@@ -88,6 +87,4 @@ internal sealed class CoordinatorJob : IJob, IDisposable
             Backup = DefectReports.AddTo(backup, _monitor.Defects.Current, _samples.Warnings, _time.GetUtcNow()),
         };
     }
-
-    public void Dispose() => _http.Dispose();
 }

@@ -8,19 +8,10 @@ using GitOpsKafka.Platform.BackupProtocol;
 namespace GitOpsKafka.Backup.Hosting;
 
 /// <summary>Sends a shard its part of a round, and waits for the result. Thread-safe.</summary>
-/// <param name="http">A client from <see cref="CreateClient"/>.</param>
-internal sealed class HttpShard(HttpClient http, Uri baseUrl, ApiToken token, TimeProvider time) : IRemoteShard
+internal sealed class HttpShard(Uri baseUrl, ApiToken token, TimeProvider time) : IRemoteShard
 {
     /// <summary>How long a shard may take after the end of the round, for its last fetches and uploads.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromMinutes(2);
-
-    public static HttpClient CreateClient()
-    {
-        var handler = HttpHandlers.ForPods(forwarder: null);
-        // A restarted pod has another address, and a request on the old connection would wait for its timeout.
-        handler.PooledConnectionLifetime = TimeSpan.Zero;
-        return new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
-    }
 
     public async Task<CopyResult> CopyAsync(CopyRequest request, CancellationToken cancellationToken)
     {
@@ -42,8 +33,12 @@ internal sealed class HttpShard(HttpClient http, Uri baseUrl, ApiToken token, Ti
 
     private async Task<CopyResult> SendAsync(CopyRequest request, CancellationToken cancellationToken)
     {
+        // Each round has a new connection, because a restarted pod has another address and the token can change.
+        var bearer = token.Read();
+        using var http = new HttpClient(HttpHandlers.ForPods(forwarder: null, TokenCertificates.ClientOptions(bearer)));
+        http.Timeout = Timeout.InfiniteTimeSpan;
         using var message = new HttpRequestMessage(HttpMethod.Post, new Uri(baseUrl, CopyRequest.Route));
-        message.Headers.TryAddWithoutValidation("Authorization", token.ReadHeader());
+        message.Headers.TryAddWithoutValidation("Authorization", $"Bearer {bearer}");
         message.Content = JsonContent.Create(request, options: JobFile.Json);
         using var response = await http.SendAsync(message, cancellationToken);
         if (response.StatusCode == HttpStatusCode.ServiceUnavailable)

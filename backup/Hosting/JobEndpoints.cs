@@ -88,6 +88,8 @@ internal sealed class JobEndpoints(
     /// <returns>Null if the request has the token.</returns>
     private IResult? Authenticate(HttpRequest http)
     {
+        if (!http.IsHttps)
+            return Error(StatusCodes.Status403Forbidden, "This route requires HTTPS.");
         try
         {
             if (context.Token.Accepts(http.Headers.Authorization.ToString()))

@@ -71,8 +71,8 @@ internal static class JobFile
             yield return "backup.drill.interval must be positive";
         foreach (var (index, shard) in backup.Shards.Index())
         {
-            if (!Uri.TryCreate(shard, UriKind.Absolute, out var url) || url.Scheme is not ("http" or "https"))
-                yield return $"backup.shards[{index}] must be an http:// or https:// URL";
+            if (!Uri.TryCreate(shard, UriKind.Absolute, out var url) || url.Scheme != "https")
+                yield return $"backup.shards[{index}] must be an https:// URL";
         }
     }
 

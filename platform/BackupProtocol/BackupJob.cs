@@ -6,8 +6,11 @@ namespace GitOpsKafka.Platform.BackupProtocol;
 /// </summary>
 public sealed record BackupJob
 {
-    /// <summary>The port of the pod's HTTP API.</summary>
+    /// <summary>The HTTP port of the pod's probes and metrics.</summary>
     public const int Port = 8080;
+
+    /// <summary>The HTTPS port of the pod's API. Sidecars often use 8443.</summary>
+    public const int ApiPort = 8480;
 
     /// <summary>The route that takes a <see cref="SyncRequest"/> and returns a <see cref="JobReport"/>.</summary>
     public const string SyncRoute = "/v1/sync";

@@ -1,6 +1,7 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
+using GitOpsKafka.Network;
 using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
@@ -20,7 +21,7 @@ internal sealed class BackupProcess : IAsyncDisposable
 
     private readonly TempFolder _folder = new("backup-pod");
     private readonly LoopbackPort _port = LoopbackPort.Reserve();
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
+    private readonly HttpClient _http = new(HttpHandlers.Create(proxy: null, TokenCertificates.ClientOptions(Token)));
     private readonly int _shard;
     private ChildProcess? _process;
     private ExternalTarget? _external;
@@ -33,7 +34,7 @@ internal sealed class BackupProcess : IAsyncDisposable
     }
 
     /// <summary>The entry for <see cref="BackupSettings.Shards"/>.</summary>
-    public string Url => $"http://{_port.Address}";
+    public string Url => $"https://{_port.Address}";
 
     public string TokenFile => _folder.File("token");
 

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Certificates;
+using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Manifests;
@@ -79,7 +80,11 @@ public sealed class UpgradeTests
         var changes = Planner.Plan(revision, observed, PlanPolicy.Default, includeInProgress: true).Changes;
         Assert.All(changes, change =>
         {
-            Assert.Equal((KafkaCluster.KindName, ChangeOperation.Update), (change.Key.Kind, change.Operation));
+            Assert.Contains(
+                change.Key.Kind,
+                (string[])[KafkaCluster.KindName, KafkaBackup.KindName, KafkaRestore.KindName]
+            );
+            Assert.Equal(ChangeOperation.Update, change.Operation);
             Assert.Null(change.Blocked);
             Assert.All(change.Effects, effect =>
                 Assert.True(
@@ -116,7 +121,8 @@ public sealed class UpgradeTests
                 created.Enqueue(change.Object.Key.Name);
         });
         var nodes = recorded.Where(live => live.Key.Type == ResourceType.Pods && IsKafkaNode(live)).ToList();
-        string[] names = [.. nodes.Select(pod => pod.Key.Name).Order(StringComparer.Ordinal)];
+        var jobs = recorded.Where(live => live.Key.Type == ResourceType.Pods && RunsWorkerImage(live));
+        string[] names = [.. nodes.Concat(jobs).Select(pod => pod.Key.Name).Order(StringComparer.Ordinal)];
 
         await platform.StartAsync(release.HasInstallation);
         await platform.WaitAsync(() => Task.FromResult(DescribeMissingRestarts(platform, [.. names.Except(created)])));
@@ -127,6 +133,11 @@ public sealed class UpgradeTests
             Assert.Single(
                 Certificate.ReadAll(Encoding.UTF8.GetString(secret.At("data", Truststore)!.Value.GetBytesFromBase64()))
             )
+        );
+
+        Assert.All(
+            platform.Objects.Where(live => live.Key.Name.EndsWith("-ca-key", StringComparison.Ordinal)),
+            secret => Assert.Empty(OwnerReference.AllOf(secret))
         );
 
         // The first check of an external server or a mirror records a baseline, which may already exist.
@@ -209,6 +220,10 @@ public sealed class UpgradeTests
     private static bool IsKafkaNode(KubeObject live) =>
         live.Label(MetadataKeys.Role) is "broker" or "controller" or "combined";
 
+    /// <summary>The pods of backups and restores run the image of the worker, so every upgrade restarts them.</summary>
+    private static bool RunsWorkerImage(KubeObject live) =>
+        live.Label(MetadataKeys.Cluster)?.Split('.') is ["backup" or "restore", _, ..];
+
     private static bool IsTruststoreOfNodes(KubeObject live) =>
         live.Key.Name is "shared-brokers-certs" or "shared-controllers-certs";
 
@@ -229,12 +244,12 @@ public sealed class UpgradeTests
             return $"{live.Key} {live.Uid} {live.IsTerminating} {string.Join(' ', files.Order(StringComparer.Ordinal))}";
         }
 
-        if (IsKafkaNode(live) && live.Key.Type == ResourceType.Pods)
+        if ((IsKafkaNode(live) || RunsWorkerImage(live)) && live.Key.Type == ResourceType.Pods)
             return $"{live.Key}";
         var isRendered =
             IsKafkaNode(live)
             && (live.Key.Type == ResourceType.StatefulSets || live.Key.Type == ResourceType.ConfigMaps);
-        return isRendered || ChangesWhileRunning(live)
+        return isRendered || RunsWorkerImage(live) || ChangesWhileRunning(live)
             ? $"{live.Key} {live.Uid}"
             : $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(WithoutRemovedField(live), "spec")} {Hash(live, "data")}";
     }

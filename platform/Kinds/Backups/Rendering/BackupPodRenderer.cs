@@ -124,16 +124,16 @@ internal static class BackupPodRenderer
                 "--job",
                 $"{ConfigFolder}/{BackupRenderer.JobFile}",
                 "--urls",
-                $"http://*:{BackupJob.Port}",
+                $"http://*:{BackupJob.Port};https://*:{BackupJob.ApiPort}",
             ],
             Ports =
             [
-                new V1ContainerPort
+                .. BackupRenderer.Ports.Select(port => new V1ContainerPort
                 {
-                    Name = BackupRenderer.PortName,
-                    ContainerPort = BackupJob.Port,
+                    Name = port.Name,
+                    ContainerPort = port.Number,
                     Protocol = "TCP",
-                },
+                }),
             ],
             Resources = PodRenderer.Resources(identity.Spec.Resources ?? DefaultResources),
             StartupProbe = Probe("/healthz", periodSeconds: 1, failureThreshold: 120),

@@ -16,7 +16,9 @@ namespace GitOpsKafka.Platform.Kinds.Backups.Rendering;
 public static class BackupRenderer
 {
     internal const string JobFile = "job.json";
-    internal const string PortName = "http";
+
+    internal static ImmutableArray<(string Name, int Number)> Ports { get; } =
+    [("http", BackupJob.Port), ("api", BackupJob.ApiPort)];
 
     private static readonly JsonSerializerOptions JobOptions = new(ResourceJson.Options)
     {
@@ -49,11 +51,11 @@ public static class BackupRenderer
     public static ObjectKey PodKeyOf(ResourceKey resource, int shard = 0) =>
         new(ResourceType.Pods, resource.Namespace, $"{BackupIdentity.NameOf(resource)}-{shard}");
 
-    /// <summary>Returns the URL of a pod's HTTP API inside the Kubernetes cluster.</summary>
+    /// <summary>Returns the URL of a pod's API inside the Kubernetes cluster.</summary>
     public static string UrlOf(ResourceKey resource, int shard = 0)
     {
         var host = $"{PodKeyOf(resource, shard).Name}.{BackupIdentity.NameOf(resource)}.{resource.Namespace}.svc";
-        return $"http://{host}:{BackupJob.Port}";
+        return $"https://{host}:{BackupJob.ApiPort}";
     }
 
     /// <summary>Returns the objects in apply order, with the StatefulSet last.</summary>
@@ -98,22 +100,22 @@ public static class BackupRenderer
                     Selector = identity.Selector,
                     Ports =
                     [
-                        new V1ServicePort
+                        .. Ports.Select(port => new V1ServicePort
                         {
-                            Name = PortName,
-                            Port = BackupJob.Port,
-                            TargetPort = BackupJob.Port,
+                            Name = port.Name,
+                            Port = port.Number,
+                            TargetPort = port.Number,
                             Protocol = "TCP",
-                        },
+                        }),
                     ],
                 },
             }
         );
 
-    /// <summary>Opens the port to all sources, because it serves the metrics. The API requires the token.</summary>
+    /// <summary>Opens the ports to all sources. One serves the metrics, and the API requires the token.</summary>
     private static KubeObject PodPolicy(BackupIdentity identity)
     {
-        var ports = NetworkPolicyRenderer.SidecarPorts(identity.Spec.Template).Prepend(BackupJob.Port).Distinct();
+        var ports = Ports.Select(port => port.Number).Union(NetworkPolicyRenderer.SidecarPorts(identity.Spec.Template));
         return NetworkPolicyRenderer.Render(
             identity.Metadata(identity.Name),
             identity.Selector,

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Security.Cryptography.X509Certificates;
 using GitOpsKafka.Adapters.Kubernetes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -22,11 +23,21 @@ internal sealed class ApiServerFake : IAsyncDisposable
 
     public ConcurrentQueue<RecordedHttpRequest> Requests { get; } = new();
 
-    public static async Task<ApiServerFake> StartAsync(Func<RecordedHttpRequest, HttpResponse, Task> respond)
+    /// <param name="certificate">Null to serve plain HTTP.</param>
+    public static async Task<ApiServerFake> StartAsync(
+        Func<RecordedHttpRequest, HttpResponse, Task> respond,
+        X509Certificate2? certificate = null
+    )
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
-        builder.WebHost.UseUrls("http://127.0.0.1:0");
+        builder.WebHost.UseUrls(certificate is null ? "http://127.0.0.1:0" : "https://127.0.0.1:0");
+        if (certificate is not null)
+            builder
+                .WebHost.UseKestrelHttpsConfiguration()
+                .ConfigureKestrel(kestrel =>
+                    kestrel.ConfigureHttpsDefaults(https => https.ServerCertificate = certificate)
+                );
         var server = builder.Build();
         var fake = new ApiServerFake(server);
         server.Run(context => fake.RespondAsync(context, respond));

@@ -41,14 +41,14 @@ public sealed class JobFileTests : IDisposable
     [InlineData("nightly-backup-1.nightly.streaming.svc", null, 1)]
     [InlineData("nightly-backup-1", 0, 0)]
     public void Shard_is_the_flag_or_the_ordinal_of_the_pod(string host, int? flag, int shard) =>
-        Assert.Equal(shard, JobFile.FindShard(Read(""" "shards": ["http://a", "http://b"] """), flag, host));
+        Assert.Equal(shard, JobFile.FindShard(Read(""" "shards": ["https://a", "https://b"] """), flag, host));
 
     [Theory]
     [InlineData("laptop")]
     [InlineData("nightly-backup-2")]
     public void Pod_that_is_none_of_the_shards_does_not_start(string host)
     {
-        var job = Read(""" "shards": ["http://a", "http://b"] """);
+        var job = Read(""" "shards": ["https://a", "https://b"] """);
 
         var failure = Assert.Throws<OptionsValidationException>(() => JobFile.FindShard(job, configured: null, host));
 
@@ -61,7 +61,11 @@ public sealed class JobFileTests : IDisposable
         var token = new ApiToken(_folder.File("token", "first\n"));
         Assert.True(token.Accepts("Bearer first"));
 
+        var certificate = token.GetCertificate();
+        Assert.Same(certificate, token.GetCertificate());
+
         _folder.File("token", "second");
+        Assert.NotEqual(certificate.Subject, token.GetCertificate().Subject);
         Assert.False(token.Accepts("Bearer first"));
 
         _folder.File("token", "\n");
