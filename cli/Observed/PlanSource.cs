@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -12,7 +13,7 @@ namespace GitOpsKafka.Cli.Observed;
 /// </summary>
 internal static class PlanSource
 {
-    /// <summary>Returns the source that manages the revision's resources, or null to keep the derived one.</summary>
+    /// <summary>Returns the source that manages the revision's resources, or null if none is installed.</summary>
     /// <param name="prunes">Whether the revision counts as the whole source.</param>
     /// <exception cref="CommandException">
     /// The resources belong to several sources, or to one that is unknown.
@@ -23,7 +24,7 @@ internal static class PlanSource
         var all = AllResources(observed);
         var sources = SourcesAmong(all);
         if (IsInstalled(derived, all))
-            return null;
+            return derived;
 
         var labels = OwnerLabels(revision, observed);
         if (labels.Count == 0)
@@ -56,17 +57,43 @@ internal static class PlanSource
         var sources = SourcesAmong(all);
         if (sources.FindAll(source => source.Name == argument) is [var match])
             return match;
-        if (!prunes || revision.Resources.ContainsKey(named) || OwnerLabels(revision, observed) is not [_, ..] labels)
+        if (!prunes || revision.Resources.ContainsKey(named))
             return null;
 
-        var owners = labels.Select(label =>
-            FindByLabel(label, sources, named) is { } owner ? ToArgument(owner, label) : ToArgument(label)
-        );
+        var labels = OwnerLabels(revision, observed);
+        if (labels.Count == 0)
+        {
+            // A commit that replaces every manifest looks like a new source.
+            if (DescribeSources(observed, named) is not { } installed)
+                return null;
+            throw new CommandException(
+                $"--source {argument}: no such source is installed, so its deletions are unknown; "
+                    + $"use {installed}, or add --prune=false if the source is new"
+            );
+        }
+
+        var owners = labels.Select(label => ToArgument(label, sources, named));
         throw new CommandException(
             $"--source {argument}: no such source is installed, and another source manages these resources; "
                 + $"use --source {string.Join(" or --source ", owners)}, or add --prune=false if they move to a new "
                 + "source"
         );
+    }
+
+    /// <summary>Returns the flags that select the sources with live resources, or null before the first commit.</summary>
+    public static string? DescribeSources(ObservedState observed, ResourceKey derived)
+    {
+        var all = AllResources(observed);
+        var sources = SourcesAmong(all);
+        // The event cluster exists before the first commit, and is never pruned.
+        var flags = all.Where(live => !ManagedEventCluster.Contains(live.Key, live.Key.Namespace))
+            .Select(live => live.Label(MetadataKeys.Source))
+            .OfType<string>()
+            .Distinct(StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal)
+            .Select(label => $"--source {ToArgument(label, sources, derived)}")
+            .ToList();
+        return flags.Count == 0 ? null : string.Join(" or ", flags);
     }
 
     private static List<KubeObject> AllResources(ObservedState observed) =>
@@ -107,6 +134,10 @@ internal static class PlanSource
     private static string ToArgument(string label) => label.Replace('_', '/');
 
     /// <summary>The label of a source with a long name is shortened, so the name comes from the key.</summary>
-    private static string ToArgument(ResourceKey source, string label) =>
-        label.Contains('_') ? $"{source.Namespace}/{source.Name}" : source.Name;
+    private static string ToArgument(string label, List<ResourceKey> sources, ResourceKey derived)
+    {
+        if (FindByLabel(label, sources, derived) is not { } source)
+            return ToArgument(label);
+        return label.Contains('_') ? $"{source.Namespace}/{source.Name}" : source.Name;
+    }
 }

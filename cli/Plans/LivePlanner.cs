@@ -45,7 +45,7 @@ internal sealed class LivePlanner(CliServices services)
         return preview with { Notices = preview.Notices with { Notes = [.. notes, .. preview.Notices.Notes] } };
     }
 
-    /// <param name="onMissing">Receives the notice that the source of <c>--source</c> is not installed.</param>
+    /// <param name="onMissing">Receives the notice that the source is not installed.</param>
     private ResourceKey SelectSource(
         PlanRequest request,
         Revision revision,
@@ -57,10 +57,12 @@ internal sealed class LivePlanner(CliServices services)
         var prunes = request.Prune ?? !InputCoverage.IsPartial(services, request);
         if (request.Source is not { } argument)
         {
-            if (PlanSource.Find(revision, live, prunes) is not { } owner)
-                return named;
-            services.Console.Note($"planning as {owner}, which manages these resources; --source selects another");
-            return owner;
+            var owner = PlanSource.Find(revision, live, prunes);
+            if (owner is null && prunes && PlanSource.DescribeSources(live, named) is { } installed)
+                onMissing($"{named} is not installed, so deletions are unknown; unless it is new, use {installed}");
+            if (owner is not null && owner != named)
+                services.Console.Note($"planning as {owner}, which manages these resources; --source selects another");
+            return owner ?? named;
         }
 
         var source = PlanSource.Resolve(argument, revision, live, prunes);

@@ -48,6 +48,34 @@ public sealed class PlanSourceTests : IDisposable
     }
 
     [Theory]
+    [InlineData("--source=streaming/aa", 2)]
+    [InlineData("--details", 1)]
+    public async Task Plan_that_replaces_every_manifest_of_an_unknown_source_names_the_installed_ones(
+        string flag,
+        int code
+    )
+    {
+        Write("b", World.Topic("added"));
+
+        var result = await _harness.RunAsync("plan", "b", flag);
+
+        Assert.Equal(code, result.Code);
+        Assert.Contains("deletions are unknown", result.Error);
+        Assert.Contains("--source streaming/a", result.Error);
+    }
+
+    [Fact]
+    public async Task First_installation_is_planned_without_a_source()
+    {
+        using var empty = new CliHarness();
+        empty.Write("a/topic.yaml", YamlText.Write(World.Topic().Manifest.Json));
+
+        var result = await empty.RunAsync("plan", "a", "--source", "platform");
+
+        Assert.Equal(1, result.Code);
+    }
+
+    [Theory]
     [InlineData("text")]
     [InlineData("name")]
     [InlineData("markdown")]
@@ -57,7 +85,16 @@ public sealed class PlanSourceTests : IDisposable
     {
         Write("b", World.Topic("added"));
 
-        var result = await _harness.RunAsync("plan", "b", "--source", "streaming/b", "--fail-on=warning", "-o", format);
+        var result = await _harness.RunAsync(
+            "plan",
+            "b",
+            "--source",
+            "streaming/b",
+            "--prune=false",
+            "--fail-on=warning",
+            "-o",
+            format
+        );
 
         Assert.Equal(1, result.Code);
         Assert.Contains("streaming/b is not installed", format is "text" or "name" ? result.Error : result.Output);
