@@ -344,6 +344,14 @@ rules:
   - list
   - watch
 - apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
+  - list
+  - patch
+- apiGroups:
   - admissionregistration.k8s.io
   resourceNames:
   - gitopskafka
@@ -1378,9 +1386,12 @@ webhooks:
       namespace: gitopskafka
       path: /validate
       port: 443
-  failurePolicy: Ignore
+  failurePolicy: Fail
   matchPolicy: Equivalent
   name: namespaces.gitopskafka.io
+  namespaceSelector:
+    matchLabels:
+      gitopskafka.io/retained-volumes: "true"
   rules:
   - apiGroups:
     - ""
@@ -1390,6 +1401,32 @@ webhooks:
     - DELETE
     resources:
     - namespaces
+    scope: Cluster
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: gitopskafka-webhook
+      namespace: gitopskafka
+      path: /validate
+      port: 443
+  failurePolicy: Fail
+  matchPolicy: Equivalent
+  name: crds.gitopskafka.io
+  objectSelector:
+    matchLabels:
+      app.kubernetes.io/name: gitopskafka
+  rules:
+  - apiGroups:
+    - apiextensions.k8s.io
+    apiVersions:
+    - v1
+    operations:
+    - DELETE
+    resources:
+    - customresourcedefinitions
     scope: Cluster
   sideEffects: None
   timeoutSeconds: 5
