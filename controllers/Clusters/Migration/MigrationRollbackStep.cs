@@ -21,8 +21,7 @@ internal sealed class MigrationRollbackStep(
     IKafkaAdminProvider kafka,
     ClusterReader reader,
     MigrationWriter writer,
-    PodGate gate,
-    TimeProvider time
+    PodGate gate
 ) : IClusterStep
 {
     private const string Role = "controller";
