@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -54,6 +56,9 @@ public sealed class NodeShutdown
             return $"Kafka to report whether {pod} can restart safely";
         if (QuorumSafety.WaitReason(returning, nodes, view.Quorum) is { } quorum)
             return quorum;
+        if (FindOnlyCopiesWithoutStorage(returning.NodeId, view) is { Count: > 0 } lost)
+            return $"another replica of {PartitionsCheck.FormatNames(lost)}, because {pod} has no volume and would lose "
+                + "the records; raise the replication factor, or accept the loss with storage: {ephemeral: true}";
         return returning.IsBroker && PartitionSafety.FindAtRisk(returning, view.Partitions) is { Count: > 0 } atRisk
             ? $"more replicas of {PartitionsCheck.FormatNames(atRisk)} to be in sync so that {pod} can restart safely"
             : null;
@@ -77,4 +82,14 @@ public sealed class NodeShutdown
                 || health.Partitions.Any(partition => PartitionSafety.LacksHeadroom(partition, disruptions))
             : isQuorumAtRisk;
     }
+
+    /// <summary>A live broker may omit <c>storage</c>. It is then ephemeral, but nobody has accepted a loss.</summary>
+    private List<PartitionHealth> FindOnlyCopiesWithoutStorage(int broker, KafkaHealthView health) =>
+        _live is not null
+        && ReadableClusters.Read(_live) is { Spec.AllowDataLoss: not true } cluster
+        && Array.Exists(NodeGroup.BrokerPools(cluster), pool =>
+            pool.Role.DeclaredStorage is null && cluster.BrokerIdsOf(pool.Role).Contains(broker)
+        )
+            ? [.. health.WithoutCanary().Partitions.Where(entry => entry.Partition.Replicas.SequenceEqual([broker]))]
+            : [];
 }

@@ -1,10 +1,12 @@
 using System.Text;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rolling;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
+using GitOpsKafka.Tests.Unit.Platform.Rolling;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Planning.Clusters;
 
@@ -138,6 +140,23 @@ public sealed class ExplicitChoiceTests
         var open = (KafkaCluster)Cluster($"{ShortNodes}, {OpenCluster.Fields}").Value;
 
         Assert.Empty(OpenChoiceRisks.Between(open, (KafkaCluster)Cluster(Secured).Value));
+    }
+
+    [Theory]
+    [InlineData("brokers: {replicas: 3}", "orders-brokers-1")]
+    [InlineData("brokers: {replicas: 3, storage: {ephemeral: true}}", "orders-brokers-0")]
+    [InlineData("brokers: {replicas: 3}, allowDataLoss: true", "orders-brokers-0")]
+    [InlineData($"brokers: {{replicas: 3, {Volumes}}}", "orders-brokers-0")]
+    public void Broker_that_omits_storage_does_not_restart_with_an_only_replica(string fields, string next)
+    {
+        var live = new World().Has(Cluster($"controllers: {{replicas: 3}}, {fields}"));
+        var state = RollingRestartSamples.BrokersOnly with
+        {
+            Shutdown = NodeShutdown.Of(live.GetLive(World.OrdersCluster), live.Observed),
+        };
+
+        Assert.Equal(next, RollingRestartSamples.NextPod(state.With(RollingRestartSamples.Partition(replicas: [0]))));
+        Assert.Equal("orders-brokers-0", RollingRestartSamples.NextPod(state));
     }
 
     private static string JsonOf(string fields) =>
