@@ -121,6 +121,8 @@ public sealed class ConnectTests(RealPlatform platform, ITestOutputHelper output
             await platform.RemoveAsync("archive.yaml");
         }
 
+        if (deletedLast.StartsWith("kafkacluster/", StringComparison.Ordinal))
+            await platform.ApproveDeletionAsync(deletedLast, Namespace);
         await Eventually.TrueAsync(
             async () =>
                 await platform.FindAsync(deletedLast, Namespace) is null
