@@ -7,12 +7,15 @@ namespace GitOpsKafka.Tests.EndToEnd;
 [Collection(EmptyClusterCollection.Name)]
 public sealed class QuickStartTests(ITestOutputHelper output)
 {
+    /// <summary>The second scenario needs a real webhook, and shares this installation to save minutes.</summary>
     [SkippableFact]
-    public Task Commands_of_the_quick_start_print_what_the_page_shows() =>
+    public Task Commands_print_what_the_page_shows_and_a_removed_cluster_comes_back() =>
         EmptyCluster.RunAsync(output, async cluster =>
         {
             var differences = await new QuickStart(cluster).RunAsync();
 
             Assert.True(differences.Count == 0, string.Join('\n', differences));
+            cluster.LogStep("quick start completed");
+            await new ClusterReturn(cluster).RunAsync();
         });
 }
