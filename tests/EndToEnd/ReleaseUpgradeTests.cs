@@ -3,6 +3,7 @@ using System.Text.Json;
 using Confluent.Kafka;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Rendering;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.EndToEnd.Fixtures;
 using GitOpsKafka.Tests.Support.Scenarios;
@@ -99,7 +100,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
                 written.Order(StringComparer.Ordinal),
                 (await client.ReadAsync(written.Count)).Order(StringComparer.Ordinal)
             );
-            await AssertNoDriftWasReportedAsync(cluster, events);
+            await AssertNoDriftWasReportedAsync(cluster, "--bootstrap-servers", events);
             var verification = await cluster.RunCliAsync(
                 "audit",
                 "verify",
@@ -108,6 +109,42 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
             );
             output.WriteLine(verification.EnsureSuccess().Output);
             cluster.LogStep($"{written.Count} records and the audit log verified");
+        });
+    }
+
+    [SkippableFact]
+    public async Task Changelog_upgrades_a_secured_and_an_open_cluster_of_0_2_0_without_a_failed_client()
+    {
+        var previous = await PreviousRelease.BuildAsync("523cb95e");
+        await EmptyCluster.RunAsync(output, async cluster =>
+        {
+            var changelog = new ChangelogSteps(cluster, previous);
+            await changelog.InstallAsync();
+            var credentials = await HashSecretsAsync(cluster);
+            var secret = await cluster.Kubernetes.CoreV1.ReadNamespacedSecretAsync("checkout", Namespace);
+            var user = ClientConfigs.OfUser(secret, "orders-bootstrap.streaming.svc:9093");
+            var anonymous = new ClientConfig { BootstrapServers = "clicks-bootstrap.streaming.svc:9092" };
+            var secured = new Kcat(user, "orders.v1", cluster.Nodes);
+            var open = new Kcat(anonymous, "clicks.v1", cluster.Nodes);
+            await secured.WaitForTopicAsync();
+            await open.WaitForTopicAsync();
+
+            string[] restarts = [];
+            var count = await secured.AssertServedWhileAsync("checkout", () =>
+                open.AssertServedWhileAsync("reports", async () =>
+                    restarts = await CountRestartsAsync(cluster, changelog.UpgradeAsync)
+                )
+            );
+
+            cluster.LogStep($"{count} records verified; restarts: {string.Join(", ", restarts)}");
+            Assert.Equal(ChangelogSteps.Nodes, restarts.Length);
+            Assert.All(restarts, node => Assert.EndsWith(": 1", node, StringComparison.Ordinal));
+            foreach (var key in new[] { "checkout/user.key ", "orders-clients-ca-key/ca.key " })
+                Assert.Contains(credentials, line => line.StartsWith(key, StringComparison.Ordinal));
+            Assert.Empty(credentials.Except(await HashSecretsAsync(cluster), StringComparer.Ordinal));
+            await new Kcat(anonymous, "undeclared", cluster.Nodes).AssertRoundTripAsync(10);
+            output.WriteLine((await cluster.RunCliAsync("audit", "verify")).EnsureSuccess().Output);
+            await AssertNoDriftWasReportedAsync(cluster);
         });
     }
 
@@ -184,7 +221,7 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
     }
 
     private static async Task<IList<V1Pod>> ListKafkaPodsAsync(EmptyCluster cluster) =>
-        (await cluster.Kubernetes.CoreV1.ListNamespacedPodAsync(Namespace)).Items;
+        (await cluster.Kubernetes.CoreV1.ListPodForAllNamespacesAsync(labelSelector: MetadataKeys.Cluster)).Items;
 
     private static async Task InstallAsync(EmptyCluster cluster, PreviousRelease previous, string events)
     {
@@ -201,7 +238,9 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
     /// <summary>Follows the documented steps, and then shows that the new release applies a commit.</summary>
     private static async Task UpgradeAsync(EmptyCluster cluster, string events)
     {
-        (await cluster.RunCliAsync("validate", cluster.WorkingCopy.Folder)).EnsureSuccess();
+        // The previous release rejects the lines that these findings ask for.
+        var findings = await cluster.RunCliAsync("validate", cluster.WorkingCopy.Folder);
+        Assert.Contains("KC-191", findings.Output + findings.Error, StringComparison.Ordinal);
         var plan = await cluster.RunCliAsync("plan", cluster.WorkingCopy.Folder);
         Assert.Contains("KafkaCluster/streaming/orders", plan.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("KafkaUser/", plan.Output, StringComparison.Ordinal);
@@ -303,20 +342,23 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
     /// <summary>Returns a hash for each key of each Secret, so that a failure prints no credential.</summary>
     private static async Task<List<string>> HashSecretsAsync(EmptyCluster cluster) =>
         [
-            .. from secret in (await cluster.Kubernetes.CoreV1.ListNamespacedSecretAsync(Namespace)).Items
+            .. from secret in (await cluster.Kubernetes.CoreV1.ListSecretForAllNamespacesAsync()).Items
+            where secret.GetLabel("owner") != "helm"
             from entry in secret.Data
+            // This entry lists the pods of the webhook.
+            where (secret.Name(), entry.Key) is not ("gitopskafka-webhook-ca", "replicas")
             select $"{secret.Name()}/{entry.Key} {Convert.ToHexString(SHA256.HashData(entry.Value))}",
         ];
 
-    private static async Task AssertNoDriftWasReportedAsync(EmptyCluster cluster, string events)
+    private static async Task AssertNoDriftWasReportedAsync(EmptyCluster cluster, params string[] connection)
     {
-        var export = await cluster.RunCliAsync("audit", "export", "--bootstrap-servers", events);
+        var export = await cluster.RunCliAsync(["audit", "export", .. connection]);
         var published = export
             .EnsureSuccess()
             .Output.Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => JsonElement.Parse(JsonElement.Parse(line).GetProperty("value").GetBytesFromBase64()))
             .ToLookup(entry => entry.GetProperty("type").GetString(), entry => entry.GetRawText());
-        var changes = await cluster.RunCliAsync("audit", "list", "--bootstrap-servers", events);
+        var changes = await cluster.RunCliAsync(["audit", "list", .. connection]);
         cluster.Output.WriteLine(changes.EnsureSuccess().Output);
 
         Assert.Contains(published[PlatformEvent.ChangeApplied.TypeName], entry =>

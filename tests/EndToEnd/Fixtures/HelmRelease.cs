@@ -26,8 +26,23 @@ internal sealed class HelmRelease(string kubeconfigPath, string home)
             .. ToFlags([$"image.repository={ProductImage.Repository}", $"image.tag={ProductImage.Tag}", .. values]),
         ]);
 
+    /// <summary>Installs the chart of an earlier release with its default image. It does not wait for the pods.</summary>
+    /// <inheritdoc cref="InstallAsync(IEnumerable{string})"/>
+    public Task InstallAsync(PreviousRelease release, params IEnumerable<string> values) =>
+        RunAsync([
+            "install",
+            Name,
+            Path.Combine(release.Source, "manifests", "chart"),
+            "--create-namespace",
+            .. ToFlags(values),
+        ]);
+
+    /// <summary>Upgrades to the chart under test, and waits for the pods.</summary>
+    public Task UpgradeReleaseAsync() =>
+        RunAsync(["upgrade", Name, Chart, "--reset-then-reuse-values", "--wait", "--timeout=10m"]);
+
     /// <summary>Changes some values and keeps the others. It does not wait for the pods.</summary>
-    /// <inheritdoc cref="InstallAsync"/>
+    /// <inheritdoc cref="InstallAsync(IEnumerable{string})"/>
     public Task UpgradeAsync(params IEnumerable<string> values) =>
         RunAsync(["upgrade", Name, Chart, "--reset-then-reuse-values", .. ToFlags(values)]);
 

@@ -90,6 +90,41 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? clust
     }
 
     /// <summary>
+    /// Runs one producer and one member of a group until <paramref name="action"/> completes. Asserts that the member
+    /// has received every record, and that the topic still has each record exactly once.
+    /// </summary>
+    /// <returns>The number of records.</returns>
+    public async Task<int> AssertServedWhileAsync(string group, Func<Task> action)
+    {
+        using var folder = new TempFolder("kcat");
+        var received = folder.File("received");
+        string[] command =
+        [
+            "sh",
+            "-c",
+            "file=$1; shift; exec \"$@\" > \"$file\"",
+            "sh",
+            received,
+            .. GroupCommandLine(group, "-E", "-u"),
+        ];
+        var inCluster = cluster?.WithClusterDns(command) ?? command;
+        await using var member = ChildProcess.Start("kcat", inCluster[0], inCluster.Skip(1), folder.File("log"));
+
+        var written = await WriteWhileAsync(action);
+
+        Assert.Equal(
+            written.Order(StringComparer.Ordinal),
+            (await ReadAsync(written.Count)).Order(StringComparer.Ordinal)
+        );
+        await member.WaitUntilAsync(
+            async token => !written.Except(await File.ReadAllLinesAsync(received, token), StringComparer.Ordinal).Any(),
+            TimeSpan.FromMinutes(2),
+            CancellationToken.None
+        );
+        return written.Count;
+    }
+
+    /// <summary>
     /// Reads all records of the topic. The high watermark of a new leader can lag behind what the previous leader
     /// acknowledged (KIP-207), and kcat stops there. The method therefore reads again while records are missing: late
     /// records then appear, and lost records do not. It also reads again if kcat fails, because kcat gives up after one
@@ -113,18 +148,7 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? clust
 
     /// <summary>Reads the records after the positions of a group, and commits the new positions.</summary>
     public async Task<IReadOnlyList<string>> ReadAsGroupAsync(string group) =>
-        (
-            await RunCheckedAsync([
-                TestDependencies.WithNodes.Kcat!,
-                .. Settings(),
-                "-X",
-                "auto.offset.reset=earliest",
-                "-e",
-                "-G",
-                group,
-                topic,
-            ])
-        ).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        (await RunCheckedAsync(GroupCommandLine(group, "-e"))).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Returns whether the client gets no metadata.</summary>
     public async Task<bool> IsRefusedAsync() => (await RunToolAsync(CommandLine("-L"))).ExitCode != 0;
@@ -138,6 +162,18 @@ internal sealed class Kcat(ClientConfig client, string topic, NodeCluster? clust
 
     private string[] CommandLine(params string[] arguments) =>
         [TestDependencies.WithNodes.Kcat!, .. arguments, "-t", topic, .. Settings()];
+
+    private string[] GroupCommandLine(string group, params string[] arguments) =>
+        [
+            TestDependencies.WithNodes.Kcat!,
+            .. Settings(),
+            "-X",
+            "auto.offset.reset=earliest",
+            .. arguments,
+            "-G",
+            group,
+            topic,
+        ];
 
     private IEnumerable<string> Settings() =>
         client.SelectMany(setting => new[] { "-X", $"{setting.Key}={setting.Value}" });
