@@ -28,7 +28,7 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
         // The status may not list a new topic yet.
         var isEdited =
             run is { AreInternalTopicsMet: false, Request.Operation: ChangeOperation.Update }
-            && InternalTopics.AreEditedBy(run.Request.Deltas);
+            && (InternalTopics.AreEditedBy(run.Request.Deltas) || run.Request.Deltas.Any(MayAddBrokers));
         if (!isPlanned && !isEdited)
             return new ClusterStepResult.Continue(snapshot);
         if (snapshot.Nodes.Roles.Any(role => role.Ready < role.Desired))
@@ -51,6 +51,10 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
             ? WaitAside(run, snapshot, "all replicas of the internal topics to be in sync")
             : new ClusterStepResult.Continue(snapshot);
     }
+
+    /// <summary>The replication of the internal topics follows the number of brokers.</summary>
+    private static bool MayAddBrokers(FieldDelta delta) =>
+        delta.Path == "spec.brokers.replicas" || delta.Path.StartsWith("spec.brokerPools", StringComparison.Ordinal);
 
     private static ClusterStepResult.Continue WaitAside(ClusterRun run, ClusterSnapshot snapshot, string reason)
     {

@@ -34,6 +34,21 @@ public sealed class InternalTopicTests
         });
 
     [Fact]
+    public void Scale_out_is_ready_only_after_the_default_replication_is_reached() =>
+        OperatedCluster.Run(Spec(3, ""), async cluster =>
+        {
+            await CreateAsync(cluster, Offsets, replicas: 1, minIsr: null);
+
+            // The status does not list the topic yet.
+            var commit = await cluster.PushAsync(Spec(4, ""));
+            await cluster.WaitUntilAsync(() =>
+                cluster.Live.Status.Commit == commit && cluster.Live.IsConditionTrue("Ready")
+            );
+
+            Assert.Equal((3, null), await DescribeAsync(cluster, Offsets));
+        });
+
+    [Fact]
     public void Single_replica_is_reported_and_the_plan_names_its_increase() =>
         OperatedCluster.Run(Spec(3, Small), async cluster =>
         {
