@@ -192,6 +192,14 @@ internal sealed class PasswordVerifier(
         return wait ?? throw KafkaPasswords.Outdated(user);
     }
 
+    /// <summary>Returns whether a login shows that Kafka has a password. False if no login is possible.</summary>
+    public async Task<bool> IsAcceptedAsync(
+        KafkaUser user,
+        Password password,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    ) => (await LogInAsync(user, user.UserName, password, access, cancellationToken)).Result == LoginResult.Accepted;
+
     /// <summary>Decides whether a rotation may continue with the password that an earlier attempt has staged.</summary>
     /// <param name="name">The name that the staged password belongs to.</param>
     public async Task<PasswordCheck> CheckStagedAsync(

@@ -35,6 +35,7 @@ internal sealed class UserController(
     GracefulRotator rotator,
     CertificateNames certificateNames,
     UserOwnership ownership,
+    TakeoverGuard takeovers,
     BrokerPropagation propagation,
     ReconciledSecrets reconciled,
     UserWriter users,
@@ -114,9 +115,6 @@ internal sealed class UserController(
             return run.Complete(observed);
         }
 
-        if (policy.HasOtherOwners && await RefuseOldRotationAsync(run, user, observed, cancellationToken) is { } old)
-            return new StepResult.Failed(old);
-
         try
         {
             var result = await WriteAsync((UserRun)run, change, observed, policy, cancellationToken);
@@ -129,32 +127,6 @@ internal sealed class UserController(
             await revoker.RevokeAsync(run, change, cancellationToken);
             throw;
         }
-    }
-
-    /// <summary>
-    /// Marks a rotation request as handled if it may be left from before a rebuild of Kubernetes, and would replace an
-    /// existing password. The planner then blocks the user until the value changes.
-    /// </summary>
-    private async Task<BlockReason?> RefuseOldRotationAsync(
-        ChangeRun run,
-        KafkaUser user,
-        ObservedState observed,
-        CancellationToken cancellationToken
-    )
-    {
-        if (run.Desired.IsUnmanaged || run.Request.HasNewRequest)
-            return null;
-        if (UserGuards.CheckOldRotation(user, run.Resource.Live!, observed) is not { } block)
-            return null;
-
-        var health = new Health.Stalled(block.Code, block.Explanation);
-        var request = user.Metadata.Annotations[MetadataKeys.Rotate];
-        await status.WriteAsync(
-            run.Resource,
-            live => UserStatus.Of(live, health, status.Now) with { Rotation = request },
-            cancellationToken
-        );
-        return block;
     }
 
     private async Task<StepResult> WriteAsync(
@@ -173,6 +145,13 @@ internal sealed class UserController(
                 : await accessReader.ReadAsync(user.ClusterKey, cancellationToken);
         if (missingAccess is not null)
             return missingAccess;
+        if (await takeovers.CheckAsync(run, change, observed, access, cancellationToken) is { } unapproved)
+        {
+            if (unapproved is StepResult.Failed failure)
+                await ReportAsync(run, new Health.Stalled(failure.Reason, failure.Message), cancellationToken);
+            return unapproved;
+        }
+
         var live = run.Resource.Live!;
         run.IsFirst |= live.Status.UserName is null;
         var rotatesGracefully = policy.HasManagedSecurity && await BeginAsync(run, observed, access, cancellationToken);

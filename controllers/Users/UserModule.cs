@@ -27,6 +27,7 @@ internal static class UserModule
             .AddSingleton<CertificateNames>()
             .AddOperation<UserHistories>()
             .AddOperation<PostponedRemovals>()
+            .AddSingleton<TakeoverGuard>()
             .AddSingleton<UserOwnership>()
             .AddSingleton<UserReader>()
             .AddSingleton<UserWriter>()

@@ -48,7 +48,8 @@ internal sealed class UserOwnership(IKubernetesApi kubernetes, UserHistories his
             && (await histories.ReadAsync(user, cancellationToken)).AdoptedBy != live.Uid
         );
 
-    private async Task<bool> HasWrittenAsync(KafkaUser user, CancellationToken cancellationToken) =>
+    /// <summary>Returns whether the user has begun to get a credential, also as an earlier resource.</summary>
+    public async Task<bool> HasWrittenAsync(KafkaUser user, CancellationToken cancellationToken) =>
         user.Status?.Credentials is not null
         || (
             await kubernetes.GetAsync(UserSecrets.KeyOf(user), cancellationToken) is { } secret

@@ -97,12 +97,12 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
         if (found?.ManifestHash != desired.Hash)
             found = null;
         if (kind.IsLossFoundByWorker && found is not null)
-            return change.Effects.Any(effect => effect is not Effect.ApplyObject) ? found : null;
+            return kind.MayStillCauseLoss(change, live!, observed) ? found : null;
 
         var predicted = NeededApproval.ForUpdate(change.Hazards, desired);
         if (predicted is null || found?.Result == predicted.Result)
             return predicted;
-        var exemption = kind.IsLossFoundByWorker ? "the topic is empty" : kind.FindExemption(predicted.Result);
+        var exemption = kind.LossExemption ?? kind.FindExemption(predicted.Result);
         if (exemption is null)
             return predicted;
         // Only a worker can check the exemption, and it reports the need in the status.

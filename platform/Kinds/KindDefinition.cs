@@ -84,8 +84,18 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>The worst result of applying a manifest over an unknown object in the server. Default safe.</summary>
     internal virtual RiskClass OverwriteRisk => RiskClass.Safe;
 
+    /// <summary>
+    /// The case in which a worker finds that a predicted loss needs no approval, as a clause that follows "unless". Null
+    /// if the planner decides, which is the default.
+    /// </summary>
+    internal virtual string? LossExemption => null;
+
     /// <summary>Whether only a comparison with the server shows that an update needs an approval.</summary>
-    internal bool IsLossFoundByWorker => OverwriteRisk == RiskClass.DataLoss;
+    internal bool IsLossFoundByWorker => LossExemption is not null;
+
+    /// <summary>Returns whether a loss that a worker has found may remain. By default, any write to the server may.</summary>
+    internal virtual bool MayStillCauseLoss(Change change, KubeObject live, ObservedState observed) =>
+        change.Effects.Any(effect => effect is not Effect.ApplyObject);
 
     /// <summary>
     /// Returns the fact that makes a loss harmless if a worker finds it in the server, as a phrase that follows "unless".

@@ -8,7 +8,7 @@ namespace GitOpsKafka.Platform.Planning;
 /// </param>
 public sealed record Hazard(RiskClass Risk, string? Cause = null)
 {
-    /// <summary>What an approval must name; null if the hazard needs none. Only a loss of data has one.</summary>
+    /// <summary>What an approval must name; null if the hazard needs none.</summary>
     public string? Result { get; init; }
 
     /// <summary>Returns a loss of data that needs an approval.</summary>

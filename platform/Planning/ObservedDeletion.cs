@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
@@ -16,6 +17,9 @@ public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? D
 
     /// <summary>For a resource, the version that a worker had accepted; otherwise null.</summary>
     public Acceptance? Accepted { get; init; }
+
+    /// <summary>For a resource, the name of the object that it had created or adopted in its server; or null.</summary>
+    public string? AdoptedName { get; init; }
 
     /// <summary>Whether a worker may have marked the resource only to revoke its access before it is recreated.</summary>
     public bool MayBeReleased { get; init; }
@@ -40,6 +44,10 @@ public sealed record ObservedDeletion(string Uid, string? SourceLabel, string? D
         new(deleted.Uid, deleted.Label(MetadataKeys.Source), deleted.Annotation(MetadataKeys.DesiredHash))
         {
             Accepted = deleted.Key.Type.Group == ResourceKinds.Group ? Acceptance.Of(deleted) : null,
+            AdoptedName =
+                deleted.Key.Type.Group == ResourceKinds.Group
+                    ? (Declarations.ReadServerObject(deleted) as IServerObject)?.AdoptedName
+                    : null,
             MayBeReleased =
                 deleted.Key.Type.Group == ResourceKinds.Group
                 && ConfirmedDeletions.IsMarked(deleted)

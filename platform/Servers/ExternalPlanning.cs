@@ -27,8 +27,6 @@ internal sealed class ExternalPlanning(ResourceDifference difference, ExternalPo
                 is ExternalReasons.NotOwned
                     or ExternalReasons.UnsupportedByProvider
                     or ExternalReasons.ReplicationFactorFixed
-                    or ExternalReasons.UndeclaredAcls
-                    or ExternalReasons.PasswordExists
                     or ExternalReasons.SelfLockout
         );
 

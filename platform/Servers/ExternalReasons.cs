@@ -31,8 +31,6 @@ public static class ExternalReasons
     public const string NotOwned = nameof(NotOwned);
     public const string UnsupportedByProvider = nameof(UnsupportedByProvider);
     public const string ReplicationFactorFixed = nameof(ReplicationFactorFixed);
-    public const string UndeclaredAcls = nameof(UndeclaredAcls);
-    public const string PasswordExists = nameof(PasswordExists);
     public const string SelfLockout = nameof(SelfLockout);
     public const string DependentDeletionPending = OrderingBlocks.DependentDeletionPending;
 

@@ -97,6 +97,8 @@ public sealed class TopicKind
 
     internal override RiskClass OverwriteRisk => RiskClass.DataLoss;
 
+    internal override string LossExemption => "the topic is empty";
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) =>
         deltas.Any(delta => delta.Path.EndsWith(".replicationFactor", StringComparison.Ordinal))
             ? ConcurrencyClass.DataMove

@@ -18,12 +18,7 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Users;
 
 /// <summary>The definition of <see cref="KafkaUser"/>, a principal with its credentials, ACLs and quotas.</summary>
-public sealed class UserKind
-    : KindDefinition<KafkaUser>,
-        ILocallyPlannedKind,
-        ITenantKind,
-        IProfiledKind,
-        IOneTimeRequestKind
+public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, ITenantKind, IProfiledKind
 {
     private UserKind()
         : base("kafkausers") { }
@@ -78,9 +73,11 @@ public sealed class UserKind
             ExternalClusterRules.Ownership<KafkaUser>("KU-32", "user"),
         ];
 
-    internal override string AdoptionRisk => "its password, ACLs and quotas are replaced";
+    internal override string AdoptionRisk => "its password and ACLs are replaced only after an approval";
 
     internal override RiskClass OverwriteRisk => RiskClass.AccessLoss;
+
+    internal override string LossExemption => "the user's Secret already exists";
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
@@ -117,6 +114,9 @@ public sealed class UserKind
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ResourceJson.TryRead<KafkaUser>(live.Json) is { } user && UserPlanning.FindListing(user, observed) is not null;
 
+    internal override bool MayStillCauseLoss(Change change, KubeObject live, ObservedState observed) =>
+        LiveRelatedResources.Read(live) is KafkaUser user && UserTakeovers.Find(user, user.Status, observed).Any();
+
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));
 
@@ -147,7 +147,10 @@ public sealed class UserKind
     }
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
-        UserRisks.Between((KafkaUser)previous, (KafkaUser)desired, context);
+        UserRisks
+            .Between((KafkaUser)previous, (KafkaUser)desired, context)
+            // Without a live resource, the previous version is one that hands the principal over.
+            .Concat(context.FindLive(desired.Key) is null ? [] : UserTakeovers.Rate((KafkaUser)desired, context));
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
         UserRisks.OfNew((KafkaUser)desired, context);
@@ -180,19 +183,13 @@ public sealed class UserKind
             ? ["whether the change locks GitOpsKafka out of the external cluster"]
             : [];
 
-    (ResourceKey Parent, string Target, string Request)? IOneTimeRequestKind.RequestIn(Resource resource) =>
-        resource is KafkaUser { ClusterKey.Kind: ExternalKafkaCluster.KindName } user
-        && user.Metadata.Annotations.GetValueOrDefault(MetadataKeys.Rotate) is { } request
-            ? (user.ClusterKey, user.UserName, request)
-            : null;
-
     protected override bool IsDeletionProtected(KafkaUser resource) => resource.Spec.DeletionProtection;
 
     private protected override Change? Plan(
         ResourceDifference difference,
         KafkaUser resource,
         ObservedState observed
-    ) => UserPlanning.Plan(difference, resource, observed);
+    ) => UserTakeovers.Inherit(UserPlanning.Plan(difference, resource, observed), difference, resource);
 
     /// <summary>Returns what a worker revokes during the teardown, or that the user stays in Kafka.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaUser resource, ObservedState observed) =>

@@ -48,7 +48,7 @@ internal static class UserPlanning
         {
             Exclusion = rename ?? policy.CheckOwnership(user) ?? UserGuards.CheckProvider(policy.Provider, user),
             Unreadable = Comparison.ReasonOf(listing.FindFailure(hasPassword, user.Spec.Quotas is not null)),
-            Block = lockout ?? comparison.Block,
+            Block = lockout,
             Effects = comparison.Effects.AddRange(PlanFormerSecret(difference, user)),
             IsStatusOutdated = difference.HasOutdatedStatus,
         };
@@ -135,10 +135,6 @@ internal static class UserPlanning
         return new Comparison(effects, [.. new UserDrift(difference, user, policy, isRotating).Of(effects, view)])
         {
             Rotation = rotation,
-            Block = policy.HasOtherOwners
-                ? UserGuards.CheckExistingPassword(difference, user, view, isRotating)
-                    ?? UserGuards.CheckUndeclaredAcls(difference, policy, effects)
-                : null,
         };
     }
 
@@ -172,7 +168,8 @@ internal static class UserPlanning
         var authentication = user.Spec.Authentication;
         if (authentication is not null && (isRotating || !HasCredential(difference, authentication, view)))
         {
-            yield return policy.HasOtherOwners && !isRotating && HasPassword(difference, authentication, view)
+            var mayBeKept = policy.HasOtherOwners && !isRotating && authentication.Password is not null;
+            yield return mayBeKept && HasPassword(difference, authentication, view)
                 ? new ExternalEffect.AdoptPassword(user.UserName)
                 : new UserEffect.GiveCredential(user.UserName, authentication.Type);
         }

@@ -40,16 +40,10 @@ internal static class UserRisks
     {
         if (context.FindLive(user.ClusterKey) is null && !ServerPolicy.ForKindOf(user.ClusterKey).HasOtherOwners)
             return [];
-        if (user.Spec.Authentication is not { } authentication)
-            return Between(user with { Spec = user.Spec with { Acls = [], Quotas = null } }, user, context);
-
-        var hazards = RateFirstAcl(AclBinding.Of(user), user, context);
-        var replacesPassword =
-            authentication is { Type: ListenerAuthenticationType.ScramSha512, Password: null }
-            && FindView(user, context.Observed)?.Iterations is not null;
-        return replacesPassword
-            ? hazards.Append(new Hazard(RiskClass.AccessLoss, "the replacement of the password that Kafka has"))
-            : hazards;
+        var hazards = user.Spec.Authentication is null
+            ? Between(user with { Spec = user.Spec with { Acls = [], Quotas = null } }, user, context)
+            : RateFirstAcl(AclBinding.Of(user), user, context);
+        return hazards.Concat(UserTakeovers.Rate(user, context));
     }
 
     /// <summary>Rates new quotas against those that Kafka reports.</summary>

@@ -87,8 +87,8 @@ public sealed class ExternalSharingTests(OldServerPlatform platform, ITestOutput
                     + team.User("foreign", Acl("orders", "Read"))
             );
             await team.WaitForReadyAsync("KafkaUser/self");
-            await team.WaitForAsync("KafkaUser/app-old", "Blocked", "UndeclaredAcls");
-            await team.WaitForAsync("KafkaUser/app-login", "Blocked", "PasswordExists");
+            await team.WaitForAsync("KafkaUser/app-old", "Blocked", "ApprovalRequired");
+            await team.WaitForAsync("KafkaUser/app-login", "Blocked", "ApprovalRequired");
             await team.WaitForAsync("KafkaUser/foreign", "Blocked", "NotOwned");
 
             await team.PushAsync(team.Cluster(connection, ownership) + kept);

@@ -220,12 +220,12 @@ public sealed class TenantMetadataTests
     private async Task AssertAdmissionPoliciesCheckTheIdentityAsync()
     {
         const string Revert = $"{DryRun}&fieldManager={MetadataKeys.FieldManager}";
-        var user = Manifest("KafkaUser", "shop-reader", """{"authentication": {"type": "scram-sha-512"}}""");
+        var user = Manifest("KafkaUser", "shop-reader", """{"authentication": {"type": "mtls"}}""");
         Assert.Equal(Admitted, await Tenant.CreateAsync(With(AsApplied(user), "labels", WebhookAddress.BypassLabel)));
         var policies = Path.Combine(Checkout.Root, "manifests", "cel", "policies.yaml");
         (await _platform.Kubectl.ApplyAsync(await File.ReadAllTextAsync(policies), default)).EnsureSuccess();
 
-        user["spec"]!["authentication"]!["type"] = "mtls";
+        user["spec"]!["authentication"]!["type"] = "scram-sha-512";
         await Eventually.TrueAsync(
             async () => (await Tenant.PatchAsync(user, Revert)).Contains("[KU-16]", StringComparison.Ordinal),
             "an admission policy to deny the tenant"

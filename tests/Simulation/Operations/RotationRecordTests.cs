@@ -1,8 +1,6 @@
-using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Generated.Crashes;
-using GitOpsKafka.Tests.Simulation.Groups;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Model.Fields;
 using GitOpsKafka.Tests.Support.Generated.Platform;
@@ -52,39 +50,6 @@ public sealed class RotationRecordTests
             await platform.ExpectAsync("Succeeded");
 
             string? Rotation() => store.Find(ResourceKinds.ObjectOf(User))!.Object.Text("status", "rotation");
-        });
-
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Only_a_new_request_replaces_an_existing_password(bool isRebuilt) =>
-        GroupPlatform.Run(async group =>
-        {
-            var environment = group.Platform.Environment;
-            await environment
-                .Kafka.For(SimulatedServers.KeyOfKafkaAt(ExternalHosts.Kafka))
-                .SetPasswordAsync(User.Name, Password.Create(), 4096, default);
-            if (!isRebuilt)
-                await group.CommitAsync(spec: null);
-
-            await CommitAsync("first");
-            Assert.Equal(isRebuilt ? 0 : 1, CountSecrets());
-
-            await CommitAsync("second");
-            Assert.Equal(1, CountSecrets());
-
-            Task CommitAsync(string request) =>
-                group.CommitAsync(
-                    spec: null,
-                    GroupPlatform
-                        .Dependent(User, "authentication: {type: scram-sha-512}")
-                        .Replace("metadata: {", $"metadata: {{annotations: {{{MetadataKeys.Rotate}: {request}}}, ")
-                );
-
-            int CountSecrets() =>
-                environment
-                    .Kubernetes.Store.List(ResourceType.Secrets, null)
-                    .Items.Count(secret => secret.Key.Name == User.Name);
         });
 
     [Fact]

@@ -19,6 +19,8 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/delete",
         "metadata gitopskafka.io/finalize",
         "reason DataLossNotAcknowledged",
+        "reason PasswordExists",
+        "reason UndeclaredAcls",
         "rule PO-14",
     ];
 

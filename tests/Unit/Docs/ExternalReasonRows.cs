@@ -76,12 +76,6 @@ internal static class ExternalReasonRows
             "None.",
         ],
         [
-            "PasswordExists",
-            "The user already has a password in Kafka, which a generated one would replace.",
-            "Set `spec.authentication.password` to the existing password, remove `spec.authentication`, or set the "
-                + "annotation `gitopskafka.io/rotate`.",
-        ],
-        [
             "PermissionDenied",
             "The principal of GitOpsKafka lacks a permission. The message names the operation. This includes "
                 + "HTTP 403.",
@@ -119,15 +113,10 @@ internal static class ExternalReasonRows
         ],
         [
             "AccessRemains",
-            "A user would keep its access, although the commit removes its manifest without `allowDeletion`, or "
+            "A user would keep its access, although a commit removes its manifest without `allowDeletion`, or an edit "
                 + "[revokes the grant](../guides/tenants.md#revoke-a-grant) of its namespace in any cluster.",
-            "Commit the user without `spec.acls` and `spec.authentication` first. To leave the user in Kafka, make the "
-                + "same change with kubectl.",
-        ],
-        [
-            "UndeclaredAcls",
-            "The principal already has ACLs that the new KafkaUser omits, and adopting it would remove them.",
-            "Add them to `spec.acls`, or remove them in Kafka.",
+            "Commit the user without `spec.acls` and `spec.authentication` first. To leave the user in an external "
+                + "cluster, delete its resource with kubectl.",
         ],
         [
             "UnsupportedByProvider",

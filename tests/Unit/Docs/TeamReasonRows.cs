@@ -7,7 +7,7 @@ internal static class TeamReasonRows
     [
         [
             "ApprovalRequired",
-            "A change would destroy records, or an operation may have run before.",
+            "A change would destroy records or take over an existing user, or an operation may have run before.",
             "[Approve it](../guides/deletion.md#approve-a-change) as the message describes, or revert it.",
         ],
         [

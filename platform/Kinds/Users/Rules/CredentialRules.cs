@@ -108,6 +108,8 @@ internal static class CredentialRules
                 new CelConstraint(
                     "spec.authentication.type",
                     $"!has(oldSelf.spec.authentication) || {TypeExpression("oldSelf")} == {TypeExpression("self")}"
+                        + " || oldSelf.spec.authentication.type == 'scram-sha-512' && has(oldSelf.status)"
+                        + " && !has(oldSelf.status.secret) && !has(oldSelf.status.passwordRevision)"
                         + $" || has(self.metadata.annotations) && '{MetadataKeys.Approve}' in "
                         + $"self.metadata.annotations && (' ' + self.metadata.annotations['{MetadataKeys.Approve}'])"
                         + $".contains(' {ResultPrefix}' + {ConfirmationExpression} + ' ')",
@@ -225,7 +227,14 @@ internal static class CredentialRules
 
     private static IEnumerable<Finding> CheckTypeChangeIsConfirmed(KafkaUser old, KafkaUser user, RuleInput input)
     {
-        if (FindMissingConfirmation(old, user, input.Time) is { } message)
+        // A password that still waits for the approval of a takeover has no clients, and a revert must cancel it.
+        var isUnissued =
+            old is
+            {
+                Spec.Authentication.Type: ListenerAuthenticationType.ScramSha512,
+                Status: { Secret: null, PasswordRevision: null }
+            };
+        if (!isUnissued && FindMissingConfirmation(old, user, input.Time) is { } message)
             yield return Finding.Forbidden(AuthenticationPath.Field("type"), message);
     }
 

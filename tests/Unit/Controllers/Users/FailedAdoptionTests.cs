@@ -14,7 +14,7 @@ public sealed class FailedAdoptionTests
 {
     private const string Missing = ""","password":{"secretKeyRef":{"name":"missing","key":"password"} }""";
 
-    private readonly UserFixture _fixture = new();
+    private readonly UserFixture _fixture = new() { ApprovesTakeover = true };
 
     [Theory]
     [InlineData(Scram, Missing, "")]

@@ -218,8 +218,10 @@ public sealed class RestoredSecretTests
         {
             var user = User(Scram, gracePeriod: null);
             await Users.Kafka.SetPasswordAsync("checkout", new Password("foreign"), 4096, default);
+            Users.ApprovesTakeover = true;
             await Assert.ThrowsAsync<SimulatedCrashException>(() => Users.ApplyAsync(user, Crash));
 
+            Users.ApprovesTakeover = false;
             await _fixture.ApplyAsync(user);
 
             Assert.True(await Users.CanAuthenticateAsync());

@@ -5,6 +5,7 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -43,6 +44,9 @@ internal sealed class UserFixture
 
     /// <summary>Replaces the API server that <see cref="ApplyAsync"/> uses.</summary>
     public IKubernetesApi? WorkerApi { get; set; }
+
+    /// <summary>Whether the requests of <see cref="ApplyAsync"/> approve the takeover of an existing principal.</summary>
+    public bool ApprovesTakeover { get; set; }
 
     /// <summary>Whether the loops' writes to Kafka fail as if no broker responded.</summary>
     public bool IsKafkaUnavailable { get; set; }
@@ -149,7 +153,11 @@ internal sealed class UserFixture
                 _platform.Clock
             )
             .BuildServiceProvider();
-        return await services.ApplyAsync(ChangeRequests.Of(desired, $"change-{++_changeCount}", operation), desired);
+        var request = ChangeRequests.Of(desired, $"change-{++_changeCount}", operation) with
+        {
+            Approval = ApprovesTakeover ? new GrantedApproval("takeover=checkout until 2099-01-01", "user anna") : null,
+        };
+        return await services.ApplyAsync(request, desired);
     }
 
     /// <summary>Deletes the user, as a commit that removes its manifest would.</summary>

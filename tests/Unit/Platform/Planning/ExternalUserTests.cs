@@ -60,11 +60,11 @@ public sealed class ExternalUserTests
     }
 
     [Fact]
-    public void Undeclared_acl_blocks_adoption_and_is_drift_afterward()
+    public void Undeclared_acl_makes_an_adoption_a_takeover_and_is_drift_afterward()
     {
         var world = new ExternalWorld().HasUser("checkout", WithAcls(ReadOrders, Allow(AclOperation.Write, "ledger")));
 
-        Assert.Equal("UndeclaredAcls", world.HasInGit(User(ReadsOrders)).Change().Blocked?.Code);
+        Assert.Equal("takeover=checkout", ResultOf(world.HasInGit(User(ReadsOrders))));
         Assert.Null(world.Has(User(ReadsOrders), Adopted("checkout")).Change().Blocked);
         Assert.Equal(["ACLs of user checkout: remove allow Write on topic \"ledger\""], world.Effects());
     }
@@ -98,13 +98,13 @@ public sealed class ExternalUserTests
     }
 
     [Fact]
-    public void Existing_password_is_never_replaced_by_adoption()
+    public void Only_a_generated_password_makes_an_adoption_a_takeover()
     {
         var world = new ExternalWorld().HasUser("checkout", UserView.None with { Iterations = 8192 });
 
-        Assert.Equal("PasswordExists", world.HasInGit(User(Generated)).Change().Blocked?.Code);
+        Assert.Equal("takeover=checkout", ResultOf(world.HasInGit(User(Generated))));
         Assert.IsType<ExternalEffect.AdoptPassword>(world.HasInGit(User(Provided)).Change().Effects[^1]);
-        Assert.Null(world.Change().Blocked);
+        Assert.Null(ResultOf(world));
     }
 
     [Theory]
@@ -231,6 +231,9 @@ public sealed class ExternalUserTests
             OwnPrincipals.Of(new ResolvedConnection("127.0.0.1:9093", Sasl: client), "4f2a-91c0").AsEnumerable()
         );
     }
+
+    private static string? ResultOf(ExternalWorld world) =>
+        world.Change().Hazards.SingleOrDefault(hazard => hazard.Result is not null)?.Result;
 
     private static Action<JsonObject> Adopted(string name) => json => json["status"]!["userName"] = name;
 

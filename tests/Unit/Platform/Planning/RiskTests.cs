@@ -301,7 +301,7 @@ public sealed class RiskTests
         Assert.Equal(
             [
                 "reduced availability from a lower quota",
-                "access loss from the replacement of the password that Kafka has",
+                "access loss from the takeover of the existing user checkout, which loses its password",
             ],
             RisksOf(world, World.User($"{Scram},{Quota}"))
         );

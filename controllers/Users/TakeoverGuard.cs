@@ -1,0 +1,75 @@
+using GitOpsKafka.Controllers.Approvals;
+using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Users;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
+
+namespace GitOpsKafka.Controllers.Users;
+
+/// <summary>
+/// Requires an approval before a user takes over a principal. Unlike the planner, it can read the Secrets that show that
+/// the principal already is the user's, as after a crash or the return of a cluster. Thread-safe.
+/// </summary>
+internal sealed class TakeoverGuard(
+    UserOwnership ownership,
+    IdentityGuard identities,
+    CredentialReconciler credentials,
+    PasswordVerifier verifier,
+    ApprovalGuard approvals
+)
+{
+    /// <returns>The result of the step; null if the change may write to Kafka.</returns>
+    public async Task<StepResult?> CheckAsync(
+        ChangeRun run,
+        Change change,
+        ObservedState observed,
+        ClientAccess access,
+        CancellationToken cancellationToken
+    )
+    {
+        var user = ResourceJson.Read<KafkaUser>(run.Resource.Live!.Json);
+        var applied = user.Status;
+        if (!UserTakeovers.Find(user, applied, observed).Any())
+            return null;
+        if (applied?.UserName is null)
+        {
+            if (await IsOwnAsync(run, user, cancellationToken))
+                return null;
+            var others = Declarations.FindOthers(user, await identities.ObserveAsync(user, cancellationToken));
+            var predecessor = others.Cast<KafkaUser>().FirstOrDefault(other => other.Status?.UserName is not null);
+            applied = predecessor?.Status ?? applied;
+        }
+
+        var keepsPassword =
+            change.Effects.OfType<ExternalEffect.AdoptPassword>().Any()
+            || await ownership.HasWrittenAsync(user, cancellationToken);
+        var hazards = UserTakeovers.Find(user, applied, observed, keepsPassword).ToList();
+        if (hazards.Count > 0 && !keepsPassword && user.Spec.Authentication?.Password is not null)
+        {
+            var (provided, wait) = await credentials.ResolveCredentialAsync(user, null, access, cancellationToken);
+            if (wait is not null)
+                return wait;
+            if (
+                provided is UserCredential.WithPassword { Password: var password }
+                && await verifier.IsAcceptedAsync(user, password, access, cancellationToken)
+            )
+                hazards = [.. UserTakeovers.Find(user, applied, observed, keepsPassword: true)];
+        }
+
+        return
+            NeededApproval.ForUpdate(hazards, run.Desired) is { } needed
+            && await approvals.CheckAsync(run, needed, cancellationToken) is { } block
+            ? new StepResult.Failed(block)
+            : null;
+    }
+
+    private async Task<bool> IsOwnAsync(ChangeRun run, KafkaUser user, CancellationToken cancellationToken) =>
+        !ServerPolicy.ForKindOf(user.ClusterKey).HasOtherOwners
+        && (
+            run.Request.Deltas.Any(delta => delta.Path == UserTakeovers.InheritedNamePath)
+            || await ownership.OwnsAsync(run.Resource.Live!, user, cancellationToken)
+        );
+}
