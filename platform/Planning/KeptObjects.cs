@@ -1,5 +1,7 @@
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Tenancy;
 
@@ -23,6 +25,13 @@ public static class KeptObjects
     {
         if (LiveRelatedResources.Read(live) is not { } resource || LiveRelatedResources.Read(cluster) is not { } parent)
             return "the resource or its cluster does not match the schema of its kind";
+        // The removal of a grant waits for this revocation, although kubectl has already made it live.
+        if (
+            ResourceKinds.Of(resource) is ITenantKind kind
+            && kind.HasGivenAccess(resource)
+            && !TenantAccess.IsEntitledIn(parent, resource)
+        )
+            parent = Acceptance.Of(cluster).FindVersion(cluster) ?? parent;
         if (
             TenantAccess.IsTenantResource(resource)
             && TenantAccess.CheckOwnership(resource, parent, observed, MustNotInherit) is { } block

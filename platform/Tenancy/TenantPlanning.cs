@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Incremental;
+using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 
@@ -88,25 +89,30 @@ internal static class TenantPlanning
 
     /// <summary>
     /// Blocks an update that removes or narrows a grant while clients would keep the access that it gave them. The
-    /// worker cannot end that access later, because without the grant nothing proves that a name was the tenant's.
+    /// worker cannot end that access later, because without the grant nothing proves that a name was the tenant's. An
+    /// edit with kubectl is live before it is applied, so the update is compared with the accepted version.
     /// </summary>
     public static Change BlockIneffectiveRevocation(Change change, Revision revision, ObservedState observed)
     {
-        var related = new LiveRelatedResources(observed);
         if (
-            change is not { Blocked: null, Desired: { IsUnmanaged: false, Value: var desired } }
+            change is not { Blocked: null, Operation: ChangeOperation.Update, Desired.Value: var desired }
             || ResourceKinds.Get(change.Key.Kind) is not IMultiTenantKind shared
-            || related.Find(change.Key) is not { } current
-            || !TenantRisks.Between(shared.TenantsOf(current), shared.TenantsOf(desired)).Any()
+            || ManifestRisks.FindApply(change) is null
+            || observed.Find(ResourceKinds.ObjectOf(change.Key)) is not { } live
         )
             return change;
+        // If kubectl has edited a cluster from Git, its earlier grants are unknown.
+        var accepted = Acceptance.Of(live).FindVersion(live);
+        if (accepted is not null && !TenantRisks.Between(shared.TenantsOf(accepted), shared.TenantsOf(desired)).Any())
+            return change;
+        var related = new LiveRelatedResources(observed);
         var remaining = (
             from kind in ResourceKinds.All
             where kind is ITenantKind
             from resource in related.InAllNamespaces(kind.Name)
             where ((ITenantKind)kind).HasGivenAccess(resource) && !resource.IsYielding()
             where TenantAccess.IsTenantResource(resource) && resource.TryParentKey() == change.Key
-            where TenantAccess.CheckWrite(resource, current, observed, related) is null && ExceedsNewGrant(resource)
+            where HasKeptName((ITenantKind)kind, resource) && ExceedsNewGrant(resource)
             select resource.Key
         ).Min();
         if (remaining is null)
@@ -115,6 +121,14 @@ internal static class TenantPlanning
             $"the clients of {remaining} would keep access that spec.tenants no longer grants: delete that resource, "
             + "or remove its ACLs outside the new prefixes";
         return change with { Blocked = new BlockReason(TenantAccess.AccessRemains, explanation) };
+
+        bool HasKeptName(ITenantKind kind, Resource resource) =>
+            accepted is null
+                ? kind.FindWithSameName(resource, related)
+                    .All(other => TenantAccess.IsTenantResource(other) || IsUnadopted(other))
+                : TenantAccess.CheckWrite(resource, accepted, observed, related, IsUnadopted) is null;
+
+        static bool IsUnadopted(Resource other) => other is IServerObject { AdoptedName: null };
 
         // An update in the same commit may need the new prefixes, so it cannot come first.
         bool ExceedsNewGrant(Resource resource)

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Platform.Tenancy;
 /// </summary>
 internal static class TenantRules
 {
-    /// <summary>The warning for a privileged user whose name a tenant could have used.</summary>
+    /// <summary>The message for a privileged user whose name a tenant could have used.</summary>
     public const string NameOfTenant =
         "has a prefix in userPrefixes of a tenant, which may hold a credential for this name; choose another name";
 

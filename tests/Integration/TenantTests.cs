@@ -62,7 +62,7 @@ public abstract class TenantTests(LivePlatform platform, ITestOutputHelper outpu
             );
             await DeleteAsync("kafkatopic/bakery.recipes", "kafkauser/bakery-oven", "kafkauser/bakery-till");
             Assert.True(await IsInKafkaAsync("bakery.recipes"));
-            Assert.NotNull((await Platform.Admin.DescribeUsersAsync("bakery-oven", default))["bakery-oven"].Iterations);
+            Assert.Empty(await Platform.Admin.DescribeUsersAsync("bakery-oven", default));
 
             (
                 await Platform.Kubectl.RunAsync(
@@ -77,7 +77,7 @@ public abstract class TenantTests(LivePlatform platform, ITestOutputHelper outpu
         });
 
     private static string ClusterManifest(string tenant) =>
-        Manifests.Cluster(Cluster, security: OpenCluster.LinesWithoutListeners)
+        Manifests.Cluster(Cluster, security: "  internalTls: true\n  authorization: {type: simple}\n")
         + $$"""
               listeners:
                 - {name: login, port: 9093, tls: true, authentication: {type: scram-sha-512} }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Resources;
 using static GitOpsKafka.Tests.Support.Rules.RuleCase;
@@ -38,7 +39,7 @@ internal static class TenantCases
         ),
         Denies(
             "TN-02",
-            Create(WebAs("shop-admin"), SharedCluster),
+            Create(WebAs("shop-admin"), SharedCluster.WithSuperUser("shop-admin")),
             "spec.userName: Invalid value: \"shop-admin\": is reserved in this cluster; choose another name",
             Create(WebAs("shop-admin2"), SharedCluster)
         ),
@@ -88,35 +89,66 @@ internal static class TenantCases
             "spec.tenants[0].namespaces[0]: Forbidden: is the namespace of the cluster, which no grant can limit; remove it",
             Create(SharedCluster)
         ),
-        Warns(
+        Denies(
             "TN-05",
             Create(Prod with { Spec = Prod.Spec with { Tenants = [ShopTenant] } }),
-            "spec.tenants: the clients of each tenant can use every topic; set spec.authorization.type to simple to isolate them",
+            "spec.tenants[0]: Forbidden: the clients of this tenant could use every topic; "
+                + "set spec.authorization.type to simple",
             Create(SharedCluster)
         ),
         Warns(
             "TN-05",
+            Create(Prod with { Spec = Prod.Spec with { Tenants = [ShopTenant with { UserPrefixes = [] }] } }),
+            "spec.tenants[0]: the clients of this tenant could use every topic; set spec.authorization.type to simple",
+            Create(SharedCluster)
+        ),
+        Denies(
+            "TN-05",
             Create(SharedCluster.Set(("allow.everyone.if.no.acl.found", "true"))),
-            "spec.config[allow.everyone.if.no.acl.found]: lets the clients of each tenant use every topic that has "
-                + "no ACL; remove it to isolate them",
+            "spec.tenants[0]: Forbidden: the clients of this tenant could use every topic that has no ACL; "
+                + "remove allow.everyone.if.no.acl.found",
             Create(SharedCluster.Set(("allow.everyone.if.no.acl.found", "false")))
         ),
-        Warns(
+        Denies(
             "TN-07",
             Create(
                 WebWith(AclResourceType.Topic, "payments", AclOperation.Write).InNamespace("streaming"),
                 SharedCluster
             ),
-            "metadata.name: Invalid value: \"shop-web\": has a prefix in userPrefixes of a tenant, which may hold a "
-                + "credential for this name; choose another name",
-            Create(Web.InNamespace("streaming"), SharedCluster)
+            "spec.acls[0].resource.name: Forbidden: is outside the grant of a tenant, and user \"shop-web\" has a "
+                + "prefix in userPrefixes of a tenant, which may hold a credential for this name; choose another name",
+            Create(
+                WebWith(AclResourceType.Topic, "shop.carts", AclOperation.Write).InNamespace("streaming"),
+                SharedCluster
+            )
         ),
-        Warns(
+        Denies(
             "TN-08",
-            Create(SharedCluster),
+            Create(SharedCluster.WithSuperUser("shop-admin")),
             "spec.authorization.superUsers[0]: Invalid value: \"shop-admin\": has a prefix in userPrefixes of a "
                 + "tenant, which may hold a credential for this name; choose another name",
-            Create(SharedWith(ShopTenant with { UserPrefixes = ["shop-app-"] }))
+            Create(SharedCluster)
+        ),
+        Denies(
+            "TN-09",
+            Create(SharedCluster, ConnectWithGroup("shop.cdc")),
+            "spec.tenants[0].topicPrefixes[0]: Invalid value: \"shop.\": covers \"shop.cdc-configs\", which "
+                + "KafkaConnect etl uses internally; choose another prefix or another name",
+            Create(SharedCluster, ConnectWithGroup("cdc"))
+        ),
+        Denies(
+            "TN-09",
+            Create(ConnectWithGroup("public.cdc"), SharedCluster),
+            "spec.clusterRef: Forbidden: the prefix \"public.\" in the cluster's spec.tenants covers "
+                + "\"public.cdc-configs\", which KafkaConnect etl uses internally; choose another prefix or another name",
+            Create(ConnectWithGroup("cdc"), SharedCluster)
+        ),
+        Denies(
+            "TN-10",
+            Create(SharedWith(ShopTenant with { GroupPrefixes = ["shop-"] }), RegistrySamples.Shop),
+            "spec.tenants[0].groupPrefixes[0]: Invalid value: \"shop-\": covers \"shop-registry\", which "
+                + "SchemaRegistry shop uses internally; choose another prefix or another name",
+            Create(SharedCluster, RegistrySamples.Shop)
         ),
         Warns(
             "TN-06",
@@ -126,4 +158,10 @@ internal static class TenantCases
             Create(SharedWith(ShopTenant with { MaxPartitions = 12 }), Carts)
         ),
     ];
+
+    private static KafkaConnect ConnectWithGroup(string group) =>
+        ConnectSamples.Etl with
+        {
+            Spec = ConnectSamples.Etl.Spec with { GroupId = group },
+        };
 }

@@ -44,8 +44,14 @@ internal static class TenantSamples
             Spec = UserCases.SecuredCluster.Spec with
             {
                 Tenants = tenants,
-                Authorization = new Authorization { SuperUsers = ["shop-admin"] },
+                Authorization = new Authorization { SuperUsers = ["admin"] },
             },
+        };
+
+    public static KafkaCluster WithSuperUser(this KafkaCluster cluster, string name) =>
+        cluster with
+        {
+            Spec = cluster.Spec with { Authorization = new Authorization { SuperUsers = [name] } },
         };
 
     public static KafkaTopic InNamespace(this KafkaTopic topic, string @namespace) =>

@@ -1,10 +1,11 @@
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 using GitOpsKafka.Platform.Tenancy;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
-/// <summary>TN-05 and TN-08: a cluster that has tenants enforces ACLs on them.</summary>
+/// <summary>TN-05 and TN-08 to TN-10: a tenant of a cluster gets no access outside its grant.</summary>
 internal static class TenantIsolationRules
 {
     private const string AllowEveryone = "allow.everyone.if.no.acl.found";
@@ -13,14 +14,15 @@ internal static class TenantIsolationRules
     [
         Rule.State<KafkaCluster>(
             "TN-05",
-            Severity.Warn,
-            "A cluster that has tenants has authorization",
-            "Grants limit only the resources of a tenant. Without ACLs, its clients can read and delete every topic.",
+            Severity.Deny,
+            "A cluster whose tenants can have users enforces ACLs",
+            "Grants limit only the resources of a tenant. Without ACLs, its clients can read and delete every topic. "
+                + "For a tenant without userPrefixes, the rule only warns.",
             CheckAuthorization
         ),
         Rule.State<KafkaCluster>(
             "TN-08",
-            Severity.Warn,
+            Severity.Deny,
             "A super user does not have a tenant's prefix",
             "The tenant may have used the name before, and its credential would then have every permission.",
             CheckSuperUsers
@@ -29,6 +31,66 @@ internal static class TenantIsolationRules
 
     /// <summary>Returns whether every client may use a resource that has no ACL.</summary>
     public static bool AllowsEveryone(KafkaCluster cluster) => new Settings(cluster.Spec.Config).IsTrue(AllowEveryone);
+
+    /// <summary>Creates the rule that no prefix of a tenant covers the topics or the group of a service.</summary>
+    /// <param name="clusterOf">Returns the name of the service's KafkaCluster, or null if it has none.</param>
+    public static Rule ProtectState<T>(
+        string id,
+        string why,
+        Func<T, string?> clusterOf,
+        Func<T, IEnumerable<string>> topicsOf,
+        Func<T, string> groupOf
+    )
+        where T : Resource
+    {
+        var kind = typeof(T).Name;
+        var title = $"No prefix of a tenant covers the internal topics or the group of a {kind}";
+        return Rule.State<Resource>(id, Severity.Deny, title, why, Check).For(KafkaCluster.KindName, kind);
+
+        IEnumerable<Finding> Check(Resource subject, RuleInput input) =>
+            subject switch
+            {
+                KafkaCluster { Spec.Tenants.Count: > 0 } cluster => input
+                    .Related.OfKind<T>(cluster.Metadata.Namespace)
+                    .Where(service => clusterOf(service) == cluster.Metadata.Name)
+                    .SelectMany(service => FindCovered(cluster, service)),
+                T service
+                    when clusterOf(service) is { } name
+                        && input.Related.FindSiblingCluster(service, name) is { } cluster => FindCovered(
+                        cluster,
+                        service
+                    )
+                    .Select(found =>
+                        Finding.Forbidden(
+                            FieldPath.Spec.Field("clusterRef"),
+                            $"the prefix {found.Found} in the cluster's spec.tenants {found.Detail}"
+                        )
+                    ),
+                _ => [],
+            };
+
+        IEnumerable<Finding> FindCovered(KafkaCluster cluster, T service) =>
+            from entry in TenantRules.TenantsOf(cluster)
+            from field in new[]
+            {
+                (Name: "topicPrefixes", Prefixes: entry.Tenant.TopicPrefixes, Used: topicsOf(service)),
+                (Name: "readableTopicPrefixes", Prefixes: entry.Tenant.ReadableTopicPrefixes, Used: topicsOf(service)),
+                (
+                    Name: "groupPrefixes",
+                    Prefixes: entry.Tenant.GroupPrefixes,
+                    Used: Enumerable.Repeat(groupOf(service), 1)
+                ),
+            }
+            from prefix in (field.Prefixes ?? []).Index()
+            let name = field.Used.FirstOrDefault(used => used is not null && TenantGrant.Covers([prefix.Item], used))
+            where name is not null
+            select Finding.Invalid(
+                entry.Path.Field(field.Name).Index(prefix.Index),
+                Print.Value(prefix.Item),
+                $"covers {Print.Value(name)}, which {kind} {service.Metadata.Name} uses internally; "
+                    + "choose another prefix or another name"
+            );
+    }
 
     private static IEnumerable<Finding> CheckSuperUsers(KafkaCluster cluster, RuleInput input) =>
         from entry in (cluster.Spec.Authorization?.SuperUsers ?? []).Index()
@@ -41,15 +103,18 @@ internal static class TenantIsolationRules
 
     private static IEnumerable<Finding> CheckAuthorization(KafkaCluster cluster, RuleInput input)
     {
-        if (cluster.Spec is { Tenants.Count: > 0, Authorization: null })
-            yield return Finding.FieldRemark(
-                FieldPath.Spec.Field("tenants"),
-                "the clients of each tenant can use every topic; set spec.authorization.type to simple to isolate them"
-            );
-        if (cluster.Spec.Tenants is { Count: > 0 } && AllowsEveryone(cluster))
-            yield return Finding.FieldRemark(
-                Settings.Path(AllowEveryone),
-                "lets the clients of each tenant use every topic that has no ACL; remove it to isolate them"
-            );
+        if (cluster.Spec.Authorization is not null && !AllowsEveryone(cluster))
+            yield break;
+        var detail = cluster.Spec.Authorization is null
+            ? "the clients of this tenant could use every topic; set spec.authorization.type to simple"
+            : $"the clients of this tenant could use every topic that has no ACL; remove {AllowEveryone}";
+        foreach (var (path, tenant) in TenantRules.TenantsOf(cluster))
+        {
+            // An existing violation must not excuse a further namespace.
+            var finding = Finding.Forbidden(path, detail).WithHiddenValue(string.Join(' ', tenant.Namespaces ?? []));
+            yield return tenant.UserPrefixes is { Count: > 0 }
+                ? finding
+                : Finding.FieldRemark(path, detail).AsWarning();
+        }
     }
 }

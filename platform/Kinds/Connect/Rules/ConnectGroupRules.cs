@@ -1,8 +1,9 @@
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Connect.Rules;
 
-/// <summary>CN-01, CN-02 and CN-09: validates the group ID and the storage topics of a KafkaConnect.</summary>
+/// <summary>CN-01, CN-02, CN-09 and TN-09: validates the group ID and the storage topics of a KafkaConnect.</summary>
 internal static class ConnectGroupRules
 {
     public static IEnumerable<Rule> All { get; } =
@@ -29,6 +30,13 @@ internal static class ConnectGroupRules
             "The storage topics hold the connectors and their offsets, so connectors would restart from the beginning. "
                 + "During the change, both old and new workers would run them.",
             CheckGroupAndTopicsUnchanged
+        ),
+        TenantIsolationRules.ProtectState<KafkaConnect>(
+            "TN-09",
+            "The tenant could read the configuration of every connector, add connectors, or delete their offsets.",
+            connect => connect.Spec.ClusterRef?.Name,
+            connect => StorageTopic.Of(connect.Spec, connect.GroupId).Select(topic => topic.Name),
+            connect => connect.GroupId
         ),
     ];
 

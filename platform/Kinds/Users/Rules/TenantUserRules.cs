@@ -18,9 +18,10 @@ internal static class TenantUserRules
     [
         Rule.State<KafkaUser>(
             "TN-07",
-            Severity.Warn,
-            "A user with ACLs in the namespace of the cluster does not have a tenant's prefix",
-            "The tenant may have used the name before. Kafka cannot revoke its certificate, which would get these ACLs.",
+            Severity.Deny,
+            "A user with a tenant's prefix has no permission outside that tenant's grant",
+            "The tenant may have used the name before, and its credential would get the ACLs of a user in the "
+                + "cluster's namespace.",
             CheckOutsidePrefixes
         ),
     ];
@@ -100,17 +101,19 @@ internal static class TenantUserRules
 
     private static IEnumerable<Finding> CheckOutsidePrefixes(KafkaUser user, RuleInput input)
     {
-        if (
-            !TenantAccess.IsTenantResource(user)
-            && input.Related.FindParent<Resource>(user) is { } cluster
-            && TenantRules.HasUserPrefix(cluster, user.UserName)
-            && AclEntry.Of(user).Any(entry => entry.Acl.Permission == AclPermission.Allow)
-        )
-            yield return Finding.Invalid(
-                UserNameRules.NamePath(user),
-                Print.Value(user.UserName),
-                TenantRules.NameOfTenant
-            );
+        if (TenantAccess.IsTenantResource(user) || input.Related.FindParent<Resource>(user) is not { } cluster)
+            return [];
+        return from grant in TenantRules.TenantsOf(cluster)
+            where TenantGrant.Covers(grant.Tenant.UserPrefixes, user.UserName)
+            from entry in AclEntry.Of(user)
+            where entry.Acl.Permission == AclPermission.Allow
+            from excess in CheckAcl(entry, grant.Tenant with { MaxPartitions = null }, mayAllowEveryone: false)
+            select Finding
+                .Forbidden(
+                    excess.Path,
+                    $"is outside the grant of a tenant, and user {Print.Value(user.UserName)} {TenantRules.NameOfTenant}"
+                )
+                .WithHiddenValue($"{entry.Subject} {excess.Detail}");
     }
 
     private static IEnumerable<Finding> CheckAcl(AclEntry entry, Tenant tenant, bool mayAllowEveryone) =>

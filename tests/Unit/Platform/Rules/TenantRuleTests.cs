@@ -100,7 +100,7 @@ public sealed class TenantRuleTests
     [InlineData("shop-admin")]
     public void Reserved_user_is_denied_even_if_a_prefix_covers_it(string name)
     {
-        var cluster = SharedWith(ShopTenant with { UserPrefixes = [name[..1]] });
+        var cluster = SharedWith(ShopTenant with { UserPrefixes = [name[..1]] }).WithSuperUser("shop-admin");
 
         Assert.Contains("TN-02", DenialsOf(Create(WebAs(name), cluster)));
     }

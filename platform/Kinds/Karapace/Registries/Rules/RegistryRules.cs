@@ -1,4 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
+using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Rules;
@@ -6,7 +8,7 @@ using GitOpsKafka.Platform.Rules;
 namespace GitOpsKafka.Platform.Kinds.Karapace.Registries.Rules;
 
 /// <summary>
-/// SR-02, SR-03, SR-05 and SR-11: validates the topic, the replica count and the exposure of a SchemaRegistry.
+/// SR-02, SR-03, SR-05, SR-11 and TN-10: validates the topic, the replica count and the exposure of a SchemaRegistry.
 /// </summary>
 internal static class RegistryRules
 {
@@ -73,6 +75,13 @@ internal static class RegistryRules
                     TlsRequired
                 )
             ),
+        TenantIsolationRules.ProtectState<SchemaRegistry>(
+            "TN-10",
+            "The tenant could read, replace or delete the schemas of all teams.",
+            registry => registry.Spec.ClusterRef.Name,
+            registry => [registry.Spec.Topic],
+            registry => KarapaceIdentity.Of(registry)!.Name
+        ),
     ];
 
     private static FieldPath TopicPath => FieldPath.Spec.Field("topic");
