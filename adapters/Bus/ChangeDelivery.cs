@@ -20,7 +20,7 @@ public sealed class ChangeDelivery
     private readonly ReadOnlyMemory<byte> _bytes;
 
     // Null for a blocked or unblocked event.
-    private readonly (ResourceKey Source, long Sequence)? _commit;
+    private readonly (ResourceKey Source, long Sequence, string? Approval)? _commit;
     private readonly bool _isDeletion;
     private readonly LeaderTerm? _term;
     private EventEnvelope? _envelope;
@@ -35,8 +35,8 @@ public sealed class ChangeDelivery
         Lane = LaneKey.Of(envelope.Data);
         _isDeletion = envelope.Data is PlatformEvent.ChangeRequested { Operation: ChangeOperation.Delete };
         _term = LeaderTerm.Of(envelope.Data);
-        if (envelope.Data is PlatformEvent.ChangeRequested { Cause.Commit: var commit })
-            _commit = (commit.Source, commit.Sequence);
+        if (envelope.Data is PlatformEvent.ChangeRequested { Cause.Commit: var commit } request)
+            _commit = (commit.Source, commit.Sequence, request.Approval?.Value);
     }
 
     /// <summary>The event. After <see cref="ReleaseEnvelope"/>, the first access decodes it again.</summary>
@@ -50,9 +50,9 @@ public sealed class ChangeDelivery
     public int Attempt { get; internal set; } = 1;
 
     /// <summary>
-    /// Canceled when a change of the same resource with a strictly higher commit sequence is queued behind this one, so
-    /// that a long wait can end early. A blocked or unblocked event is superseded by any later event of those two
-    /// types.
+    /// Canceled when a change of the same resource is queued behind this one, with a higher commit sequence or with the
+    /// same one and another approval, so that a long wait can end early. A blocked or unblocked event is superseded by
+    /// any later event of those two types.
     /// </summary>
     public CancellationToken Superseded => _superseded.Token;
 
@@ -78,7 +78,8 @@ public sealed class ChangeDelivery
         other._term?.Precedes(_term) != true
         && (_commit, other._commit) switch
         {
-            ({ } older, { } newer) when older.Source == newer.Source => older.Sequence < newer.Sequence,
+            ({ } older, { } newer) when older.Source == newer.Source => older.Sequence < newer.Sequence
+                || (older.Sequence == newer.Sequence && older.Approval != newer.Approval),
             ({ }, { }) => _isDeletion && !other._isDeletion,
             (null, null) => true,
             _ => false,

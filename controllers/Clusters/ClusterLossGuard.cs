@@ -49,20 +49,23 @@ internal sealed class ClusterLossGuard(
             $"{MetadataKeys.Cluster}={cluster.Key.Name}",
             cancellationToken
         );
-        foreach (var claim in claims.Items.Where(IsUnmarked))
-        {
-            var metadata = new JsonObject
-            {
-                ["annotations"] = new JsonObject { [ClusterLosses.RetainedConfig] = mark },
-            };
-            var options = new ApplyOptions(MetadataKeys.DeletionManager);
-            await kubernetes.ApplyAsync(claim.ToApplyPatch("metadata", metadata), options, cancellationToken);
-        }
+        await SetMarksAsync(claims.Items, mark, cancellationToken);
+    }
 
-        bool IsUnmarked(KubeObject claim) =>
-            !claim.IsTerminating
-            && !ForeignObjects.IsForeign(claim)
-            && claim.Annotation(ClusterLosses.RetainedConfig) != mark;
+    /// <summary>Removes the marks from the PVCs of a cluster that has returned, because its spec can change again.</summary>
+    public Task UnmarkVolumesAsync(IEnumerable<KubeObject> claims, CancellationToken cancellationToken) =>
+        SetMarksAsync(claims, mark: null, cancellationToken);
+
+    private async Task SetMarksAsync(IEnumerable<KubeObject> claims, string? mark, CancellationToken cancellationToken)
+    {
+        foreach (var claim in claims.Where(claim => claim.Annotation(ClusterLosses.RetainedConfig) != mark))
+        {
+            if (claim.IsTerminating || ForeignObjects.IsForeign(claim))
+                continue;
+            var annotations = mark is null ? [] : new JsonObject { [ClusterLosses.RetainedConfig] = mark };
+            var patch = claim.ToApplyPatch("metadata", new JsonObject { ["annotations"] = annotations });
+            await kubernetes.ApplyAsync(patch, new ApplyOptions(MetadataKeys.DeletionManager), cancellationToken);
+        }
     }
 
     private async Task<bool> AffectsRecordsAsync(

@@ -69,10 +69,15 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
     public int ThrottleRemovals { get; set; }
 
     /// <returns>The remaining change; null if the live state matches the desired state.</returns>
-    public Change? Plan(ObservedState observed) =>
-        Planner.PlanOne(Desired, Request.Cause.ActiveCommit, observed, Request.ChangeId) is { } change
-            ? ApprovalGate.Release(change, Request.Approval)
-            : null;
+    public Change? Plan(ObservedState observed)
+    {
+        var change = Planner.PlanOne(Desired, Request.Cause.ActiveCommit, observed, Request.ChangeId);
+        if (change?.NeededApproval is null)
+            return change;
+        // The reconciler blocks a running change again if its approval is withdrawn.
+        var isWithdrawn = ReportedBlock.Of(observed.Find(Resource.Key)!)?.Since > Request.PublishedAt;
+        return isWithdrawn ? change : ApprovalGate.Release(change, Request.Approval);
+    }
 
     /// <summary>Returns whether the request carries an approval of the result.</summary>
     public bool IsApproved(string result) => Request.Approval?.Covers(result) == true;

@@ -102,7 +102,7 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
         var predicted = NeededApproval.ForUpdate(change.Hazards, desired);
         if (predicted is null || found?.Result == predicted.Result)
             return predicted;
-        var exemption = kind.LossExemption ?? kind.FindExemption(predicted.Result);
+        var exemption = kind.FindExemption(predicted.Result);
         if (exemption is null)
             return predicted;
         // Only a worker can check the exemption, and it reports the need in the status.

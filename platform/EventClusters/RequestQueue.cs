@@ -132,7 +132,7 @@ public sealed class RequestQueue
         if (newer.Cause.Commit.Source != older.Cause.Commit.Source)
             return true;
         return newer.Cause.Commit.Sequence == older.Cause.Commit.Sequence
-            ? !JsonElement.DeepEquals(newer.Manifest, older.Manifest)
+            ? !JsonElement.DeepEquals(newer.Manifest, older.Manifest) || newer.Approval != older.Approval
             : newer.Cause.Commit.Sequence > older.Cause.Commit.Sequence;
     }
 

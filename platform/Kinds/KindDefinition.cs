@@ -102,7 +102,7 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// Default null, with which the loss always needs an approval.
     /// </summary>
     /// <param name="result">What an approval of the loss would name.</param>
-    internal virtual string? FindExemption(string result) => null;
+    internal virtual string? FindExemption(string result) => LossExemption;
 
     /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
     internal virtual bool CanPlanInvalid => true;

@@ -39,7 +39,10 @@ public static class UpdateConfirmation
     public static string? TokenOf(KubeObject live, Revision revision, Plan plan) =>
         FindStep(ReconcileProgress.CurrentStep(live)) is { } step
         && FindDesired(ResourceKinds.ResourceOf(live.Key), revision, plan) is { } desired
-        && !plan.Changes.Any(other => other.Key == desired.Key && other is { Blocked: not null, IsInProgress: false })
+        && !plan.Changes.Any(other =>
+            other.Key == desired.Key
+            && other is ({ Blocked: not null, IsInProgress: false } or { NeededApproval: not null })
+        )
             ? TokenOf(desired, step)
             : null;
 

@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Clusters.Nodes;
 
 /// <summary>Gives the PersistentVolumes of each cluster the policy of <see cref="RetainedVolumes"/>.</summary>
-internal sealed class VolumeRetentionLoop(VolumePolicyWriter policies) : ClusterLoop
+internal sealed class VolumeRetentionLoop(VolumePolicyWriter policies, ClusterLossGuard losses) : ClusterLoop
 {
     public override LoopSettings Settings { get; } =
         new("retain the volumes of", ResourceKinds.Clusters)
@@ -15,6 +15,10 @@ internal sealed class VolumeRetentionLoop(VolumePolicyWriter policies) : Cluster
             Watches = type => type == ResourceType.PersistentVolumeClaims,
         };
 
-    public override Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken) =>
-        policies.ReconcileAsync(item, RetainedVolumes.PoliciesOf(item.Live, item.Observed), cancellationToken);
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var volumes = RetainedVolumes.PoliciesOf(item.Live, item.Observed).ToList();
+        await losses.UnmarkVolumesAsync(volumes.Select(volume => volume.Claim), cancellationToken);
+        return await policies.ReconcileAsync(item, volumes, cancellationToken);
+    }
 }

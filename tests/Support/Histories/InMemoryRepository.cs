@@ -90,11 +90,7 @@ internal sealed class InMemoryRepository(TimeProvider clock)
             .Files.Select(file =>
                 ManifestParser.Parse(file.Key, Encoding.UTF8.GetBytes(file.Value), ManifestLimits.Default)
             );
-        return RevisionReader.Read(history[0].Commit, files) with
-        {
-            History = history,
-            Replaces = PushOf(sha).IsForced ? history[1].Commit.Sha : null,
-        };
+        return RevisionReader.Read(history[0].Commit, files) with { History = history };
     }
 }
 

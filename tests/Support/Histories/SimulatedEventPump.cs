@@ -140,6 +140,10 @@ internal sealed class SimulatedEventPump(
         && (
             request.Cause.Commit.Source == candidate.Cause.Commit.Source
                 ? request.Cause.Commit.Sequence < candidate.Cause.Commit.Sequence
+                    || (
+                        request.Cause.Commit.Sequence == candidate.Cause.Commit.Sequence
+                        && request.Approval != candidate.Approval
+                    )
                 : request.Operation == ChangeOperation.Delete && candidate.Operation != ChangeOperation.Delete
         );
 }

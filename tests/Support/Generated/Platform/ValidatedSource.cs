@@ -63,7 +63,11 @@ internal sealed class ValidatedSource : IDesiredSource
         var (push, history) = (_repository.PushOf(sha), _repository.HistoryOf(sha));
         var content = _files.Read([new MemoryEntry(push.Files)], isTrusted: true, CancellationToken.None);
         var commit = history[0].Commit with { Sequence = _sequence.Next(sha, push.CommitCount) };
-        var revision = _reading.Assemble(commit, content.Files) with { History = history };
+        var revision = _reading.Assemble(commit, content.Files) with
+        {
+            History = history,
+            Replaces = push.IsForced ? history[1].Commit.Sha : null,
+        };
         return content.Errors.Count == 0
             ? revision
             : revision with

@@ -17,6 +17,8 @@ internal static class BackgroundWrites
                 "The worker recreates a detached pod and its PVCs, as a StatefulSet would.",
             ("PersistentVolumeClaim", "update") when IsNewBackupClaim() =>
                 "The PVC that a user provides for a backup gets the label that protects its namespace.",
+            ("PersistentVolumeClaim", "update") when HasMark(step.Before) && !HasMark(step.After) =>
+                "The PVC of a cluster that has returned loses the mark of its deletion.",
             ("Secret", not "delete") when IsOwnedBy("KafkaCluster") && !IsOwnerDenied() =>
                 "The CAs and the certificates of a cluster are issued and renewed when they are needed.",
             ("Secret", "update") when (IsOwnedBy("KafkaUser") || IsOwnedBy("KafkaMirror")) && KeepsPassword() =>
@@ -30,6 +32,9 @@ internal static class BackgroundWrites
         };
 
         bool IsOwnedBy(string kind) => WriteMatching.OwnersOf(step, write.Target).Any(owner => owner.Kind == kind);
+
+        bool HasMark(PlatformSnapshot snapshot) =>
+            snapshot.Get(write.Target).Text("metadata", "annotations", "gitopskafka.io/retained-config") is not null;
 
         bool IsNewBackupClaim() =>
             step.Before.Get(write.Target).Text("metadata", "labels", "gitopskafka.io/cluster") is null
