@@ -74,7 +74,7 @@ internal static class CustomListenerCases
             Create(With(Plain, (Jaas, "com.example.LdapModule required bindCredential=\"hunter2\";"))),
             $"{Path}[{Jaas}]: Invalid value: is a secret; use a reference such as ${{env:NAME}}, and list "
                 + "the provider in config.providers",
-            Create(With(Plain, (Jaas, "com.example.LdapModule required bindCredential=\"${env:BIND}\";")))
+            Create(With(Plain, (Jaas, "com.example.LdapModule required bindCredential=\"${env:ANN}\";")))
         ),
         Denies(
             "KC-178",
@@ -87,6 +87,12 @@ internal static class CustomListenerCases
             Create(With(Plain, (Jaas, "com.example.LoginModule required user_ann=\"${secrets:ann:password}\";"))),
             $"{Path}[{Jaas}]: Forbidden: needs the provider secrets; list it in config.providers, and set "
                 + "config.providers.secrets.class",
+            Create(With(Plain, Module))
+        ),
+        Denies(
+            "KC-181",
+            Create(With(Plain, (Jaas, "com.example.LoginModule required user_ann=\"${env:ANNE}\";"))),
+            $"{Path}[{Jaas}]: Forbidden: needs the variable \"ANNE\"; add it to spec.brokers.template.extraEnv",
             Create(With(Plain, Module))
         ),
         Warns(
@@ -129,7 +135,9 @@ internal static class CustomListenerCases
             Tls = true,
             Authentication = new() { Type = ListenerAuthenticationType.Custom, Config = Config(settings) },
         };
-        return (Prod with { Spec = Prod.Spec with { Listeners = [listener] } }).Set(
+        var template = new PodTemplate { ExtraEnv = [new() { Name = "ANN", Value = "$(POD_NAME)" }] };
+        var brokers = Prod.Spec.Brokers with { Template = template };
+        return (Prod with { Spec = Prod.Spec with { Listeners = [listener], Brokers = brokers } }).Set(
             ("config.providers", "env"),
             ("config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider")
         );

@@ -34,7 +34,8 @@ internal static class StartScript
         Compose(
             role,
             FormatVolumesOf(role.Identity) + QuorumScript.For(role.Identity.ControllerListeners[0]),
-            ReportFullVolume
+            ProviderReference.Script(role)
+                + ReportFullVolume
                 + (role.Spec.Storage is null ? "" : VolumeScript.Text)
                 + (role.IsZooKeeperBroker ? "" : RejoinQuorum(role.Identity) + DiscardLostVote)
                 + (role is { IsZooKeeperBroker: true, Identity.Migration: not null } ? ConvertVolumes : "")
@@ -42,7 +43,7 @@ internal static class StartScript
 
     /// <summary>
     /// Returns the script for the configuration hash. It omits the lines that only matter if a volume is new, full, lost
-    /// or replaced, so that no node restarts for them.
+    /// or replaced, or if a reference has no value, so that no node restarts for them.
     /// </summary>
     public static string ForConfigHash(NodeRoleView role) => Compose(role, FormatVolumes, "");
 

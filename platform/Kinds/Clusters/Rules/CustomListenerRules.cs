@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -7,7 +6,7 @@ using GitOpsKafka.Platform.Rules.KafkaSettings;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Rules;
 
 /// <summary>KC-178, KC-181 and KC-182: listeners with custom authentication.</summary>
-internal static partial class CustomListenerRules
+internal static class CustomListenerRules
 {
     private const string TokenValidator = "oauthbearer.sasl.server.callback.handler.class";
 
@@ -25,9 +24,9 @@ internal static partial class CustomListenerRules
         Rule.State<KafkaCluster>(
             "KC-181",
             Severity.Deny,
-            "Each reference in the settings of a custom listener has a config provider",
-            "Kafka keeps a reference without a provider as text. That text would be a password that is stored in Git.",
-            CheckProviders
+            "Each reference in the settings of a custom listener has a config provider, and its variable exists",
+            "Kafka keeps an unresolved reference as text. That text would be a password that is stored in Git.",
+            CheckReferences
         ),
         Rule.State<KafkaCluster>(
             "KC-182",
@@ -112,18 +111,22 @@ internal static partial class CustomListenerRules
             );
     }
 
-    private static IEnumerable<Finding> CheckProviders(KafkaCluster cluster, RuleInput input) =>
+    private static IEnumerable<Finding> CheckReferences(KafkaCluster cluster, RuleInput input) =>
         from entry in ListenerRules.ListenersOf(cluster)
-        from setting in CustomAuthentication.SettingsOf(entry.Listener)
-        from alias in Reference()
-            .Matches(setting.Value)
-            .Select(match => match.Groups["alias"].Value)
-            .Distinct(StringComparer.Ordinal)
-        where !HasProvider(cluster.Settings(), alias)
-        select Finding.Forbidden(
-            entry.Path.Field("authentication").Field("config").Key(setting.Key),
-            $"needs the provider {alias}; list it in config.providers, and set config.providers.{alias}.class"
-        );
+        from reference in ProviderReference.Of(cluster, entry.Listener)
+        from problem in FindProblems(reference, cluster)
+        select Finding.Forbidden(entry.Path.Field("authentication").Field("config").Key(reference.Setting), problem);
+
+    private static IEnumerable<string> FindProblems(ProviderReference reference, KafkaCluster cluster)
+    {
+        if (reference is { Provider: null, Alias: var alias })
+            return [$"needs the provider {alias}; list it in config.providers, and set config.providers.{alias}.class"];
+
+        return from pool in NodeGroup.BrokerPools(cluster)
+            where reference.IsVariable && pool.Role.Replicas > 0
+            where pool.Role.Template?.ExtraEnv?.Any(variable => variable?.Name == reference.Key) != true
+            select $"needs the variable {Print.Value(reference.Key)}; add it to {pool.Path}.template.extraEnv";
+    }
 
     /// <summary>Without mapping rules, the name of a certificate is its whole subject.</summary>
     private static IEnumerable<Finding> CheckNames(KafkaCluster cluster, RuleInput input) =>
@@ -137,18 +140,10 @@ internal static partial class CustomListenerRules
                 + "super user; make sure that this listener accepts no such name"
         );
 
-    /// <summary>Kafka does not trim the items of this list.</summary>
-    private static bool HasProvider(Settings config, string alias) =>
-        config.Text("config.providers")?.Split(',').Contains(alias, StringComparer.Ordinal) == true
-        && config.Text($"config.providers.{alias}.class") is not null;
-
     private static bool VerifiesTokens(Dictionary<string, string> settings) =>
         HasValue(settings, TokenValidator)
         && !settings[TokenValidator].Contains("OAuthBearerUnsecuredValidator", StringComparison.Ordinal);
 
     private static bool HasValue(Dictionary<string, string> settings, string key) =>
         !string.IsNullOrWhiteSpace(settings.GetValueOrDefault(key));
-
-    [GeneratedRegex(@"\$\{(?<alias>[\w.-]+):", RegexOptions.ExplicitCapture)]
-    private static partial Regex Reference();
 }
