@@ -35,6 +35,7 @@ internal static class SeverityPolicy
     /// </summary>
     private static readonly ImmutableArray<string> ExternalWarnings =
     [
+        "CT-06",
         "CT-08",
         "KT-02",
         "KT-12",

@@ -20,6 +20,12 @@ public sealed record ListenerOAuth
     )]
     public string JwksUrl { get; init; } = "";
 
+    [Description(
+        "Whether jwksUrl may use HTTP, for example if a service mesh encrypts the connection. A loopback address "
+            + "does not need it."
+    )]
+    public bool? AllowCleartext { get; init; }
+
     [Required, MinLength(1), MaxLength(16)]
     [Description("Accepted audiences. The `aud` claim of a token must contain at least one of them.")]
     public IReadOnlyList<string> Audiences { get; init; } = [];

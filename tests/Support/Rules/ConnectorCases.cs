@@ -128,12 +128,13 @@ internal static class ConnectorCases
                 Dev
             )
         ),
-        Warns(
+        .. from logs in (string[])["true", "false"]
+        select Denies(
             "CT-06",
             Create(OrdersOut.Set(("errors.tolerance", "all"))),
-            "errors.tolerance=all silently drops failed records; configure a dead letter queue or set "
-                + "errors.log.enable=true",
-            Create(OrdersOut.Set(("errors.tolerance", "all"), ("errors.log.enable", "true")))
+            "spec.config[errors.tolerance]: Forbidden: the value all silently drops failed records; configure a dead "
+                + "letter queue, or set errors.log.enable to true to log them or to false to accept that",
+            Create(OrdersOut.Set(("errors.tolerance", "all"), ("errors.log.enable", logs)))
         ),
         Warns(
             "CT-07",

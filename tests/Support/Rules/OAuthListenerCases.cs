@@ -72,11 +72,12 @@ internal static class OAuthListenerCases
             "spec.listeners[0].tls: is false, so clients send their tokens in cleartext; set it to true",
             Create(Valid)
         ),
-        Warns(
+        Denies(
             "KC-163",
             Create(With(Settings with { JwksUrl = "http://keycloak.sso.svc/keys" })),
-            $"{Path}.jwksUrl: uses HTTP, so the brokers cannot verify who sends the signing keys; use HTTPS",
-            Create(Valid)
+            $"{Path}.jwksUrl: Forbidden: uses HTTP, so the brokers cannot verify who sends the signing keys; "
+                + "use HTTPS, or accept that with allowCleartext: true",
+            Create(With(Settings with { JwksUrl = "http://keycloak.sso.svc/keys", AllowCleartext = true }))
         ),
         Denies(
             "KC-164",

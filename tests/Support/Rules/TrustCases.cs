@@ -14,17 +14,24 @@ internal static class TrustCases
 
     public static IEnumerable<RuleCase> All { get; } =
     [
-        Warns(
+        Denies(
             "KC-183",
             Create(WithCas("company", "company")),
-            $"{Annotation}: is also the clients CA, {Remedy}",
+            $"{Annotation}: Forbidden: is also the clients CA, {Remedy}",
             Create(WithCas("nodes", "users"))
         ),
-        Warns(
+        Denies(
             "KC-183",
             Create(WithCas("nodes", "users"), WithCas("nodes", "users", "staging")),
-            $"{Annotation}: is also a CA of cluster \"staging\", {Remedy}",
+            $"{Annotation}: Forbidden: is also a CA of cluster \"staging\", {Remedy}",
             Create(WithCas("nodes", "users"), WithCas("other", "users", "staging"))
+        ),
+        Denies(
+            "KC-183",
+            Create(WithCas("other", "nodes"), WithCas("nodes", "users", "staging")),
+            "metadata.annotations[gitopskafka.io/clients-ca-secret]: Forbidden: is the cluster CA of cluster "
+                + "\"staging\", whose internal ports would accept its certificates; provide a separate CA",
+            Create(WithCas("other", "users"), WithCas("nodes", "users", "staging"))
         ),
         WarnsOfName("prod-brokers-0", "prod-brokers-monitor"),
         WarnsOfName("prod-controllers-7", "staging-controllers-7"),

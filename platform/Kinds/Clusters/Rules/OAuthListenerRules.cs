@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Resources;
@@ -40,9 +41,10 @@ internal static class OAuthListenerRules
         ),
         Rule.State<KafkaCluster>(
             "KC-163",
-            Severity.Warn,
-            "Tokens and signing keys are sent over TLS",
-            "Anyone who reads a token can use it, and anyone who replaces the signing keys can issue tokens.",
+            Severity.Deny,
+            "Signing keys are fetched over HTTPS, unless allowCleartext is set",
+            "Anyone who replaces the signing keys can issue tokens. A listener with tls: false causes a warning, "
+                + "because anyone who reads a token can use it.",
             CheckEncryption
         ),
         Rule.Transition<KafkaCluster>(
@@ -130,16 +132,24 @@ internal static class OAuthListenerRules
         {
             // ExternalAccessRules reports the external listeners without TLS.
             if (entry.Listener is { Tls: false, Type: ListenerType.Internal })
-                yield return Finding.FieldRemark(
-                    entry.Path.Field("tls"),
-                    "is false, so clients send their tokens in cleartext; set it to true"
-                );
-            var url = entry.Listener.Authentication!.Oauth?.JwksUrl;
-            if (url?.StartsWith("http:", StringComparison.OrdinalIgnoreCase) == true)
-                yield return Finding.FieldRemark(
-                    SettingsPath(entry).Field("jwksUrl"),
-                    "uses HTTP, so the brokers cannot verify who sends the signing keys; use HTTPS"
-                );
+                yield return Finding
+                    .FieldRemark(
+                        entry.Path.Field("tls"),
+                        "is false, so clients send their tokens in cleartext; set it to true"
+                    )
+                    .AsWarning();
+            if (
+                entry.Listener.Authentication!.Oauth is { AllowCleartext: not true } oauth
+                && Uri.TryCreate(oauth.JwksUrl, UriKind.Absolute, out var url)
+                && CleartextCredentials.IsExposed(url)
+            )
+                yield return Finding
+                    .Forbidden(
+                        SettingsPath(entry).Field("jwksUrl"),
+                        "uses HTTP, so the brokers cannot verify who sends the signing keys; use HTTPS, "
+                            + "or accept that with allowCleartext: true"
+                    )
+                    .WithHiddenValue(oauth.JwksUrl);
         }
     }
 

@@ -13,6 +13,7 @@ internal static class SinkTopicRules
 {
     internal const string TopicsKey = "topics";
     private const string TopicsRegexKey = "topics.regex";
+    private const string LogKey = "errors.log.enable";
     internal const string DeadLetterTopicKey = "errors.deadletterqueue.topic.name";
     private const string DeadLetterReplicationFactorKey = "errors.deadletterqueue.topic.replication.factor";
 
@@ -33,10 +34,10 @@ internal static class SinkTopicRules
         ),
         Rule.State<KafkaConnector>(
             "CT-06",
-            Severity.Warn,
-            "Failed records are logged or sent to a usable dead letter queue",
-            "With errors.tolerance=all, Connect otherwise skips failed records silently. "
-                + "It cannot create a dead letter queue with more replicas than there are brokers.",
+            Severity.Deny,
+            "With errors.tolerance=all, a connector has a dead letter queue or sets errors.log.enable",
+            "Connect otherwise skips failed records silently. A dead letter queue with more replicas than there "
+                + "are brokers causes a warning, because Connect cannot create it.",
             CheckErrorHandling
         ),
     ];
@@ -63,11 +64,11 @@ internal static class SinkTopicRules
         var settings = connector.Settings();
         if (!HasValue(connector, DeadLetterTopicKey))
         {
-            if (settings.Text("errors.tolerance")?.Trim() == "all" && !settings.IsTrue("errors.log.enable"))
-                yield return Finding.Remark(
+            if (settings.Text("errors.tolerance")?.Trim() == "all" && !HasValue(connector, LogKey))
+                yield return Finding.Forbidden(
                     Settings.Path("errors.tolerance"),
-                    "errors.tolerance=all silently drops failed records; "
-                        + "configure a dead letter queue or set errors.log.enable=true"
+                    "the value all silently drops failed records; configure a dead letter queue, "
+                        + $"or set {LogKey} to true to log them or to false to accept that"
                 );
             yield break;
         }
@@ -78,12 +79,14 @@ internal static class SinkTopicRules
             && input.Related.ClusterOf(connect) is { } cluster
             && factor > cluster.BrokerCount()
         )
-            yield return Finding.Remark(
-                Settings.Path(DeadLetterReplicationFactorKey),
-                $"{DeadLetterReplicationFactorKey} {factor} exceeds the "
-                    + $"{Print.Count(cluster.BrokerCount(), "broker")} of "
-                    + $"{Print.Value(cluster.Metadata.Name)}"
-            );
+            yield return Finding
+                .Remark(
+                    Settings.Path(DeadLetterReplicationFactorKey),
+                    $"{DeadLetterReplicationFactorKey} {factor} exceeds the "
+                        + $"{Print.Count(cluster.BrokerCount(), "broker")} of "
+                        + $"{Print.Value(cluster.Metadata.Name)}"
+                )
+                .AsWarning();
     }
 
     private static bool HasValue(KafkaConnector connector, string name) =>

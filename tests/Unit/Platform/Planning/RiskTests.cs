@@ -48,7 +48,7 @@ public sealed class RiskTests
             ),
             ["tolerate errors"] = (
                 World.Connector("{}"),
-                World.Connector("""{"errors.tolerance":"all"}"""),
+                World.Connector("""{"errors.tolerance":"all","errors.log.enable":"true"}"""),
                 "skipped records from errors.tolerance=all"
             ),
             ["grow a topic"] = (World.Topic(), World.Topic(partitions: 12), "skipped records from partitions 6 → 12"),
@@ -148,8 +148,10 @@ public sealed class RiskTests
                 null
             ),
             ["drop the dead letter queue"] = (
-                World.Connector("""{"errors.tolerance":"all","errors.deadletterqueue.topic.name":"dead"}"""),
-                World.Connector("""{"errors.tolerance":"all"}"""),
+                World.Connector(
+                    """{"errors.tolerance":"all","errors.log.enable":"true","errors.deadletterqueue.topic.name":"dead"}"""
+                ),
+                World.Connector("""{"errors.tolerance":"all","errors.log.enable":"true"}"""),
                 "skipped records from the removal of the dead letter queue"
             ),
             ["add a transform"] = (

@@ -28,6 +28,11 @@ internal static class InvisibleEdits
             @"authentication\.allowCleartext",
             "It acts in the validation of a commit."
         ),
+        new(
+            "KafkaCluster",
+            @"listeners\[\]\.authentication\.oauth\.allowCleartext",
+            "It acts in the validation of a commit."
+        ),
         new("Schema", "naming|mode", "It acts in the validation of a commit."),
         new("KafkaCluster|External.*", "tenants", "It decides which resources of other namespaces are accepted."),
         new(
