@@ -15,6 +15,9 @@ public interface IWorkloadKind
     /// <summary>Returns whether an autoscaler may set the replica count when the manifest omits it.</summary>
     bool IsExternallyScalable(Resource resource);
 
+    /// <summary>Whether a live resource keeps its replica count when its manifest no longer has one.</summary>
+    bool KeepsOmittedReplicas => false;
+
     /// <summary>Returns a copy of the resource with another value in <see cref="ScalePaths.SpecReplicas"/>.</summary>
     Resource WithReplicas(Resource resource, int replicas);
 }

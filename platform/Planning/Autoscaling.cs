@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -8,7 +9,7 @@ namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
 /// Lets an autoscaler or <c>kubectl scale</c> set the number of brokers or pods on the live resource, if the manifest
-/// omits that number. Pure.
+/// omits that number. A cluster also keeps the number of an earlier manifest. Pure.
 /// </summary>
 public static class Autoscaling
 {
@@ -18,6 +19,8 @@ public static class Autoscaling
     {
         if (desired.IsUnmanaged || live is null || ResourceKinds.Of(desired.Value) is not IWorkloadKind workload)
             return desired;
+        if (FindKeptReplicas(desired, live) is { } kept)
+            return WithReplicas(desired, kept) with { IsScaledExternally = false, ExternalReplicas = null };
         if (!workload.IsExternallyScalable(desired.Value))
             return desired;
 
@@ -65,6 +68,41 @@ public static class Autoscaling
     internal static string ReplicasPathOf(Resource resource) =>
         ResourceKinds.Of(resource).Scale!.SpecReplicas.TrimStart('.');
 
+    /// <summary>
+    /// Returns the object to apply. It repeats a number that an earlier manifest has set, because the API server would
+    /// otherwise replace that number with the default. An autoscaler that changes the number becomes its owner.
+    /// </summary>
+    internal static KubeObject KeepReplicas(DesiredResource desired, KubeObject? live)
+    {
+        if (live is null || FindKeptReplicas(desired, live) is not { } replicas)
+            return desired.Applied;
+
+        var json = desired.Applied.ToNode();
+        var steps = ReplicasPathOf(desired.Value).Split('.');
+        var parent = steps[..^1].Aggregate<string, JsonNode>(json, (node, step) => node[step] ??= new JsonObject());
+        parent[steps[^1]] = replicas;
+        return KubeObject.Of(desired.Applied.Key.Type, json);
+    }
+
+    /// <returns>Null unless the manifest omits a number that only GitOpsKafka has set, other than the default.</returns>
+    private static int? FindKeptReplicas(DesiredResource desired, KubeObject live)
+    {
+        if (
+            desired.IsUnmanaged
+            || ResourceKinds.Of(desired.Value) is not IWorkloadKind { KeepsOmittedReplicas: true } workload
+        )
+            return null;
+
+        var path = ReplicasPathOf(desired.Value);
+        if (desired.Manifest.At(path.Split('.')) is not null || LiveReplicas(live, path) is not { } replicas)
+            return null;
+        if (!FieldOwners.IsKeyAppliedByUs(live, path) || HasOtherOwner(live, path))
+            return null;
+
+        var declared = DesiredResource.FromManifest(desired.Manifest).Value;
+        return workload.WithReplicas(declared, replicas) == declared ? null : replicas;
+    }
+
     private static int? LiveReplicas(KubeObject live, string path) =>
         live.At(path.Split('.')) is { ValueKind: JsonValueKind.Number } number && number.TryGetInt32(out var replicas)
             ? replicas
@@ -76,7 +114,7 @@ public static class Autoscaling
     /// <summary>
     /// Returns whether the scale subresource has set a number that has no owner. The API server records the field
     /// manager of such a write only if the field already had one, and a default has none. A number that GitOpsKafka
-    /// owns comes from an older manifest, and the API server removes it at the next apply.
+    /// owns comes from an older manifest.
     /// </summary>
     private static bool IsScaledWithoutOwner(KubeObject live, string path, int replicas, bool isDefault)
     {

@@ -41,7 +41,7 @@ public static class MutatedResource
         var mutated = desired with { Value = value };
         return difference with
         {
-            Desired = desired.IsScaledExternally ? Autoscaling.AdoptLiveReplicas(mutated, live) : mutated,
+            Desired = Autoscaling.AdoptLiveReplicas(mutated, live),
             Deltas = difference.Deltas.RemoveAll(delta => mutations.Any(mutation => mutation.Path == delta.Path)),
         };
     }

@@ -22,7 +22,11 @@ internal sealed record ResourceDifference(
         var deltas =
             live is null ? []
             : desired.IsUnmanaged ? UnmanagedResources.ChangesSinceLastApplied(live)
-            : ObjectDiff.OfManifest(desired.Applied, live, live.Annotation(MetadataKeys.DesiredHash) == desired.Hash);
+            : ObjectDiff.OfManifest(
+                Autoscaling.KeepReplicas(desired, live),
+                live,
+                live.Annotation(MetadataKeys.DesiredHash) == desired.Hash
+            );
         var deletion = live is null ? observed.Deleted.GetValueOrDefault(desired.Manifest.Key) : null;
         return MutatedResource.Accept(
             new ResourceDifference(desired, commit, live, deltas) { ObservedDeletion = deletion }
@@ -195,7 +199,7 @@ internal sealed record ResourceDifference(
     /// </summary>
     private KubeObject WithProvenance(string changeId)
     {
-        var json = Desired.Applied.ToNode();
+        var json = Autoscaling.KeepReplicas(Desired, Live).ToNode();
         var metadata = json["metadata"]!.AsObject();
         GetOrAddMap(metadata, "labels")[MetadataKeys.Source] = Commit.SourceLabel;
         var annotations = GetOrAddMap(metadata, "annotations");

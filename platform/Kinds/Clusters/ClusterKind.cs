@@ -230,6 +230,9 @@ public sealed class ClusterKind
     public bool IsExternallyScalable(Resource resource) =>
         ((KafkaCluster)resource).Spec is not { Controllers: null, Zookeeper: null };
 
+    /// <summary>A return to the default would move data, and could delete volumes.</summary>
+    public bool KeepsOmittedReplicas => true;
+
     public Resource WithReplicas(Resource resource, int replicas)
     {
         var cluster = (KafkaCluster)resource;

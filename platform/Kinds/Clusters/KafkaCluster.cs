@@ -223,7 +223,10 @@ public sealed record KafkaClusterSpec
 public record NodeRole
 {
     [Required, Range(0, 1000), DefaultValue(3)]
-    [Description("Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.")]
+    [Description(
+        "Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers. If you "
+            + "remove spec.brokers.replicas from a manifest in Git, the cluster keeps its current number."
+    )]
     public int Replicas { get; init; } = 3;
 
     [JsonPropertyName("storage")]

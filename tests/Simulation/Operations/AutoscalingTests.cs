@@ -213,16 +213,30 @@ public sealed class AutoscalingTests
         });
 
     [Fact]
-    public void Commit_that_removes_the_number_scales_to_the_default() =>
+    public void Commit_that_removes_the_number_keeps_the_brokers_until_an_autoscaler_changes_it() =>
         OperatedCluster.Run(Spec.Replace("brokers: {", "brokers: {replicas: 5, "), async cluster =>
         {
-            var start = cluster.Platform.Events.Count;
+            var pods = cluster.UidsOf(ResourceType.Pods);
 
             await cluster.ApplyAsync(Spec);
+            await cluster.ApplyAsync($"{Spec}, deletionProtection: true");
 
-            await WaitForBrokersAsync(cluster, 3);
-            Assert.Equal("commit", Assert.Single(RequestsSince(cluster, start)).Cause.Kind);
-            Assert.Equal(["commit"], CausesOfScalings(cluster));
+            await WaitForBrokersAsync(cluster, 5);
+            Assert.Equal(pods, cluster.UidsOf(ResourceType.Pods));
+            Assert.Empty(CausesOfScalings(cluster));
+
+            await ScaleAndWaitAsync(cluster, 4);
+            await cluster.ApplyAsync(Spec);
+            await WaitForBrokersAsync(cluster, 4);
+        });
+
+    [Fact]
+    public void Combined_nodes_keep_their_number_without_the_field() =>
+        OperatedCluster.Run("brokers: {replicas: 5, storage: {volumes: [{id: 0, size: 100Gi}]}}", async cluster =>
+        {
+            await cluster.ApplyAsync("brokers: {storage: {volumes: [{id: 0, size: 100Gi}]}}");
+
+            await WaitForBrokersAsync(cluster, 5);
         });
 
     [Fact]

@@ -166,7 +166,7 @@ spec:
                       maxLength: 32
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                     replicas:
-                      description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
+                      description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers. If you remove spec.brokers.replicas from a manifest in Git, the cluster keeps its current number.
                       default: 3
                       type: integer
                       format: int32
@@ -649,7 +649,7 @@ spec:
                           - TRACE
                         maxProperties: 64
                   replicas:
-                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
+                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers. If you remove spec.brokers.replicas from a manifest in Git, the cluster keeps its current number.
                     default: 3
                     type: integer
                     format: int32
@@ -1132,7 +1132,7 @@ spec:
                           - TRACE
                         maxProperties: 64
                   replicas:
-                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
+                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers. If you remove spec.brokers.replicas from a manifest in Git, the cluster keeps its current number.
                     default: 3
                     type: integer
                     format: int32
@@ -1670,6 +1670,9 @@ spec:
                           description: How the brokers validate access tokens. Required for the type oauth. A token must have the claims exp and iat, and Kafka allows a clock difference of 30 seconds.
                           type: object
                           properties:
+                            allowCleartext:
+                              description: Whether jwksUrl may use HTTP, for example if a service mesh encrypts the connection. A loopback address does not need it.
+                              type: boolean
                             audiences:
                               description: Accepted audiences. The `aud` claim of a token must contain at least one of them.
                               type: array
@@ -2916,7 +2919,7 @@ spec:
                           - TRACE
                         maxProperties: 64
                   replicas:
-                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers.
+                    description: Number of nodes, from 1 to 1000. A pool of brokers can have 0 if another pool has brokers. If you remove spec.brokers.replicas from a manifest in Git, the cluster keeps its current number.
                     default: 3
                     type: integer
                     format: int32

@@ -72,9 +72,6 @@ public sealed class AutoscalingTests
     }
 
     [Fact]
-    public void Replica_count_from_an_earlier_manifest_is_not_adopted() => AssertNotAdopted(Autoscaled, "gitopskafka");
-
-    [Fact]
     public void Replica_count_in_the_manifest_takes_precedence() =>
         AssertNotAdopted(World.Cluster(), "kube-controller-manager");
 

@@ -55,8 +55,14 @@ internal sealed partial class SpecField
 
     public bool IsRequiredByCrd { get; }
 
-    /// <summary>Includes the fields that only a rule requires, so that a live resource without them stays valid.</summary>
-    public bool IsRequired => IsRequiredByCrd || Description.StartsWith("Required. ", StringComparison.Ordinal);
+    /// <summary>
+    /// Includes the fields that only a rule requires, so that a live resource without them stays valid. It also includes
+    /// the number of brokers, which keeps its value when it is removed, so no fresh installation has the same result.
+    /// </summary>
+    public bool IsRequired =>
+        IsRequiredByCrd
+        || Description.StartsWith("Required. ", StringComparison.Ordinal)
+        || Path.EndsWith(".brokers.replicas", StringComparison.Ordinal);
 
     /// <summary>The value that an absent scalar stands for, or null if there is none.</summary>
     public JsonNode? Default { get; }
