@@ -9,8 +9,9 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Topics;
 
 /// <summary>
-/// Requires an approval for a setting that deletes records which the topic has. It compares the write with Kafka, so it
-/// treats an edit, an adoption and the correction of drift alike. Thread-safe.
+/// Requires an approval for a setting that deletes records which the topic has, and for more partitions in a compacted
+/// topic with records. It compares the write with Kafka, so it treats an edit, an adoption and the correction of
+/// drift alike. Thread-safe.
 /// </summary>
 internal sealed class TopicLossGuard(
     IKafkaAdminProvider kafka,
@@ -28,19 +29,23 @@ internal sealed class TopicLossGuard(
         CancellationToken cancellationToken
     )
     {
-        if (effects.OfType<TopicEffect.AlterTopicConfig>().SingleOrDefault() is not { } alter)
+        if (!effects.Any(effect => effect is TopicEffect.AlterTopicConfig or TopicEffect.AddPartitions))
             return null;
 
-        var key = ((KafkaTopic)run.Desired.Value).ClusterKey;
-        var view = observed.Topics[key][alter.Topic];
-        if (TopicLosses.ReplacesInheritedRetention(alter, view))
+        var topic = (KafkaTopic)run.Desired.Value;
+        var key = topic.ClusterKey;
+        var view = observed.Topics[key][topic.TopicName];
+        if (
+            effects.OfType<TopicEffect.AlterTopicConfig>().SingleOrDefault() is { } alter
+            && TopicLosses.ReplacesInheritedRetention(alter, view)
+        )
         {
             var retention = await kafka.For(key).DescribeRetentionAsync([alter.Topic], cancellationToken);
             view = TopicLosses.WithRetention(view, retention);
         }
 
         cache.TryGet(ResourceKinds.ObjectOf(key), out var cluster);
-        if (TopicLosses.Find(alter, view, run.Desired, cluster, run.MayLoseData) is not { } needed)
+        if (TopicLosses.Find(effects, view, observed, run.Desired, cluster, run.MayLoseData) is not { } needed)
             return null;
 
         run.HasFoundLoss = true;

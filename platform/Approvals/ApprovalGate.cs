@@ -121,6 +121,8 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
         }
 
         var kind = ResourceKinds.Get(deletion.Key.Kind);
+        if (kind.ExplainRiskyRemoval(live, revision, observed) is { } reason)
+            return ForDeletion(reason);
         if (deletion.Risk != RiskClass.DataLoss || kind.PropagatesDeletion(live) || AllowsLoss(live))
             return null;
         return HasNoServer(live) ? null : ForDeletion("the deletion has the risk data loss");

@@ -203,6 +203,11 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     internal virtual IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) => [];
 
     /// <summary>
+    /// Returns why a removal needs an approval because of the rest of its revision, or null if it does not.
+    /// </summary>
+    internal virtual string? ExplainRiskyRemoval(KubeObject live, Revision revision, ObservedState observed) => null;
+
+    /// <summary>
     /// Returns the risks of an effect that depend on the state that it replaces, such as drift. Default none.
     /// </summary>
     /// <param name="resource">The desired resource or, for a deletion, the live resource.</param>

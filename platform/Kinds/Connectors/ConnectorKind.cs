@@ -133,6 +133,17 @@ public sealed class ConnectorKind
             .Rate((KafkaConnector)desired, context)
             .Concat(ConnectorRisks.OfNew((KafkaConnector)desired, context.Observed));
 
+    internal override string? ExplainRiskyRemoval(KubeObject live, Revision revision, ObservedState observed) =>
+        LiveRelatedResources.Read(live) is KafkaConnector old
+            ? ConnectorRenames.ExplainRemoval(old, revision, observed)
+            : null;
+
+    internal override Change CheckAgainstDeletions(
+        Change change,
+        IReadOnlyList<Change> deletions,
+        ObservedState observed
+    ) => ConnectorRenames.AwaitRemoval(change, deletions, observed);
+
     internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
         effect is ConnectorEffect.ConfigureConnector configure
             ? ConnectorRisks.Of(configure, (KafkaConnector)resource, context.Observed)

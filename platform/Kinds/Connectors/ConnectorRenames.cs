@@ -1,14 +1,16 @@
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Connectors.Rules;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Connectors;
 
 /// <summary>
-/// Rates a new connector that replaces a removed one. Git records no renames, so a removed connector of the same class
-/// counts as replaced. Offsets belong to the name, so the new connector repeats or skips records. Pure.
+/// Rates and guards a new connector that replaces a removed one. Git records no renames, so a removed connector of the
+/// same class counts as replaced. Offsets belong to the name, so the new connector repeats or skips records. Pure.
 /// </summary>
 internal static class ConnectorRenames
 {
@@ -34,6 +36,67 @@ internal static class ConnectorRenames
             $"replacing connector {old.ConnectorName} ({consequence}{remedy})"
         );
     }
+
+    /// <summary>Returns why the removal of a connector needs an approval, or null if it is not a rename.</summary>
+    public static string? ExplainRemoval(KafkaConnector old, Revision revision, ObservedState observed)
+    {
+        var renamed = revision
+            .Resources.Values.Where(desired =>
+                desired.Value is KafkaConnector && observed.Find(desired.Manifest.Key) is null
+            )
+            .Select(desired => (KafkaConnector)desired.Value)
+            .FirstOrDefault(created => IsRename(old, created, observed));
+        return renamed is null || HasSuccessor(old, revision)
+            ? null
+            : $"{renamed.Key} replaces connector {old.ConnectorName} without its offsets, so it would repeat or skip records";
+    }
+
+    /// <summary>Blocks the creation of a renamed connector until the removal of the old one is approved.</summary>
+    public static Change AwaitRemoval(Change change, IReadOnlyList<Change> deletions, ObservedState observed)
+    {
+        if (
+            change
+            is not {
+                Operation: ChangeOperation.Create,
+                Blocked: null,
+                Desired: { IsUnmanaged: false, Value: KafkaConnector created }
+            }
+        )
+            return change;
+
+        var waiting = deletions.FirstOrDefault(deletion =>
+            deletion is { Key.Kind: KafkaConnector.KindName, Blocked: not null, Approval: null }
+            && !Handovers.IsHandover(deletion)
+            && LiveRelatedResources.Read(observed.Find(ResourceKinds.ObjectOf(deletion.Key))!) is KafkaConnector old
+            && IsRename(old, created, observed)
+        );
+        return waiting is null
+            ? change
+            : change with
+            {
+                Blocked = new BlockReason(
+                    OrderingBlocks.DependentDeletionPending,
+                    $"the connector would start without the offsets of {waiting.Key}; approve that deletion, or "
+                        + "keep the old name in spec.connectorName"
+                ),
+            };
+    }
+
+    /// <summary>
+    /// Returns whether a new connector would do the same work as one that has run, but without its offsets. With another
+    /// configuration, it may copy other records. A stopped connector can still get offsets before it starts.
+    /// </summary>
+    private static bool IsRename(KafkaConnector old, KafkaConnector created, ObservedState observed) =>
+        old.Status?.State is not null
+        && created.Spec.State != ConnectorState.Stopped
+        && (old.ConnectKey, old.ConnectorName) != (created.ConnectKey, created.ConnectorName)
+        && ShortClassOf(old) == ShortClassOf(created)
+        && new SettingComparison(ConnectorConfig.Of(old), ConnectorConfig.Of(created)).ChangedKeys.All(key =>
+            key is "name" or "tasks.max" or "connector.class"
+        )
+        && !(created.IsSink(new LiveRelatedResources(observed)) && GroupOf(old) == GroupOf(created))
+        && observed.Connectors.GetValueOrDefault(created.ConnectKey)?.ContainsKey(created.ConnectorName) != true
+        && !ServerPolicy.Of(created.ConnectKey, observed).IsReadOnly;
 
     /// <summary>Returns the most similar connector of the same class that the revision removes, or null.</summary>
     private static KafkaConnector? FindReplaced(KafkaConnector created, RiskContext context)

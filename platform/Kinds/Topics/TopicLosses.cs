@@ -7,7 +7,7 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
-/// <summary>Decides for a worker whether a write to a topic would delete its records. Pure.</summary>
+/// <summary>Decides for a worker whether a write to a topic would destroy its records. Pure.</summary>
 public static class TopicLosses
 {
     private const string RetentionMs = "retention.ms";
@@ -25,27 +25,50 @@ public static class TopicLosses
         return view with { Config = view.Config.Add(RetentionMs, milliseconds.ToString(CultureInfo.InvariantCulture)) };
     }
 
+    /// <param name="observed">Contains the view from which the effects were planned.</param>
     /// <param name="cluster">The live parent; null if it is unknown.</param>
     /// <param name="isRatedAsLoss">Whether the plan has found a loss, possibly from defaults that are not live yet.</param>
-    /// <returns>Null if the write deletes nothing.</returns>
+    /// <returns>Null if the effects destroy nothing.</returns>
     public static NeededApproval? Find(
-        TopicEffect.AlterTopicConfig alter,
+        IEnumerable<Effect> effects,
         TopicView view,
+        ObservedState observed,
         DesiredResource desired,
         KubeObject? cluster,
         bool isRatedAsLoss
     )
     {
-        // While a cluster changes, its spec does not show which default a removed setting would get.
-        var isKnown =
-            cluster is not null && ((IsSettled(cluster) && !isRatedAsLoss) || !alter.Changes.ContainsValue(null));
-        var parent = isKnown ? LiveRelatedResources.Read(cluster!) : null;
-        var context = new RiskContext(ObservedState.Unknown, Revision: null)
+        var topic = (KafkaTopic)desired.Value;
+        var areDefaultsKnown = cluster is not null && IsSettled(cluster) && !isRatedAsLoss;
+        var hazards = effects.SelectMany(effect =>
+            effect switch
+            {
+                // While a cluster changes, its spec does not show which default a removed setting would get.
+                TopicEffect.AlterTopicConfig alter => TopicRisks.RateConfig(
+                    topic,
+                    ContextOf(observed, areDefaultsKnown || !alter.Changes.ContainsValue(null) ? cluster : null),
+                    view.Config,
+                    alter.Changes
+                ),
+                TopicEffect.AddPartitions added => TopicRisks.RatePartitions(
+                    topic,
+                    ContextOf(observed, cluster),
+                    added.From,
+                    added.To
+                ),
+                _ => [],
+            }
+        );
+        return NeededApproval.ForUpdate(hazards, desired);
+    }
+
+    private static RiskContext ContextOf(ObservedState observed, KubeObject? cluster)
+    {
+        var parent = cluster is null ? null : LiveRelatedResources.Read(cluster);
+        return new RiskContext(observed, Revision: null)
         {
             Related = new RelatedResourceSet(parent is null ? [] : [parent], isComplete: false),
         };
-        var hazards = TopicRisks.RateConfig((KafkaTopic)desired.Value, context, view.Config, alter.Changes);
-        return NeededApproval.ForUpdate(hazards, desired);
     }
 
     private static bool IsSettled(KubeObject cluster) =>

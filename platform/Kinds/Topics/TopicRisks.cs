@@ -1,5 +1,7 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Topics.Rules;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -24,6 +26,7 @@ internal static class TopicRisks
                 view.Config,
                 alter.Changes
             ),
+            TopicEffect.AddPartitions added => RatePartitions(topic, context, added.From, added.To),
             TopicEffect.ChangeReplication { To: 1 } change => [SingleReplica(change.From)],
             _ => [],
         };
@@ -34,8 +37,13 @@ internal static class TopicRisks
         if (FindView(topic, context.Observed) is not null)
             yield break;
         var partitions = previous.Spec.Partitions ?? previous.Status?.Partitions;
-        if (topic.Spec.Partitions > partitions)
-            yield return new(RiskClass.SkippedRecords, $"partitions {partitions} → {topic.Spec.Partitions}");
+        if (topic.Spec.Partitions is { } count && count > partitions)
+        {
+            yield return new(RiskClass.SkippedRecords, $"partitions {partitions} → {count}");
+            foreach (var hazard in RatePartitions(topic, context, partitions.Value, count))
+                yield return hazard;
+        }
+
         if (
             (previous.Spec.ReplicationFactor ?? previous.Status?.ReplicationFactor) is { } factor
             && topic.Spec.ReplicationFactor < factor
@@ -64,6 +72,26 @@ internal static class TopicRisks
 
         foreach (var hazard in RateConfig(topic, context, before, changes))
             yield return hazard;
+    }
+
+    /// <summary>
+    /// Compaction works within a partition. If a key moves to another one, neither an update nor a tombstone replaces
+    /// its old value, and a reader that restores its state may end with that value.
+    /// </summary>
+    public static IEnumerable<Hazard> RatePartitions(KafkaTopic topic, RiskContext context, int from, int to)
+    {
+        var undeclared =
+            ServerPolicy.ForKindOf(topic.ClusterKey).KeepsUndeclared
+            && !topic.Spec.Config.ContainsKey(CleanupPolicy.Key)
+                ? FindView(topic, context.Observed)?.Config.GetValueOrDefault(CleanupPolicy.Key)
+                : null;
+        var isCompacted = undeclared?.Contains("compact", StringComparison.Ordinal)
+            ?? CleanupPolicy.IncludesCompact(topic, context.FindCommitted(topic.ClusterKey) as KafkaCluster);
+        if (isCompacted)
+            yield return Hazard.Loss(
+                $"partitions {from} → {to}, after which compaction keeps outdated values",
+                Approval.OfSetting("partitions", $"{to}")
+            );
     }
 
     /// <inheritdoc cref="ReplicationDefaults.MinIsrFor"/>

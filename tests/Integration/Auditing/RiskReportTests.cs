@@ -57,7 +57,7 @@ public sealed class RiskReportTests(AuditedServers servers, ITestOutputHelper ou
 
                 await CheckAsync(repository, Topic, TopicManifest(team, 2, 60_000), "data loss", "KT-26");
                 await CheckAsync(repository, User, UserManifest(team, "Read"), "access loss");
-                await CheckAsync(repository, Topic, TopicManifest(team, 4, 60_000), "skipped records", "KT-09");
+                await CheckAsync(repository, Topic, TopicManifest(team, 4, 60_000), "skipped records");
 
                 var shrunk = Files((FileOf(Topic), TopicManifest(team, 1, 60_000)));
                 var denied = await repository.WorkingCopy.CommitAndPushAsync(shrunk, "Remove partitions", default);
@@ -72,10 +72,7 @@ public sealed class RiskReportTests(AuditedServers servers, ITestOutputHelper ou
     private static string FileOf(string resource) => $"{resource.Split('/')[1]}.yaml";
 
     private static string TopicManifest(ExternalTeam team, int partitions, int retentionMs) =>
-        team.Topic(
-            "orders",
-            $"partitions: {partitions}, config: {{cleanup.policy: 'compact,delete', retention.ms: {retentionMs}}}"
-        );
+        team.Topic("orders", $"partitions: {partitions}, config: {{retention.ms: {retentionMs}}}");
 
     private static string UserManifest(ExternalTeam team, string operations) =>
         team.User("export", $"principal: 'User:CN=export', {Acl("orders", operations)}");

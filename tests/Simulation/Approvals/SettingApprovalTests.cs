@@ -152,6 +152,52 @@ public sealed class SettingApprovalTests
             Assert.Equal(expected, topic.Config["retention.ms"]);
         });
 
+    [Theory]
+    [InlineData("compact", 5, 2)]
+    [InlineData("compact", 0, 4)]
+    [InlineData("delete", 5, 4)]
+    public void More_partitions_wait_only_in_a_compacted_topic_with_records(
+        string policy,
+        int recordsPerSecond,
+        int expected
+    ) =>
+        Run(async platform =>
+        {
+            var balances = TopicYaml
+                .Replace("ledger", "balances")
+                .Replace($"retention.ms: {Month}", $"cleanup.policy: {policy}");
+            await platform.CommitAsync("balances.yaml", balances);
+            if (recordsPerSecond > 0)
+                platform.Kafka.SetTraffic(
+                    "balances",
+                    recordsPerSecond,
+                    platform.Platform.Environment.Clock.GetUtcNow()
+                );
+            await platform.WaitAsync(1);
+
+            await platform.CommitAsync("balances.yaml", balances.Replace("partitions: 2", "partitions: 4"));
+
+            Assert.Equal(expected, platform.Kafka.Topics.Find("balances")!.Partitions.Length);
+        });
+
+    [Fact]
+    public void More_partitions_in_a_compacted_topic_can_be_reverted_or_approved() =>
+        Run(async platform =>
+        {
+            var compacted = TopicYaml + "    cleanup.policy: compact,delete\n";
+            var grown = compacted.Replace("partitions: 2", "partitions: 4");
+            await platform.CommitAsync(TopicFile, WithApproval(compacted, $"cleanup.policy=compact,delete{Until}"));
+            await platform.CommitAsync(TopicFile, grown);
+            Assert.StartsWith("partitions=4 until", platform.SuggestionOf(Topic), StringComparison.Ordinal);
+
+            await platform.CommitAsync(TopicFile, compacted);
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
+            Assert.Equal(2, platform.Kafka.Topics.Find(Topic.Name)!.Partitions.Length);
+
+            await platform.CommitAsync(TopicFile, WithApproval(grown, $"partitions=4{Until}"));
+            Assert.Equal(4, platform.Kafka.Topics.Find(Topic.Name)!.Partitions.Length);
+        });
+
     [Fact]
     public void Dropped_line_waits_if_its_commit_lowers_the_default() =>
         Run(async platform =>

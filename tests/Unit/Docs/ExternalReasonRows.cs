@@ -38,7 +38,8 @@ internal static class ExternalReasonRows
         ["Connected", "The server accepted the credentials.", "None."],
         [
             "DependentDeletionPending",
-            "The cluster has `allowDeletion`, and its topics or users are still being deleted in Kafka.",
+            "The cluster has `allowDeletion`, and its topics or users are still being deleted in Kafka. "
+                + "A renamed connector also waits with this reason until the deletion of the old one is approved.",
             "If this persists, check the status of those resources. To leave them in Kafka, delete the cluster with "
                 + "kubectl.",
         ],

@@ -1,0 +1,59 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Tests.Simulation.ExternalServices;
+
+/// <summary>A connector that would start over under a new name waits until the removal of the old one is approved.</summary>
+public sealed class ConnectorRenameTests : ServiceScenario
+{
+    private static readonly ResourceKey Legacy = ResourceKey.Parse("ExternalKafkaConnect/streaming/legacy");
+    private static readonly ResourceKey Import = ResourceKey.Parse("KafkaConnector/streaming/import");
+    private static readonly ResourceKey Renamed = ResourceKey.Parse("KafkaConnector/streaming/orders");
+
+    private IEnumerable<string> Connectors => Platform.Environment.Connects.Group(Legacy).Connectors.Keys;
+
+    [Fact]
+    public void Rename_waits_for_the_approval_and_a_revert_cancels_it() =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync(Import);
+
+            await CommitConnectorAsync(Renamed);
+            Assert.Equal([Import.Name], Connectors);
+            Assert.Contains("without its offsets", await ConditionAsync(Import, "Blocked"), StringComparison.Ordinal);
+
+            await CommitConnectorAsync(Import);
+            await AssertReasonAsync(Import, "Blocked", null);
+
+            await CommitConnectorAsync(Renamed);
+            var approval = new JsonObject { [MetadataKeys.Approve] = "delete until 2026-01-31" };
+            var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = approval } };
+            await Platform.Environment.Kubernetes.PatchAsync(ResourceKinds.ObjectOf(Import), patch, "kubectl", default);
+            await Platform.WaitAsync(minutes: 3);
+            Assert.Equal([Renamed.Name], Connectors);
+        });
+
+    [Theory]
+    [InlineData("config: {table: refunds}", "orders")]
+    [InlineData("config: {table: orders}, state: stopped", "orders")]
+    [InlineData("config: {table: orders}, connectorName: import", "import")]
+    public void Replacement_that_repeats_nothing_needs_no_approval(string spec, string expected) =>
+        Platform.Run(async () =>
+        {
+            await CommitConnectorAsync(Import);
+
+            await CommitConnectorAsync(Renamed, spec);
+
+            Assert.Equal([expected], Connectors);
+            Assert.Null(await Platform.FindAsync(Import));
+        });
+
+    private async Task CommitConnectorAsync(ResourceKey key, string spec = "config: {table: orders}")
+    {
+        await CommitAsync(
+            Service(Legacy, "allowDeletion: true"),
+            Manifest(key, $"connectRef: {{kind: {Legacy.Kind}, name: legacy}}, class: com.example.Source, {spec}")
+        );
+        await Platform.WaitAsync(minutes: 3);
+    }
+}
