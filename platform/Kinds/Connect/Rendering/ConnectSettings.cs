@@ -23,6 +23,8 @@ internal static class ConnectSettings
 
     private const string ReplicationFactorSuffix = ".storage.replication.factor";
 
+    private const string MinIsrSuffix = $".storage.{BrokerDefaults.MinIsrName}";
+
     private const int MaxReplicationFactor = 3;
 
     private static readonly string[] StorageKinds = ["config", "offset", "status"];
@@ -34,6 +36,7 @@ internal static class ConnectSettings
             settings[name] = ExpandSecretPaths(value.Text);
         foreach (var (name, value) in Managed(identity))
             settings[name] = value;
+        AddMinIsr(settings, identity.Dependencies.Cluster);
         return settings;
     }
 
@@ -45,11 +48,27 @@ internal static class ConnectSettings
         value.Replace("${secrets:", $"${{secrets:{SecretsFolder}/", StringComparison.Ordinal);
 
     /// <summary>
-    /// Returns whether a change of the setting restarts the workers. The replication factors matter only to the first
-    /// worker, which creates the topics, so scaling the brokers restarts no worker.
+    /// Returns whether a change of the setting restarts the workers. The replication of the storage topics matters only
+    /// to the first worker, which creates them, so scaling the brokers restarts no worker.
     /// </summary>
     public static bool RequiresRestart(string name) =>
-        !name.EndsWith(ReplicationFactorSuffix, StringComparison.Ordinal);
+        !name.EndsWith(ReplicationFactorSuffix, StringComparison.Ordinal)
+        && !name.EndsWith(MinIsrSuffix, StringComparison.Ordinal);
+
+    /// <summary>Gives a new storage topic the same minimum of in-sync replicas as a new KafkaTopic (KIP-605).</summary>
+    private static void AddMinIsr(Dictionary<string, string> settings, KafkaCluster? cluster)
+    {
+        if (cluster is null || cluster.Settings().IsSet(BrokerDefaults.MinIsrName))
+            return;
+        foreach (var storage in StorageKinds)
+        {
+            if (
+                int.TryParse(settings[storage + ReplicationFactorSuffix], CultureInfo.InvariantCulture, out var factor)
+                && factor >= BrokerDefaults.Factor
+            )
+                settings.TryAdd(storage + MinIsrSuffix, BrokerDefaults.MinIsr.ToString(CultureInfo.InvariantCulture));
+        }
+    }
 
     private static Dictionary<string, string> Defaults(ConnectIdentity identity)
     {

@@ -67,6 +67,26 @@ public sealed class ConnectRendererTests
             StringComparison.Ordinal
         );
 
+    [Theory]
+    [InlineData("3", true)]
+    [InlineData("2", false)]
+    [InlineData("1", false)]
+    public void Storage_topic_with_three_replicas_needs_two_in_sync(string factor, bool hasMinimum)
+    {
+        var cluster = Connects.WithCluster.Cluster!;
+        var plain = cluster with { Spec = cluster.Spec with { Config = new Dictionary<string, ConfigValue>() } };
+
+        var settings = Settings(
+            WithSetting("offset.storage.replication.factor", factor),
+            Connects.WithCluster with
+            {
+                Cluster = plain,
+            }
+        );
+
+        Assert.Equal(hasMinimum, settings.Contains("offset.storage.min.insync.replicas=2\n", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Worker_configuration_can_refer_to_Secrets() =>
         Assert.Contains(
