@@ -207,8 +207,7 @@ spec:
                 description: Whether to block an ACL on a resource on which GitOpsKafka has no ACL of its own. With allow.everyone.if.no.acl.found=true, such an ACL would end its access. Defaults to true for AmazonMSK and for brokers that set that property. Set it to false if the property is false or GitOpsKafka is a super user.
                 type: boolean
               mode:
-                description: Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. After a switch to Manage, a topic whose first change waits or fails has the condition Adopted with the status False.
-                default: Manage
+                description: Required. Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. After a switch to Manage, a topic whose first change waits or fails has the condition Adopted with the status False.
                 type: string
                 enum:
                 - Manage

@@ -36,6 +36,9 @@ public sealed class ExternalClusterKind : ExternalServerKind<ExternalKafkaCluste
             .. KafkaConnectionRules.For<ExternalKafkaCluster>(cluster => cluster.Spec.Connection),
             .. ExternalClusterRules.All,
             ClientQuotaChecks.For<ExternalKafkaCluster>("EK-11"),
+            ExternalModeRule.For<ExternalKafkaCluster>("EK-12", cluster =>
+                (cluster.Spec.DeclaredMode, cluster.Spec.Connection?.BootstrapServers)
+            ),
         ];
 
     public override ImmutableArray<string> WorkerAnnotations { get; } = [ManagedQuotas.Annotation];

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Canary;
 using GitOpsKafka.Platform.Connections;
@@ -119,13 +120,21 @@ public sealed record ExternalKafkaClusterSpec
     )]
     public string? ClusterId { get; init; }
 
-    [DefaultValue(ManagementMode.Manage)]
+    [JsonPropertyName("mode")]
     [Description(
-        "Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. After a "
+        "Required. Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. After a "
             + "switch to Manage, a topic whose first change waits or fails has the condition Adopted with the status "
             + "False."
     )]
-    public ManagementMode Mode { get; init; }
+    public ManagementMode? DeclaredMode { get; init; }
+
+    /// <inheritdoc cref="ExternalModeRule.Omitted"/>
+    [JsonIgnore]
+    public ManagementMode Mode
+    {
+        get => DeclaredMode ?? ExternalModeRule.Omitted;
+        init => DeclaredMode = value;
+    }
 
     [DefaultValue(KafkaProvider.Generic)]
     [Description(

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Manifests;
@@ -54,13 +55,21 @@ public abstract record ExternalServiceSpec
     [Required, Description("How GitOpsKafka connects. The Secrets must be in the namespace of this resource.")]
     public HttpConnectionSpec Connection { get; init; } = new();
 
-    [DefaultValue(ManagementMode.Manage)]
+    [JsonPropertyName("mode")]
     [Description(
-        "Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. In "
+        "Required. Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. In "
             + "Observe mode, a failed connector is not restarted, and a Schema differs unless it is the latest version "
             + "of its subject. Lookups and validations still use POST and PUT requests."
     )]
-    public ManagementMode Mode { get; init; }
+    public ManagementMode? DeclaredMode { get; init; }
+
+    /// <inheritdoc cref="ExternalModeRule.Omitted"/>
+    [JsonIgnore]
+    public ManagementMode Mode
+    {
+        get => DeclaredMode ?? ExternalModeRule.Omitted;
+        init => DeclaredMode = value;
+    }
 
     [Description("Limits the names that resources can manage. If omitted, they can manage any name.")]
     public OwnedPrefixes? Ownership { get; init; }

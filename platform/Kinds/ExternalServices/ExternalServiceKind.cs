@@ -22,6 +22,9 @@ public abstract class ExternalServiceKind<TService>(string plural)
         [
             .. HttpConnectionRules.For<TService>(service => service.Common.Connection),
             ExternalServiceRules.Prefixes<TService>(),
+            ExternalModeRule.For<TService>("ES-04", service =>
+                (service.Common.DeclaredMode, service.Common.Connection?.Url)
+            ),
         ];
 
     internal override ImmutableArray<string> ReadOnlyReasons { get; } =

@@ -67,7 +67,7 @@ public sealed class TwoTeamsTests(AuditedServers servers, ITestOutputHelper outp
         });
 
     private static string Stuck(ExternalTeam team, LoopbackPort closed) =>
-        team.Manifest("ExternalKafkaConnect", "legacy", $"connection: {{url: 'http://{closed.Address}'}}")
+        team.Manifest("ExternalKafkaConnect", "legacy", $"connection: {{url: 'http://{closed.Address}'}}, mode: Manage")
         + team.Manifest(
             "KafkaConnector",
             "export",

@@ -240,6 +240,7 @@ public sealed class ExternalBackupTests : IAsyncLifetime, IDisposable
             Spec = new ExternalKafkaClusterSpec
             {
                 Connection = Kafka.Spec(listener, "legacy-client"),
+                Mode = ManagementMode.Manage,
                 Ownership = new OwnedNames { TopicPrefixes = ["billing.", DrillSettings.TopicPrefix] },
             },
             Status = new ExternalKafkaClusterStatus { ClusterId = _clusterId },

@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Fixtures;
+using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Tests.Integration.External;
 
@@ -39,7 +40,7 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
         Manifest(
             "ExternalKafkaCluster",
             name,
-            $"connection: {JsonSerializer.Serialize(connection, ResourceJson.Options)}, {spec}"
+            $"connection: {JsonSerializer.Serialize(connection, ResourceJson.Options)}, {ManagedServer.Complete(spec)}"
         );
 
     public string Topic(string name, string spec = "partitions: 1", string cluster = $"name: {Legacy}") =>

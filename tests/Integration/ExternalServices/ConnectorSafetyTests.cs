@@ -185,7 +185,7 @@ public sealed class ConnectorSafetyTests(OldServerPlatform platform, ITestOutput
                 "ExternalKafkaConnect",
                 "legacy",
                 $"connection: {{url: '{gateway.Url}', tls: {{caSecretRef: {{name: legacy, key: ca.crt}}}}, "
-                    + "authentication: {type: basic, secretRef: {name: legacy}}}, allowDeletion: true"
+                    + "authentication: {type: basic, secretRef: {name: legacy}}}, mode: Manage, allowDeletion: true"
             );
             await connect.WaitUntilReadyAsync();
             await test(connect, team, service);

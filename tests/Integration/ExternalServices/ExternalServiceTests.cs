@@ -10,6 +10,7 @@ using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Integration.External;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Integration.Schemas;
+using GitOpsKafka.Tests.Support;
 using Microsoft.AspNetCore.Http;
 using Xunit.Abstractions;
 
@@ -170,7 +171,7 @@ public sealed class ExternalServiceTests(OldServerPlatform platform, ITestOutput
             kind,
             "legacy",
             $"connection: {{url: '{gateway.Url}', tls: {{caSecretRef: {{name: legacy, key: ca.crt}}}}, "
-                + $"authentication: {{type: {type}, secretRef: {{name: legacy}}}}}}, {spec}"
+                + $"authentication: {{type: {type}, secretRef: {{name: legacy}}}}}}, {ManagedServer.Complete(spec)}"
         );
 
     private static string Connector(ExternalTeam team, string name, string spec) =>

@@ -37,7 +37,7 @@ public sealed class LostSchemaIdTests(OldServerPlatform platform, ITestOutputHel
             var registry = team.Manifest(
                 "ExternalSchemaRegistry",
                 "legacy",
-                $"connection: {{url: '{gateway.Url}', tls: {{caSecretRef: {{name: legacy, key: ca.crt}}}}}}"
+                $"connection: {{url: '{gateway.Url}', tls: {{caSecretRef: {{name: legacy, key: ca.crt}}}}}}, mode: Manage"
             );
             var manifests = registry + Subject(team, "orders") + Subject(team, "loans") + Subject(team, "claims");
             await team.PushAsync(manifests);

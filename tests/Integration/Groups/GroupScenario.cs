@@ -81,7 +81,7 @@ internal sealed class GroupScenario(CrashEnvironment environment, SourceKafka ka
     public Task PushAsync(string? spec)
     {
         var cluster = IsExternal
-            ? $"connection: {{bootstrapServers: '{broker.BootstrapServers}'}}"
+            ? $"connection: {{bootstrapServers: '{broker.BootstrapServers}'}}, mode: Manage"
             : "version: 4.3.1, controllers: {replicas: 3, storage: {ephemeral: true}}, "
                 + "brokers: {replicas: 1, storage: {ephemeral: true}}, "
                 + OpenCluster.Fields;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Simulation.Backups;
+using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
 
@@ -23,7 +24,7 @@ public abstract class ServiceScenario
             """;
 
     protected static string Service(ResourceKey key, string spec = "") =>
-        Manifest(key, $"connection: {{url: 'https://127.0.0.1/api'}}, {spec}");
+        Manifest(key, $"connection: {{url: 'https://127.0.0.1/api'}}, {ManagedServer.Complete(spec)}");
 
     protected Task CommitAsync(params string[] manifests) =>
         Platform.CommitAsync("services.yaml", manifests.Length == 0 ? null : string.Concat(manifests));

@@ -220,6 +220,7 @@ public sealed class OracleTests
                 metadata: {name: legacy, namespace: streaming}
                 spec:
                   connection: {bootstrapServers: "kafka.test:9092"}
+                  mode: Manage
                 ---
                 apiVersion: gitopskafka.io/v1alpha1
                 kind: KafkaTopic

@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Tests.Support;
 using GitOpsKafka.Tests.Support.Generated.Model;
 using GitOpsKafka.Tests.Support.Generated.Platform;
 
@@ -93,7 +94,7 @@ internal sealed class GroupPlatform(SimulatedPlatform platform)
         HasCluster = true;
         var cluster = Manifest(
             ResourceKey.Of("ExternalKafkaCluster", "streaming", ClusterName),
-            $"connection: {{bootstrapServers: '{ExternalHosts.Kafka}:9092'}}, {ClusterSpec}"
+            $"connection: {{bootstrapServers: '{ExternalHosts.Kafka}:9092'}}, {ManagedServer.Complete(ClusterSpec)}"
         );
         if (allowsLoss)
             cluster = cluster.Replace("metadata: {", $"metadata: {{{SimulatedApprover.OfDataLoss}, ");

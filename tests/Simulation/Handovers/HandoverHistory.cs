@@ -44,6 +44,7 @@ internal sealed class HandoverHistory(BackupPlatform platform)
             metadata: {name: legacy, namespace: streaming}
             spec:
               connection: {url: 'https://127.0.0.1/api'}
+              mode: Manage
               allowDeletion: true
               tenants: [{namespaces: [shop, web], prefixes: [shop-]}]
 

@@ -103,7 +103,7 @@ public sealed class AuthoredRecordTests
     public void Records_do_not_excuse_a_schema() => RunWithoutWebhook("", async platform =>
         {
             const string Registry = $$"""
-                "connection": {"url": "http://{{ExternalHosts.Registry}}:8081"},
+                "connection": {"url": "http://{{ExternalHosts.Registry}}:8081"}, "mode": "Manage",
                 "policies": [{"name": "safe", "schemas": {"compatibility": ["FULL"]} }]
                 """;
             const string Spec = """

@@ -47,6 +47,7 @@ internal sealed class SimulatedPushPlatform : IPushPlatform, IDisposable
             metadata: {name: legacy, namespace: streaming}
             spec:
               connection: {url: 'https://registry.example.com'}
+              mode: Manage
               allowDeletion: true
               deletionDelay: 1m
             ---
@@ -55,6 +56,7 @@ internal sealed class SimulatedPushPlatform : IPushPlatform, IDisposable
             metadata: {name: legacy, namespace: streaming}
             spec:
               connection: {url: 'https://connect.example.com'}
+              mode: Manage
               allowDeletion: true
               deletionDelay: 1m
             ---

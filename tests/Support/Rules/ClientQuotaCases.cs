@@ -53,6 +53,7 @@ internal static class ClientQuotaCases
             Spec = new()
             {
                 Connection = new() { BootstrapServers = "kafka.test:9092" },
+                Mode = ManagementMode.Manage,
                 Quotas = [quota],
             },
         };

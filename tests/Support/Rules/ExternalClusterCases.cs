@@ -12,6 +12,10 @@ namespace GitOpsKafka.Tests.Support.Rules;
 
 internal static class ExternalClusterCases
 {
+    public const string MissingMode =
+        "spec.mode: Required value: write `mode: Observe` to report differences without writing to the server, "
+        + "or `mode: Manage` to apply the manifests";
+
     private const string Remote = "kafka.invalid:9092";
 
     private const string Cleartext =
@@ -28,6 +32,7 @@ internal static class ExternalClusterCases
             Metadata = new ResourceMetadata { Name = "legacy", Namespace = "streaming" },
             Spec = new ExternalKafkaClusterSpec
             {
+                Mode = ManagementMode.Manage,
                 Connection = new KafkaConnectionSpec
                 {
                     BootstrapServers = "127.0.0.1:9093",
@@ -107,6 +112,12 @@ internal static class ExternalClusterCases
             Create(Owning("User:billing-")),
             "spec.ownership.userPrefixes[0]: Invalid value: \"User:billing-\": matches no name; remove \"User:\"",
             Create(Owning("billing-"))
+        ),
+        Denies(
+            "EK-12",
+            Create(Legacy with { Spec = Legacy.Spec with { DeclaredMode = null } }),
+            MissingMode,
+            Create(Legacy)
         ),
         Warns(
             "EK-10",

@@ -29,6 +29,18 @@ internal static class ExternalServiceCases
     [
         .. new Func<HttpConnectionSpec, Resource>[] { Registry, Connect }.SelectMany(ConnectionCases),
         Denies(
+            "ES-04",
+            Create(Registry(Https) with { Spec = new() { Connection = Https } }),
+            ExternalClusterCases.MissingMode,
+            Create(Registry(Https))
+        ),
+        Denies(
+            "ES-04",
+            Create(Connect(Https) with { Spec = new() { Connection = Https } }),
+            ExternalClusterCases.MissingMode,
+            Create(Connect(Https))
+        ),
+        Denies(
             "ES-01",
             Create(Owning("shop.*")),
             "spec.ownership.prefixes[0]: Invalid value: \"shop.*\": is a prefix and not a pattern; remove the *",
@@ -123,7 +135,7 @@ internal static class ExternalServiceCases
         {
             Kind = ExternalSchemaRegistry.KindName,
             Metadata = Legacy,
-            Spec = new ExternalSchemaRegistrySpec { Connection = connection },
+            Spec = new ExternalSchemaRegistrySpec { Connection = connection, Mode = ManagementMode.Manage },
         };
 
     private static ExternalKafkaConnect Connect(HttpConnectionSpec connection) =>
@@ -131,7 +143,7 @@ internal static class ExternalServiceCases
         {
             Kind = ExternalKafkaConnect.KindName,
             Metadata = Legacy,
-            Spec = new ExternalKafkaConnectSpec { Connection = connection },
+            Spec = new ExternalKafkaConnectSpec { Connection = connection, Mode = ManagementMode.Manage },
         };
 
     private static ExternalSchemaRegistry Owning(string prefix) =>
@@ -140,6 +152,7 @@ internal static class ExternalServiceCases
             Spec = new ExternalSchemaRegistrySpec
             {
                 Connection = Https,
+                Mode = ManagementMode.Manage,
                 Ownership = new OwnedPrefixes { Prefixes = [prefix] },
             },
         };
@@ -147,7 +160,12 @@ internal static class ExternalServiceCases
     private static ExternalKafkaConnect Granting(params ConnectTenant[] tenants) =>
         Connect(Https) with
         {
-            Spec = new ExternalKafkaConnectSpec { Connection = Https, Tenants = tenants },
+            Spec = new ExternalKafkaConnectSpec
+            {
+                Connection = Https,
+                Mode = ManagementMode.Manage,
+                Tenants = tenants,
+            },
         };
 
     private static ConnectTenant Team(string @namespace, string prefix) =>

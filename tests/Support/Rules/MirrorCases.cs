@@ -188,6 +188,7 @@ internal static class MirrorCases
             Metadata = new ResourceMetadata { Name = "dev", Namespace = "streaming" },
             Spec = new ExternalKafkaClusterSpec
             {
+                Mode = ManagementMode.Observe,
                 Connection = new KafkaConnectionSpec
                 {
                     BootstrapServers = "kafka.example.com:9098",

@@ -342,6 +342,7 @@ public sealed class CreateCommandTests : IDisposable
             metadata: {name: shared, namespace: streaming}
             spec:
               connection: {bootstrapServers: "kafka.example.com:9092"}
+              mode: Manage
 
             """;
         var cluster = FirstBlockOf("tenants.md", "yaml");

@@ -192,8 +192,7 @@ spec:
                 maxLength: 32
                 pattern: ^([0-9]{1,5}d)?([0-9]{1,4}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?([0-9]{1,8}ms)?$
               mode:
-                description: Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. In Observe mode, a failed connector is not restarted, and a Schema differs unless it is the latest version of its subject. Lookups and validations still use POST and PUT requests.
-                default: Manage
+                description: Required. Either Manage, which applies the manifests, or Observe, which reports drift and writes nothing. In Observe mode, a failed connector is not restarted, and a Schema differs unless it is the latest version of its subject. Lookups and validations still use POST and PUT requests.
                 type: string
                 enum:
                 - Manage

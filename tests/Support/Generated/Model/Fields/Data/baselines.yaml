@@ -152,7 +152,7 @@ resources:
 
   external-cluster:
     key: ExternalKafkaCluster/streaming/legacy
-    spec: {connection: &kafka {bootstrapServers: "kafka.test:9092"}}
+    spec: {connection: &kafka {bootstrapServers: "kafka.test:9092"}, mode: Manage}
   observed-cluster:
     key: ExternalKafkaCluster/streaming/legacy
     spec: {connection: *kafka, mode: Observe}
@@ -187,7 +187,7 @@ resources:
     spec: {clusterRef: *legacy, config: *group-config}
   group-cluster:
     key: ExternalKafkaCluster/streaming/legacy
-    spec: {connection: *kafka, tenants: [{namespaces: [shop], groupPrefixes: [shop.]}]}
+    spec: {connection: *kafka, mode: Manage, tenants: [{namespaces: [shop], groupPrefixes: [shop.]}]}
   tenant-group:
     key: KafkaGroup/shop/shop.checkout
     spec: {clusterRef: {kind: ExternalKafkaCluster, name: legacy, namespace: streaming}, config: *group-config}
@@ -209,13 +209,13 @@ resources:
       config: {topics: orders.v1, file: /dev/null}
   external-connect:
     key: ExternalKafkaConnect/streaming/legacy
-    spec: {connection: &connect {url: "http://connect.test:8083"}}
+    spec: {connection: &connect {url: "http://connect.test:8083"}, mode: Manage}
   observed-connect:
     key: ExternalKafkaConnect/streaming/legacy
     spec: {connection: *connect, mode: Observe}
   shared-connect:
     key: ExternalKafkaConnect/streaming/legacy
-    spec: {connection: *connect, tenants: [{namespaces: [shop], prefixes: [shop-]}]}
+    spec: {connection: *connect, mode: Manage, tenants: [{namespaces: [shop], prefixes: [shop-]}]}
   tenant-connector:
     key: KafkaConnector/shop/shop-export
     spec:
@@ -245,13 +245,13 @@ resources:
       schema: &order '{"type":"record","name":"Order","fields":[{"name":"id","type":"string"}]}'
   external-registry:
     key: ExternalSchemaRegistry/streaming/legacy
-    spec: {connection: &registry {url: "http://registry.test:8081"}}
+    spec: {connection: &registry {url: "http://registry.test:8081"}, mode: Manage}
   observed-registry:
     key: ExternalSchemaRegistry/streaming/legacy
     spec: {connection: *registry, mode: Observe}
   shared-registry:
     key: ExternalSchemaRegistry/streaming/legacy
-    spec: {connection: *registry, tenants: [{namespaces: [shop], prefixes: [shop.]}]}
+    spec: {connection: *registry, mode: Manage, tenants: [{namespaces: [shop], prefixes: [shop.]}]}
   tenant-schema:
     key: Schema/shop/shop.orders-value
     spec: {schemaRegistryRef: {kind: ExternalSchemaRegistry, name: legacy, namespace: streaming}, schema: *order}

@@ -7,6 +7,7 @@ spec:
     bootstrapServers: kafka.example.com:9098
     tls: {caSecretRef: {name: legacy-ca, key: ca.crt}}
     authentication: {type: aws-msk-iam, aws: {region: eu-west-1}, secretRef: {name: legacy-admin}}
+  mode: Manage
   ownership: {topicPrefixes: [billing.], userPrefixes: []}
 ---
 apiVersion: gitopskafka.io/v1alpha1
