@@ -33,7 +33,12 @@ internal sealed class CaptureLoop(
     private volatile BackupRepository? _repository;
     private bool _isRetentionRequested;
 
+    /// <summary>The time of the last checkpoint before the first round. It is set before the repository.</summary>
+    private DateTimeOffset? _lastEarlierWrite;
+
     public CheckpointTriggers Triggers { get; } = new(time);
+
+    public RetentionGuard Guard { get; } = new(settings.Retention, time);
 
     /// <summary>The backup as it was last opened. Null until then.</summary>
     public BackupRepository? Repository => _repository;
@@ -51,6 +56,14 @@ internal sealed class CaptureLoop(
                 var repository = await open(cancellationToken);
                 var writer = await BackupWriter.OpenAsync(repository, cancellationToken);
                 await monitor.LoadAsync(repository, writer.Last, cancellationToken);
+                if (_repository is null)
+                {
+                    _lastEarlierWrite = writer.Last?.Time;
+                    // A new store gets its period before its first checkpoint.
+                    if (writer.Last is null)
+                        await Guard.FindPeriodAsync(repository, lastWrite: null, cancellationToken);
+                }
+
                 _repository = repository;
                 while (true)
                 {
@@ -72,7 +85,7 @@ internal sealed class CaptureLoop(
     public async Task RunRetentionAsync(CancellationToken cancellationToken)
     {
         BackupRetention? retention = null;
-        string? backupId = null;
+        (string Backup, TimeSpan? Period)? applied = null;
         while (true)
         {
             await Task.Delay(Shorter(settings.Interval, MaxRetentionPause), time, cancellationToken);
@@ -82,11 +95,25 @@ internal sealed class CaptureLoop(
             var isFailing = status.Fault is { Reason: not BackupReasons.StorageFull };
             if (isFailing || _repository is not { } repository || status.Last is not { } last)
                 continue;
-            if (retention is null || backupId != repository.Format.Id)
-                retention = new BackupRetention(repository, settings.Retention, time);
-            backupId = repository.Format.Id;
-            if (Interlocked.Exchange(ref _isRetentionRequested, false) || retention.IsDue(last.Sequence))
-                await ApplyRetentionAsync(retention, cancellationToken);
+            try
+            {
+                var period = await Guard.FindPeriodAsync(repository, _lastEarlierWrite, cancellationToken);
+                // Only the old checkpoints have a topic whose permissions were revoked.
+                if (status.Omission is not null && status.Fault is null)
+                    period = null;
+                if (retention is null || applied != (repository.Format.Id, period))
+                    retention = new BackupRetention(repository, period, time);
+                applied = (repository.Format.Id, period);
+                if (Interlocked.Exchange(ref _isRetentionRequested, false) || retention.IsDue(last.Sequence))
+                {
+                    var result = await retention.RunAsync(cancellationToken);
+                    monitor.RetentionRan(result.First?.ToSummary(), result.DeletedObjects);
+                }
+            }
+            catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
+            {
+                monitor.RetentionFailed(failure);
+            }
         }
     }
 
@@ -136,19 +163,6 @@ internal sealed class CaptureLoop(
         if (result.HasBacklog || result.HasNewFailure)
             return Shorter(pause, RetryPause);
         return Triggers.HasPendingRequests ? Shorter(pause, RequestPause) : pause;
-    }
-
-    private async Task ApplyRetentionAsync(BackupRetention retention, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var result = await retention.RunAsync(cancellationToken);
-            monitor.RetentionRan(result.First?.ToSummary(), result.DeletedObjects);
-        }
-        catch (Exception failure) when (!cancellationToken.IsCancellationRequested)
-        {
-            monitor.RetentionFailed(failure);
-        }
     }
 
     private static TimeSpan Shorter(TimeSpan first, TimeSpan second) => first < second ? first : second;

@@ -72,6 +72,8 @@ internal sealed class CaptureMonitor(CaptureMetrics metrics, TimeSpan stallThres
         warnings.AddRange(plan.Cut.HiddenPatterns.Take(MaxWarningsPerReason).Select(CaptureWarnings.TopicsHidden));
         if (plan.Cut.Groups.Failure is { } groupFailure)
             warnings.Insert(0, CaptureWarnings.GroupsUnread(groupFailure));
+        if (plan.Cut.HiddenTopics.Count > 0)
+            warnings.Insert(0, CaptureWarnings.TopicsUnreadable(plan.Cut.HiddenTopics));
 
         foreach (var warning in warnings.Except(_status.Warnings))
             logger.ProblemFound(warning.Reason, warning.Message);

@@ -32,7 +32,11 @@ internal sealed record CaptureStatus
     /// <summary>Why the last round failed. Null if it succeeded.</summary>
     public JobFault? Fault { get; init; }
 
-    public JobReport ToReport() => new() { Backup = Points is null ? null : ToReport(Points), Fault = Fault };
+    /// <summary>The warning about topics that the backup lacks. It counts as a fault, but the rounds continue.</summary>
+    public JobFault? Omission => Warnings.FirstOrDefault(warning => warning.Reason == BackupReasons.TopicsUnreadable);
+
+    public JobReport ToReport() =>
+        new() { Backup = Points is null ? null : ToReport(Points), Fault = Fault ?? Omission };
 
     private BackupReport ToReport(RecoveryPoints points) =>
         new()

@@ -1,11 +1,14 @@
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Backup.Capture;
 
 /// <summary>The texts of the problems that a backup reports. Pure.</summary>
 internal static class CaptureWarnings
 {
+    private const int MaxNames = 5;
+
     public static JobFault Unavailable(PartitionPlan partition) =>
         new(
             BackupReasons.PartitionUnavailable,
@@ -61,6 +64,14 @@ internal static class CaptureWarnings
             BackupReasons.KafkaRequestFailed,
             $"Some consumer groups cannot be read, so checkpoints keep their earlier offsets: {failure.TrimEnd('.')}. "
                 + "Check the brokers."
+        );
+
+    public static JobFault TopicsUnreadable(IReadOnlyList<string> topics) =>
+        new(
+            BackupReasons.TopicsUnreadable,
+            $"The backup lacks {Print.Count(topics.Count, "topic")} to which Kafka denies access "
+                + $"({(topics.Count > MaxNames ? "such as " : "")}{string.Join(", ", topics.Take(MaxNames))}). "
+                + "Allow Read and DescribeConfigs on those topics, or exclude them."
         );
 
     public static JobFault TopicsHidden(string pattern) =>

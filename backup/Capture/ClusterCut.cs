@@ -25,6 +25,9 @@ internal sealed record ClusterCut(
     /// <summary>The included patterns for which <see cref="Topics"/> may be incomplete.</summary>
     public IReadOnlyList<string> HiddenPatterns { get; init; } = [];
 
+    /// <summary>The topics that are selected by name or declared, and that Kafka denies to describe. Sorted.</summary>
+    public IReadOnlyList<string> HiddenTopics { get; init; } = [];
+
     public IEnumerable<PartitionCut> Partitions => Topics.SelectMany(topic => topic.Partitions);
 }
 

@@ -1,3 +1,4 @@
+using Confluent.Kafka;
 using GitOpsKafka.Backup.Format;
 using GitOpsKafka.Backup.Kafka;
 using GitOpsKafka.Contracts;
@@ -28,9 +29,13 @@ internal sealed class CutReader(ClusterClient client, BackupSettings settings, T
     private static readonly TimeSpan TransactionPollDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly HiddenTopics _hidden = new(client, settings.Topics, time);
+    private volatile IReadOnlyList<string> _expected = [];
 
     /// <summary>Compares a cut with what has been copied before.</summary>
     public RollbackDetector Rollbacks { get; } = new(client, settings.MaxBytesPerSecond, time);
+
+    /// <summary>Sets the <see cref="SyncRequest.ExpectedTopics"/>. Thread-safe.</summary>
+    public void Expect(IReadOnlyList<string>? topics) => _expected = topics ?? _expected;
 
     /// <summary>Reads a cut. A partition or a group that is unavailable has a failure in the result.</summary>
     /// <param name="knownGroups">
@@ -88,7 +93,23 @@ internal sealed class CutReader(ClusterClient client, BackupSettings settings, T
         {
             Unreadable = unreadable,
             HiddenPatterns = await _hidden.FindPatternsAsync(cancellationToken),
+            HiddenTopics = await FindHiddenTopicsAsync(after, cancellationToken),
         };
+    }
+
+    /// <summary>A listing omits a denied topic like a missing one. A request that names it distinguishes them.</summary>
+    private async Task<List<string>> FindHiddenTopicsAsync(LiveCluster listed, CancellationToken cancellationToken)
+    {
+        var unlisted = settings
+            .Topics.Include.Where(name => !name.Contains('*', StringComparison.Ordinal))
+            .Union(_expected, StringComparer.Ordinal)
+            .Where(name => !listed.Topics.ContainsKey(name) && settings.Topics.Matches(name))
+            .ToList();
+        if (unlisted.Count == 0)
+            return [];
+        var response = await client.SendAnyAsync(MetadataMessage.Create(unlisted), cancellationToken);
+        var denied = response.Topics.Where(topic => topic.Error == ErrorCode.TopicAuthorizationFailed);
+        return [.. denied.Select(topic => topic.Name).Order(StringComparer.Ordinal)];
     }
 
     /// <summary>

@@ -11,6 +11,7 @@ internal static class ObjectKeys
     public const string Packs = "packs/";
     public const string Catalogs = "catalog/";
     public const string Horizons = "retention/";
+    public const string Period = "period";
     public const string Pins = "pins/";
     public const string Restores = "restores/";
 

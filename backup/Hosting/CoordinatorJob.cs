@@ -12,6 +12,7 @@ internal sealed class CoordinatorJob : IJob
     private static readonly TimeSpan StallThreshold = TimeSpan.FromMinutes(5);
 
     private readonly CaptureMonitor _monitor;
+    private readonly CutReader _cuts;
     private readonly CaptureLoop _loop;
     private readonly DrillLoop _drills;
     private readonly SampleLoop _samples;
@@ -28,13 +29,8 @@ internal sealed class CoordinatorJob : IJob
         var time = context.Time;
         var remotes = settings.Shards.Skip(1).Select(url => new HttpShard(new Uri(url), context.Token, time));
         _monitor = new CaptureMonitor(metrics, StallThreshold, context.Logger);
-        var rounds = new CaptureRounds(
-            settings,
-            new CutReader(context.Kafka, settings, time),
-            new ShardDispatcher(copier, [.. remotes]),
-            _monitor,
-            time
-        );
+        _cuts = new CutReader(context.Kafka, settings, time);
+        var rounds = new CaptureRounds(settings, _cuts, new ShardDispatcher(copier, [.. remotes]), _monitor, time);
         var takeover = new BackupTakeover(settings, context.Kafka, time);
         _loop = new CaptureLoop(
             settings,
@@ -77,11 +73,13 @@ internal sealed class CoordinatorJob : IJob
 
     public JobReport Sync(SyncRequest request)
     {
+        _cuts.Expect(request.ExpectedTopics);
+        _loop.Guard.Receive(request);
         _loop.Triggers.Receive(request);
         var report = Status.ToReport();
         if (report.Backup is not { } backup)
             return report;
-        backup = backup with { LastDrill = LastDrill };
+        backup = backup with { LastDrill = LastDrill, UnapprovedRetention = _loop.Guard.Unapproved };
         return report with
         {
             Backup = DefectReports.AddTo(backup, _monitor.Defects.Current, _samples.Warnings, _time.GetUtcNow()),

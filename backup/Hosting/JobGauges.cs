@@ -56,7 +56,7 @@ internal static class JobGauges
             () => job?.Status.UnavailablePartitions
         );
         Add(meter, "gitopskafka.backup.failing", unit: null, "1 if the last round failed, otherwise 0", () =>
-            job is null ? null : ToNumber(job.Status.Fault is not null)
+            job is null ? null : ToNumber((job.Status.Fault ?? job.Status.Omission) is not null)
         );
     }
 

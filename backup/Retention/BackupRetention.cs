@@ -24,6 +24,18 @@ internal sealed class BackupRetention(BackupRepository repository, TimeSpan? per
         return time.GetUtcNow() - last.Time >= pause;
     }
 
+    /// <summary>Returns whether a run would now expire a checkpoint that another period keeps.</summary>
+    /// <inheritdoc cref="RunAsync" path="/exception"/>
+    public async Task<bool> ExpiresMoreThanAsync(TimeSpan? other, CancellationToken cancellationToken)
+    {
+        var timeline = await Timeline.LoadAsync(repository, cancellationToken);
+        var kept = await new BackupRetention(repository, other, time).FindFirstRetainedAsync(
+            timeline,
+            cancellationToken
+        );
+        return (await FindFirstRetainedAsync(timeline, cancellationToken))?.Sequence > (kept?.Sequence ?? 0);
+    }
+
     /// <exception cref="BackupException">The store failed, or the hash chain is broken.</exception>
     public async Task<RetentionResult> RunAsync(CancellationToken cancellationToken)
     {

@@ -1,4 +1,5 @@
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.BackupProtocol;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Objects;
@@ -19,6 +20,7 @@ internal sealed class BackupController<T>(
     ObjectWriter writer,
     BackupObjectReader reader,
     BackupTokens tokens,
+    BackupPodClient pods,
     FinalCheckpoints checkpoints,
     UncachedObserver observer,
     WorkTracker workTracker
@@ -84,6 +86,19 @@ internal sealed class BackupController<T>(
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
             return new StepResult.Failed(blocked);
+        if (change?.Effects is [ShortenRetention shortening])
+        {
+            // The reconciler requests this effect only with its approval.
+            if (run.Request.Effects.Any(requested => requested.Describes(shortening)))
+            {
+                var approval = new SyncRequest { ApprovedRetention = DurationText.TryParse(shortening.Retention) };
+                await pods.SyncAsync(live, approval, cancellationToken);
+                run.RecordOnce(shortening);
+            }
+
+            return run.Complete(observed);
+        }
+
         await writer.Preflight.CheckAsync(run, change?.Effects ?? [], cancellationToken);
 
         if (needsPods && change is not null)

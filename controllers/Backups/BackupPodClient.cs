@@ -34,6 +34,7 @@ internal sealed class BackupPodClient(IBackupApi api, BackupTokens tokens, Watch
             request with
             {
                 Commit = request.Commit ?? commit,
+                CreatedAt = live.At("metadata", "creationTimestamp")?.GetDateTimeOffset(),
                 External = observed is null ? null : BackupResources.ExternalTargetOf(live, observed),
             },
             cancellationToken

@@ -5,10 +5,12 @@ using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Backups.Rendering;
 using GitOpsKafka.Platform.Kinds.Backups.Status;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Controllers.Backups;
 
@@ -63,6 +65,11 @@ internal sealed class BackupPodObserver(
                 DeclaredTopics = RestoreTargets.DeclaredFor(restore, observed),
                 Pause = EffectGate.Decide(EffectClass.Restore, Suspension.FactsOf(live, observed))?.Message,
             };
+        }
+        else if (ResourceKinds.ParentOf(live) is { } cluster && ServerPolicy.ForKindOf(cluster).HasLimitedAccess)
+        {
+            var topics = new LiveRelatedResources(observed).ActiveTopicsOf(cluster);
+            request = request with { ExpectedTopics = [.. topics.Select(topic => topic.TopicName)] };
         }
 
         string error;

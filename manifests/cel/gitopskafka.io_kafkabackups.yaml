@@ -986,6 +986,9 @@ spec:
                 description: Number of topics that are backed up.
                 type: integer
                 format: int32
+              unapprovedRetention:
+                description: The value of spec.retention while it waits for an approval, because it would delete checkpoints that an earlier KafkaBackup has kept in the store. The earlier retention applies until then.
+                type: string
               workerImage:
                 description: The image of the worker, which the pods run unless spec.image is set.
                 type: object

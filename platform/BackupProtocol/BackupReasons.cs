@@ -33,6 +33,7 @@ public static class BackupReasons
     public const string StorageUnsupported = nameof(StorageUnsupported);
     public const string TargetNotEmpty = nameof(TargetNotEmpty);
     public const string TopicsHidden = nameof(TopicsHidden);
+    public const string TopicsUnreadable = nameof(TopicsUnreadable);
     public const string TransactionOpen = nameof(TransactionOpen);
     public const string UnexpectedFailure = nameof(UnexpectedFailure);
 }

@@ -40,5 +40,8 @@ public sealed record BackupReport
     /// <summary>Names the groups that Kafka does not let the backup read. Null if there are none.</summary>
     public JobFault? SkippedGroups { get; init; }
 
+    /// <summary>The retention of the job while the store keeps its earlier, longer one. Otherwise null.</summary>
+    public TimeSpan? UnapprovedRetention { get; init; }
+
     public DrillReport? LastDrill { get; init; }
 }

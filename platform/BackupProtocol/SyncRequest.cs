@@ -30,6 +30,15 @@ public sealed record SyncRequest
     /// </summary>
     public ExternalTarget? External { get; init; }
 
+    /// <summary>When the resource was created. A retention that the store had before is that of another one.</summary>
+    public DateTimeOffset? CreatedAt { get; init; }
+
+    /// <summary>Approves the <see cref="BackupReport.UnapprovedRetention"/> with this value.</summary>
+    public TimeSpan? ApprovedRetention { get; init; }
+
+    /// <summary>The names of the KafkaTopics of an external cluster. Null keeps the last ones.</summary>
+    public IReadOnlyList<string>? ExpectedTopics { get; init; }
+
     /// <summary>The KafkaTopics that wait for a restore. Null after the restore has stored its plan.</summary>
     public IReadOnlyList<DeclaredTopic>? DeclaredTopics { get; init; }
 }

@@ -27,6 +27,9 @@ public sealed class SimulatedBackupPod(ResourceKey resource, TimeProvider clock)
     /// <summary>The KafkaTopics in the worker's last request.</summary>
     public IReadOnlyList<DeclaredTopic>? DeclaredTopics { get; private set; }
 
+    /// <summary>The topics that the worker has last named for a backup.</summary>
+    public IReadOnlyList<string>? ExpectedTopics { get; private set; }
+
     /// <summary>The limits of the external cluster in the worker's last request.</summary>
     public ExternalTarget? External { get; private set; }
 
@@ -80,6 +83,9 @@ public sealed class SimulatedBackupPod(ResourceKey resource, TimeProvider clock)
             Commit = request.Commit ?? Commit;
             DeclaredTopics = request.DeclaredTopics;
             External = request.External;
+            ExpectedTopics = request.ExpectedTopics ?? ExpectedTopics;
+            if (request.ApprovedRetention is { } approved && _report.Backup?.UnapprovedRetention == approved)
+                _report = _report with { Backup = _report.Backup with { UnapprovedRetention = null } };
             if (
                 request.CheckpointRequest is { } id
                 && _report is { Fault: null, Backup: { } backup }

@@ -58,6 +58,9 @@ public sealed class BackupKind : BackupPodsKind<KafkaBackup>
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
         BackupRisks.Between(((KafkaBackup)previous).Spec, ((KafkaBackup)desired).Spec);
 
+    internal override IEnumerable<Hazard> RateEffect(Effect effect, Resource resource, RiskContext context) =>
+        effect is ShortenRetention shortening ? [BackupRisks.Of(shortening)] : [];
+
     internal override object AssumeStatus(AssumedResource assumed) =>
         new KafkaBackupStatus { LastRecoverablePoint = new RecoveryPoint(), WorkerImage = BackupPlanning.PreviewImage };
 

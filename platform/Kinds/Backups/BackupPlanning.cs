@@ -30,7 +30,7 @@ internal static class BackupPlanning
             return difference.MustApply ? difference.ToChange([], ExternalDifferences.None, null) : null;
         // Only a change clears a rejection from the status after the rejected commit was reverted.
         if (!difference.MustApply && objects.AreUpToDate && PodHealth.FindRejection(difference.Live) is null)
-            return null;
+            return PlanRetention(difference);
 
         Effect[] deletions = [.. objects.Obsolete.Select(live => new Effect.DeleteObject(live.Key, live.Uid))];
         var external = difference.IsManifestApplied
@@ -42,6 +42,14 @@ internal static class BackupPlanning
             null
         );
     }
+
+    /// <summary>This is a change of its own, so that no edit or repair waits for its approval.</summary>
+    private static Change? PlanRetention(ResourceDifference difference) =>
+        BackupResources.Read(difference.Live!) is KafkaBackup { Status.UnapprovedRetention: { } retention } backup
+        && retention == backup.Spec.Retention
+        && !backup.Spec.Suspend
+            ? difference.ToChange([new ShortenRetention(retention)], ExternalDifferences.None, null)
+            : null;
 
     private static BackupObjects CompareObjects(BackupIdentity identity, KubeObject? live, ObservedState observed)
     {

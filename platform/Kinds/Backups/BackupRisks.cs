@@ -21,6 +21,12 @@ internal static class BackupRisks
             yield return new Hazard(RiskClass.Availability, "fewer backed-up topics or groups");
     }
 
+    public static Hazard Of(ShortenRetention shortening) =>
+        Hazard.Loss(
+            $"retention {shortening.Retention}, which deletes checkpoints that an earlier KafkaBackup has kept",
+            Approval.OfSetting("retention", shortening.Retention)
+        );
+
     /// <summary>A restore never writes into a topic that has records, so it deletes none that Kafka has.</summary>
     public static IEnumerable<Hazard> OfNew(KafkaRestoreSpec spec)
     {

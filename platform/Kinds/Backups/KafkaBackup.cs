@@ -132,6 +132,12 @@ public sealed record KafkaBackupStatus : BackupPodsStatus
     [Description("The oldest of those ranges, at most 20. The backup copies their partitions again.")]
     public IReadOnlyList<DefectStatus> Defects { get; init; } = [];
 
+    [Description(
+        "The value of spec.retention while it waits for an approval, because it would delete checkpoints that an "
+            + "earlier KafkaBackup has kept in the store. The earlier retention applies until then."
+    )]
+    public string? UnapprovedRetention { get; init; }
+
     [Description("The result of the last drill.")]
     public DrillStatus? LastDrill { get; init; }
 }

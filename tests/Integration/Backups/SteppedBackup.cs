@@ -27,8 +27,8 @@ internal sealed class SteppedBackup : IDisposable
         _store = new HookedStore(folder.Store, this);
         _copier = new ShardCopier(kafka.Client, settings.Compress, metrics, time);
         _monitor = new CaptureMonitor(metrics, stallThreshold: TimeSpan.FromTicks(1), NullLogger.Instance);
-        var cuts = new CutReader(kafka.Client, settings, time);
-        _rounds = new CaptureRounds(settings, cuts, new ShardDispatcher(_copier, []), _monitor, time)
+        Cuts = new CutReader(kafka.Client, settings, time);
+        _rounds = new CaptureRounds(settings, Cuts, new ShardDispatcher(_copier, []), _monitor, time)
         {
             Duration = duration ?? TimeSpan.FromMinutes(1),
         };
@@ -36,6 +36,10 @@ internal sealed class SteppedBackup : IDisposable
 
     /// <summary>Called with the key of each object before it is created.</summary>
     public Func<string, Task> BeforeCreate { get; set; } = static _ => Task.CompletedTask;
+
+    public CutReader Cuts { get; }
+
+    public JobFault? Fault => _monitor.Status.ToReport().Fault;
 
     public BackupReport Report => _monitor.Status.ToReport().Backup!;
 

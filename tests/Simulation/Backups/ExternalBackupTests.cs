@@ -58,6 +58,22 @@ public sealed class ExternalBackupTests
         });
 
     [Fact]
+    public void Pod_receives_the_names_of_the_declared_topics() =>
+        _platform.Run(async () =>
+        {
+            const string Topic = """
+                apiVersion: gitopskafka.io/v1alpha1
+                kind: KafkaTopic
+                metadata: {name: invoices, namespace: streaming}
+                spec: {clusterRef: {kind: ExternalKafkaCluster, name: legacy}, topicName: Invoices_V1}
+                """;
+            await _platform.CommitAsync("legacy.yaml", $"{ClusterYaml}  clusterId: abc\n---\n{BackupYaml}---\n{Topic}");
+            await _platform.WaitAsync(minutes: 1);
+
+            Assert.Equal(["Invoices_V1"], _platform.Environment.Backups.Of(Key).ExpectedTopics);
+        });
+
+    [Fact]
     public void Pods_start_after_the_cluster_ID_is_pinned_and_the_status_reports_what_is_not_allowed() =>
         _platform.Run(async () =>
         {

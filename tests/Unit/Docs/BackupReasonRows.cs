@@ -81,6 +81,12 @@ internal static class BackupReasonRows
             "Stop the consumers of the group that the message names.",
         ],
         [
+            "TopicsUnreadable",
+            "Kafka denies access to a topic that a KafkaTopic declares or `topics.include` names. The backup copies "
+                + "the other topics, and nothing expires.",
+            "Allow Read and DescribeConfigs on the topic, or exclude it.",
+        ],
+        [
             "GroupsUnreadable",
             "Kafka does not let the backup read the offsets or the configuration of some groups, so it skips those.",
             "Allow Describe and DescribeConfigs on the groups, or exclude them.",

@@ -31,7 +31,7 @@ public static class BackupStatus
     {
         var previous = backup.Status ?? new KafkaBackupStatus();
         var report = pods.Report?.Backup;
-        var status = (report is null ? previous : WithReport(previous, report)) with
+        var status = (report is null ? previous : WithReport(previous, report, backup.Spec)) with
         {
             ObservedGeneration = live.Generation,
             Commit = live.Annotation(MetadataKeys.Commit),
@@ -55,7 +55,7 @@ public static class BackupStatus
         return new StatusUpdate(status, report is null ? [] : [.. EventsOf(backup.Key, previous, report)]);
     }
 
-    private static KafkaBackupStatus WithReport(KafkaBackupStatus status, BackupReport report) =>
+    private static KafkaBackupStatus WithReport(KafkaBackupStatus status, BackupReport report, KafkaBackupSpec spec) =>
         status with
         {
             FirstRecoverablePoint = StatusValues.PointOf(report.First),
@@ -67,6 +67,8 @@ public static class BackupStatus
             Gaps = [.. report.Gaps.Select(GapOf)],
             DefectCount = report.DefectCount,
             Defects = [.. report.Defects.Select(DefectOf)],
+            UnapprovedRetention =
+                report.UnapprovedRetention == DurationText.TryParse(spec.Retention) ? spec.Retention : null,
             LastDrill = report.LastDrill is { } drill ? DrillOf(drill) : status.LastDrill,
         };
 
