@@ -1,6 +1,9 @@
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Connectors;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Connectors;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -20,10 +23,12 @@ internal sealed class MirrorController(
     CachedReader cache,
     DependentDeleter deleter,
     StatusWriter status,
-    IConnectApiProvider connects
+    IConnectApiProvider connects,
+    IKafkaAdminProvider kafka
 ) : DependentController(resources, cache)
 {
     private const string WaitingForSecret = nameof(WaitingForSecret);
+    private const string RetentionTooShort = nameof(RetentionTooShort);
 
     public override string Kind => KafkaMirror.KindName;
 
@@ -71,6 +76,12 @@ internal sealed class MirrorController(
         var change = run.Plan(observed);
         if (change?.Blocked is { } blocked)
             return new StepResult.Failed(blocked);
+        if (
+            !run.RevertsDrift
+            && change?.Effects.Any(SelectsTopics) == true
+            && await FindInheritedLossAsync(mirror, connection, cancellationToken) is { } loss
+        )
+            return new StepResult.Requeue(RetentionTooShort, loss);
         var connect = connects.For(mirror.ConnectKey);
         try
         {
@@ -100,5 +111,32 @@ internal sealed class MirrorController(
             cancellationToken
         );
         return run.Complete(observed);
+    }
+
+    private static bool SelectsTopics(Effect effect) =>
+        effect is ConnectorEffect.CreateConnector
+        || (
+            effect is ConnectorEffect.ConfigureConnector edit
+            && edit.Changed.Any(key => key is "topics" or "topics.exclude")
+        );
+
+    /// <inheritdoc cref="MirrorRetention.FindInheritedLoss"/>
+    private async Task<string?> FindInheritedLossAsync(
+        KafkaMirror mirror,
+        MirrorConnection connection,
+        CancellationToken cancellationToken
+    )
+    {
+        var key = ResourceKey.Of(KafkaCluster.KindName, mirror.Metadata.Namespace, connection.Target);
+        if (
+            MirrorRetention.UsesTargetDefaults(mirror)
+            || await Cache.FindAsync(key, cancellationToken) is not { } live
+            || ThrowawayClusters.AllowsLoss(live)
+            || ResourceJson.TryRead<KafkaCluster>(live.Json) is not { } target
+        )
+            return null;
+        var inSource = await MirrorRetentionReader.ReadAsync(kafka.For(mirror.SourceKey), cancellationToken);
+        var inTarget = await MirrorRetentionReader.ReadAsync(kafka.For(key), cancellationToken);
+        return MirrorRetention.FindInheritedLoss(mirror, connection, target, inSource, inTarget);
     }
 }

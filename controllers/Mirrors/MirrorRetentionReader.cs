@@ -33,7 +33,7 @@ public static class MirrorRetentionReader
         return observed;
     }
 
-    private static async Task<RetentionView> ReadAsync(IKafkaAdmin admin, CancellationToken cancellationToken)
+    internal static async Task<RetentionView> ReadAsync(IKafkaAdmin admin, CancellationToken cancellationToken)
     {
         var topics = (await admin.ListTopicsAsync(cancellationToken)).Topics;
         var limits = await admin.DescribeRetentionAsync([.. topics.Keys], cancellationToken);

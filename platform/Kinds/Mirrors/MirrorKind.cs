@@ -86,7 +86,9 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
         ParentOf(live) is { } parent && observed.ViewsOf<MirrorConnectorViews>().ContainsKey(parent);
 
     internal override IEnumerable<Hazard> RateUpdate(Resource previous, Resource desired, RiskContext context) =>
-        MirrorRisks.Between(((KafkaMirror)previous).Spec, ((KafkaMirror)desired).Spec);
+        MirrorRisks
+            .Between(((KafkaMirror)previous).Spec, ((KafkaMirror)desired).Spec)
+            .Concat(MirrorRisks.OfTopicSync((KafkaMirror)previous, (KafkaMirror)desired, context));
 
     internal override IEnumerable<Hazard> RateCreation(Resource desired, RiskContext context) =>
         MirrorRisks.OfCreation((KafkaMirror)desired, context);

@@ -55,12 +55,8 @@ public sealed class MirrorRetention
         foreach (var (mirror, target) in FindAffectedMirrors())
         {
             var shorter = FindShorter(mirror, target).ToList();
-            if (shorter is not [var first, ..])
-                continue;
-            var others = shorter.Count > 1 ? $", and likewise for {Print.Count(shorter.Count - 1, "other topic")}" : "";
-            yield return $"{mirror.Key}: the retention of topic {first.Topic} is {Format(first.Target)} in the target "
-                + $"but {Format(first.Source)} in the source{others}; the target deletes older records as soon as they "
-                + $"are copied, so set {RetentionKey} in a KafkaTopic of the target";
+            if (shorter.Count > 0)
+                yield return $"{mirror.Key}: {Describe(shorter)}";
         }
     }
 
@@ -73,8 +69,54 @@ public sealed class MirrorRetention
         where mirror!.SourceKey.Kind != KafkaCluster.KindName || _live.Find(mirror.SourceKey) is not null
         select $"{mirror!.SourceKey} may have topics with a longer retention than the target of {mirror.Key}";
 
+    /// <summary>
+    /// Describes a selected topic that would get a shorter retention than in the source, although nothing that the user
+    /// wrote for that topic or mirror asks for it. MirrorMaker does not copy the defaults of the source's brokers.
+    /// </summary>
+    /// <returns>Null if there is no such topic.</returns>
+    public static string? FindInheritedLoss(
+        KafkaMirror mirror,
+        MirrorConnection connection,
+        KafkaCluster target,
+        RetentionView inSource,
+        RetentionView inTarget
+    )
+    {
+        var selection = MirrorSelection.TopicsOf(mirror, connection);
+        var defaults = TopicDefaults.Of(SettingComparison.ConfigOf(target.Spec.Config));
+        var shorter = (
+            from topic in inSource.Topics
+            where selection.Matches(topic.Key)
+            let existing = inTarget.Topics.GetValueOrDefault(MirrorSelection.TargetNameOf(mirror, topic.Key))
+            where existing?.IsOwn != true
+            let retention = existing?.Milliseconds ?? PredictRetention(mirror, topic.Value, defaults)
+            where retention < topic.Value.Milliseconds
+            select (topic.Key, topic.Value.Milliseconds, retention.Value)
+        )
+            .OrderBy(found => found.Key, StringComparer.Ordinal)
+            .ToList();
+        return shorter.Count == 0 ? null : Describe([.. shorter]);
+    }
+
+    /// <summary>Returns whether <c>spec.config</c> asks for the defaults of the target, whatever they are.</summary>
+    public static bool UsesTargetDefaults(KafkaMirror mirror) =>
+        SettingComparison.Has(
+            SettingComparison.ConfigOf(mirror.Spec.Config),
+            MirrorSettings.TopicDefaultsSetting,
+            "target"
+        );
+
     /// <summary>Returns whether the configuration of a topic determines its retention without the defaults.</summary>
     public static bool IsOwn(IReadOnlyDictionary<string, string> config) => MillisecondsOf(config) is not null;
+
+    private static string Describe(List<(string Topic, long Source, long Target)> shorter)
+    {
+        var first = shorter[0];
+        var others = shorter.Count > 1 ? $", and likewise for {Print.Count(shorter.Count - 1, "other topic")}" : "";
+        return $"the retention of topic {first.Topic} is {Format(first.Target)} in the target "
+            + $"but {Format(first.Source)} in the source{others}; the target deletes older records as soon as they "
+            + $"are copied, so set {RetentionKey} in a KafkaTopic of the target";
+    }
 
     private static string Format(long milliseconds) =>
         milliseconds == TopicRetention.Unlimited ? "unlimited" : Print.Duration(milliseconds);
@@ -119,7 +161,7 @@ public sealed class MirrorRetention
             var isAffected = AffectsAllTopics(mirror, target) || inSource.IsChanged || inTarget?.IsChanged == true;
             if (!isAffected || !selection.Matches(topic))
                 continue;
-            var retention = inTarget?.Milliseconds ?? PredictRetention(mirror, inSource, target);
+            var retention = inTarget?.Milliseconds ?? PredictRetention(mirror, inSource, DefaultsOf(target));
             if (retention < inSource.Milliseconds)
                 yield return (topic, inSource.Milliseconds, retention.Value);
         }
@@ -128,13 +170,17 @@ public sealed class MirrorRetention
     /// <summary>
     /// Returns the retention of a topic that MirrorMaker creates. It copies what the topic itself sets.
     /// </summary>
-    private long? PredictRetention(KafkaMirror mirror, TopicRetention inSource, ResourceKey target)
+    private static long? PredictRetention(
+        KafkaMirror mirror,
+        TopicRetention inSource,
+        Dictionary<string, string> defaults
+    )
     {
         var config = SettingComparison.ConfigOf(mirror.Spec.Config);
         var copiesDefaults = SettingComparison.Has(config, MirrorSettings.TopicDefaultsSetting, "source");
         return inSource.IsOwn || (copiesDefaults && inSource.Milliseconds == KafkaDefault)
             ? inSource.Milliseconds
-            : MillisecondsOf(DefaultsOf(target));
+            : MillisecondsOf(defaults);
     }
 
     /// <summary>Returns the retention after the plan. What Kafka reports applies unless the plan changes it.</summary>

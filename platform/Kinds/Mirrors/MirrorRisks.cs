@@ -1,8 +1,11 @@
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
+using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
@@ -14,10 +17,35 @@ internal static class MirrorRisks
     private const string RequestSize = "producer.override.max.request.size";
     private const string DefaultRequestSize = "1048576";
 
-    private static readonly Hazard TopicSync = new(RiskClass.DataLoss, "the source's retention for existing topics");
-
     public static IEnumerable<Hazard> OfCreation(KafkaMirror created, RiskContext context) =>
-        OfRename(created, context).Concat(MirrorSettings.SyncsTopics(created.Spec) ? [TopicSync] : []);
+        OfRename(created, context).Concat(OfTopicSync(previous: null, created, context));
+
+    /// <summary>Rates the existing topics of the target whose settings MirrorMaker begins to overwrite.</summary>
+    public static IEnumerable<Hazard> OfTopicSync(KafkaMirror? previous, KafkaMirror mirror, RiskContext context)
+    {
+        var synced = previous is not null && MirrorSettings.SyncsTopics(previous.Spec) ? previous.Spec.Topics : null;
+        if (
+            !MirrorSettings.SyncsTopics(mirror.Spec)
+            || (synced is not null && !AllowList.IsNarrowed(mirror.Spec.Topics, synced))
+        )
+            return [];
+        var overwritten = FindGuardedTopics(mirror, context)
+            ?.SelectMany(name => MirrorSelection.SourceNamesOf(mirror, name))
+            .Any(source => mirror.Spec.Topics.Matches(source) && synced?.Matches(source) != true);
+        var result = Approval.OfSetting(MirrorSettings.TopicSyncSetting, "true");
+        return overwritten == false ? [] : [Hazard.Loss("the source's retention for existing topics", result)];
+    }
+
+    /// <returns>The topics of the target; none if it is new or allows the loss of data; null if unknown.</returns>
+    private static IEnumerable<string>? FindGuardedTopics(KafkaMirror mirror, RiskContext context)
+    {
+        if (context.FindCommitted(mirror.ConnectKey) is not KafkaConnect { Spec.ClusterRef: { } reference })
+            return null;
+        var target = ResourceKey.Of(KafkaCluster.KindName, mirror.Metadata.Namespace, reference.Name);
+        if (context.Observed.FindIfObserved(ResourceKinds.ObjectOf(target)) is not { } live)
+            return context.Revision?.Resources.ContainsKey(target) == true ? [] : null;
+        return ThrowawayClusters.AllowsLoss(live) ? [] : context.Observed.Topics.GetValueOrDefault(target)?.Keys;
+    }
 
     /// <summary>
     /// Rates a new mirror that replaces a removed one with the same source. The offsets belong to the names of the
@@ -44,11 +72,6 @@ internal static class MirrorRisks
             yield return new Hazard(RiskClass.SkippedRecords, "fewer copied groups");
         if (MirrorSettings.SyncsGroups(previous) && !MirrorSettings.SyncsGroups(spec))
             yield return new Hazard(RiskClass.SkippedRecords, "no more copied group offsets");
-        if (MirrorSettings.SyncsTopics(spec) && !MirrorSettings.SyncsTopics(previous))
-            yield return TopicSync with
-            {
-                Result = Approval.OfSetting(MirrorSettings.TopicSyncSetting, "true"),
-            };
 
         var settings = new SettingComparison(ConfigOf(previous), ConfigOf(spec));
         if (ConnectorSettingRisks.SkipsOnReset(settings, OffsetReset))

@@ -52,6 +52,16 @@ public static class MirrorSelection
             ? $"{mirror.SourceAlias}.{topic}"
             : topic;
 
+    /// <summary>Returns the names in the source for which <see cref="TargetNameOf"/> returns a name.</summary>
+    internal static IEnumerable<string> SourceNamesOf(KafkaMirror mirror, string name)
+    {
+        var prefix = $"{mirror.SourceAlias}.";
+        string[] candidates = name.StartsWith(prefix, StringComparison.Ordinal)
+            ? [name, name[prefix.Length..]]
+            : [name];
+        return candidates.Where(source => TargetNameOf(mirror, source) == name);
+    }
+
     /// <summary>
     /// Returns the name of the target in MirrorMaker. With equal aliases, MirrorMaker would take every topic for a
     /// cycle and copy nothing.

@@ -72,6 +72,11 @@ internal static class MirrorReasonRows
         ],
         ["TargetTopicMissing", "A topic or some of its partitions do not exist in the target yet.", CheckAcls],
         [
+            "RetentionTooShort",
+            "A selected topic would inherit a shorter retention in the target than it has in the source.",
+            "Set `retention.ms` in a KafkaTopic of the target, or exclude the topic.",
+        ],
+        [
             "WaitingForSecret",
             "The generated Secret is not complete, or the Connect workers cannot read its current revision.",
             "Fix the cause that the message names, and list the Secret in the KafkaConnect's `spec.secrets`.",
