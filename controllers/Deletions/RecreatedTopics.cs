@@ -1,4 +1,3 @@
-using System.Buffers.Text;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -17,7 +16,7 @@ internal static class RecreatedTopics
     {
         if (!(await admin.DescribeTopicsAsync([topic], cancellationToken)).TryGetValue(topic, out var view))
             return None;
-        return view.Id == Guid.Empty ? null : Base64Url.EncodeToString(view.Id.ToByteArray(bigEndian: true));
+        return view.FormatId();
     }
 
     /// <summary>Returns whether the topic was created after the deletion delay of its resource had started.</summary>

@@ -51,6 +51,9 @@ internal class ChangeRun(RunContext context, DesiredResource desired) : Run(cont
         && UnconfirmedStatus.WasLastReady(found)
         && found.Status.Commit == found.Annotation(MetadataKeys.Commit);
 
+    /// <summary>Whether the run has found a deletion that had begun, so that the object may no longer exist.</summary>
+    public bool RevertsDeletion { get; } = context.Resource.Live is { } marked && ConfirmedDeletions.IsMarked(marked);
+
     /// <summary>Whether the resource is applied and the servers of its parent did not respond afterward.</summary>
     public bool IsAwaitingServers { get; set; }
 

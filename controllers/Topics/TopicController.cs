@@ -110,7 +110,7 @@ internal sealed class TopicController(
             && !ServerPolicy.Of(topic.ClusterKey, observed).IsReadOnly
             && Planner.PlanOne(accepted, run.Request.Cause.ActiveCommit, observed) is var rest
             && rest?.Blocked is null
-            && rest?.Effects.OfType<TopicEffect>().Any() != true
+            && rest?.Effects.Any(effect => effect is TopicEffect or AdoptRecreatedTopic) != true
         )
             return status.WriteAsync(
                 run.Resource,
@@ -148,20 +148,26 @@ internal sealed class TopicController(
             return new StepResult.Failed(blocked);
         }
 
-        if (await losses.CheckAsync(run, effects, observed, cancellationToken) is { } unapproved)
-        {
-            // Omit the view, so that the status does not mark the topic as adopted.
-            var health = new Health.Stalled(unapproved.Code, unapproved.Explanation);
-            await WriteStatusAsync(run, view: null, health, cancellationToken);
-            return new StepResult.Failed(unapproved);
-        }
-
         if (policy.IsReadOnly)
         {
             var found = ViewOf(topic, observed);
             await WriteStatusAsync(run, found, TopicStatus.HealthWhileObserved(topic, found), cancellationToken);
             return run.Complete(observed);
         }
+
+        if (await losses.CheckAsync(run, effects, observed, cancellationToken) is var (unapproved, reason))
+        {
+            // Omit the view, so that the status does not mark the topic as adopted.
+            var health = new Health.Stalled(reason, unapproved.Explanation);
+            await WriteStatusAsync(run, view: null, health, cancellationToken);
+            return new StepResult.Failed(unapproved);
+        }
+
+        if (
+            change?.Effects.OfType<AdoptRecreatedTopic>().SingleOrDefault() is { } adoption
+            && !run.Written<TopicEffect.CreateTopic>().Any()
+        )
+            run.RecordOnce(adoption);
         if (policy.MayIgnoreWrites && !effects.IsEmpty)
             return await WriteOnceAsync(run, effects, cancellationToken);
 

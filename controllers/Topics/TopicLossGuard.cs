@@ -1,7 +1,12 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -9,29 +14,104 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Controllers.Topics;
 
 /// <summary>
-/// Requires an approval for a setting that deletes records which the topic has, and for more partitions in a compacted
-/// topic with records. It compares the write with Kafka, so it treats an edit, an adoption and the correction of
-/// drift alike. Thread-safe.
+/// Requires an approval to continue without a topic that Kafka has lost, for a setting that deletes records which the
+/// topic has, and for more partitions in a compacted topic with records. It compares the write with Kafka, so it treats
+/// an edit, an adoption and the correction of drift alike. Thread-safe.
 /// </summary>
 internal sealed class TopicLossGuard(
     IKafkaAdminProvider kafka,
     CachedReader cache,
     StoredRecords records,
+    UncachedObserver observer,
     ApprovalGuard approvals
 )
 {
     /// <param name="observed">Contains the view from which the effects were planned.</param>
-    /// <returns>Why the effects must not be applied, or null if they may be.</returns>
-    public async Task<BlockReason?> CheckAsync(
+    /// <returns>Why the effects must not be applied, with the reason of Stalled. Null if they may be.</returns>
+    public async Task<(BlockReason Block, string Reason)?> CheckAsync(
         ChangeRun run,
         ImmutableArray<Effect> effects,
         ObservedState observed,
         CancellationToken cancellationToken
     )
     {
-        if (!effects.Any(effect => effect is TopicEffect.AlterTopicConfig or TopicEffect.AddPartitions))
-            return null;
+        var topic = (KafkaTopic)run.Desired.Value;
+        var view = observed.Topics[topic.ClusterKey].GetValueOrDefault(topic.TopicName);
+        cache.TryGet(ResourceKinds.ObjectOf(topic.ClusterKey), out var cluster);
+        var lost = await FindLostTopicAsync(run, view, cluster, cancellationToken);
+        List<Hazard> hazards = lost is null ? [] : [lost];
+        // A resource has only one approval, so it must name both losses.
+        if (effects.Any(effect => effect is TopicEffect.AlterTopicConfig or TopicEffect.AddPartitions))
+            hazards.AddRange(await RateAsync(run, effects, observed, cluster, cancellationToken));
 
+        if (
+            NeededApproval.ForUpdate(hazards, run.Desired) is not { } needed
+            || await approvals.CheckAsync(run, needed, cancellationToken) is not { } block
+        )
+            return null;
+        return (block, lost is null ? block.Code : TopicLosses.TopicLost);
+    }
+
+    private async Task<Hazard?> FindLostTopicAsync(
+        ChangeRun run,
+        TopicView? view,
+        KubeObject? cluster,
+        CancellationToken cancellationToken
+    )
+    {
+        // An approval travels through the event topic, whose loss the audit log reports by itself.
+        if (
+            run.RevertsDeletion
+            || run.Desired.Key.Name == EventCluster.Name
+            || run.Resource.Live is not { } live
+            || ResourceJson.TryRead<KafkaTopic>(live.Json) is not { } topic
+            || TopicLosses.FindLostTopic(topic, view, cluster) is not { } lost
+        )
+            return null;
+        if (view is not null)
+            return await IsRestoredAsync(topic, cancellationToken) ? null : lost;
+        await RequireMissingAsync(topic, cancellationToken);
+        return lost;
+    }
+
+    private async Task<bool> IsRestoredAsync(KafkaTopic topic, CancellationToken cancellationToken) =>
+        topic.Status?.AwaitedRestore is { } awaited
+        && ResourceKey.TryParse(awaited, out var restore)
+        && (await observer.GetLiveAsync(restore, cancellationToken))?.IsConditionTrue("Ready") == true;
+
+    /// <summary>Asks Kafka's controller, because a lagging broker omits a topic that exists.</summary>
+    /// <exception cref="ServerApiException">The topic exists, or the controller did not respond.</exception>
+    private async Task RequireMissingAsync(KafkaTopic topic, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var config = ImmutableDictionary<string, string>.Empty;
+            await kafka
+                .For(topic.ClusterKey)
+                .ValidateTopicCreationAsync(topic.TopicName, 1, 1, config, cancellationToken);
+        }
+        catch (ServerApiException exists) when (exists.Code == TopicRequests.AlreadyExistsError)
+        {
+            throw new ServerApiException(
+                isRejection: false,
+                $"a broker does not report topic {topic.TopicName} yet",
+                exists
+            );
+        }
+        catch (ServerApiException rejection) when (rejection.IsRejection)
+        {
+            // A policy or a missing permission does not contradict the broker.
+        }
+    }
+
+    private async Task<List<Hazard>> RateAsync(
+        ChangeRun run,
+        ImmutableArray<Effect> effects,
+        ObservedState observed,
+        KubeObject? cluster,
+        CancellationToken cancellationToken
+    )
+    {
         var topic = (KafkaTopic)run.Desired.Value;
         var key = topic.ClusterKey;
         var view = observed.Topics[key][topic.TopicName];
@@ -44,13 +124,10 @@ internal sealed class TopicLossGuard(
             view = TopicLosses.WithRetention(view, retention);
         }
 
-        cache.TryGet(ResourceKinds.ObjectOf(key), out var cluster);
-        if (TopicLosses.Find(effects, view, observed, run.Desired, cluster, run.MayLoseData) is not { } needed)
-            return null;
-
+        var hazards = TopicLosses.Find(effects, view, observed, run.Desired, cluster, run.MayLoseData).ToList();
+        if (hazards.Count == 0)
+            return hazards;
         run.HasFoundLoss = true;
-        return await records.IsEmptyAsync(key, view, cancellationToken)
-            ? null
-            : await approvals.CheckAsync(run, needed, cancellationToken);
+        return await records.IsEmptyAsync(key, view, cancellationToken) ? [] : hazards;
     }
 }

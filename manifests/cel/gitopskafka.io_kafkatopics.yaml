@@ -199,6 +199,9 @@ spec:
                   result:
                     description: What the annotation gitopskafka.io/approve must name, such as delete or retention.ms=86400000.
                     type: string
+              awaitedRestore:
+                description: The KafkaRestore that the topic has waited for. If it succeeds, the topic may have a new ID.
+                type: string
               commit:
                 description: The commit that was last applied.
                 type: string
@@ -275,6 +278,9 @@ spec:
                 description: Current number of replicas of each partition.
                 type: integer
                 format: int32
+              topicId:
+                description: The ID of the topic in Kafka. If Kafka no longer has that topic, the resource reports TopicLost.
+                type: string
         required:
         - spec
         x-kubernetes-validations:

@@ -95,7 +95,7 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
 
     /// <summary>Returns whether a loss that a worker has found may remain. By default, any write to the server may.</summary>
     internal virtual bool MayStillCauseLoss(Change change, KubeObject live, ObservedState observed) =>
-        change.Effects.Any(effect => effect is not Effect.ApplyObject);
+        change.Effects.Any(effect => effect is not (Effect.ApplyObject or Effect.WaitFor));
 
     /// <summary>
     /// Returns the fact that makes a loss harmless if a worker finds it in the server, as a phrase that follows "unless".

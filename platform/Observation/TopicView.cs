@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
 
@@ -12,8 +13,11 @@ public sealed record TopicView(
     ImmutableSortedDictionary<string, string> Config
 )
 {
-    /// <summary>The ID, which changes when the topic is recreated. Empty before Kafka 2.8. Not compared.</summary>
+    /// <summary>The ID, which changes when the topic is recreated. Empty before Kafka 2.8.</summary>
     public Guid Id { get; init; }
+
+    /// <summary>Returns the ID as Kafka's tools print it, or null if Kafka has no IDs.</summary>
+    public string? FormatId() => Id == Guid.Empty ? null : Base64Url.EncodeToString(Id.ToByteArray(bigEndian: true));
 
     /// <summary>
     /// The number of replicas of the first partition. Other partitions can differ during a reassignment.
@@ -23,6 +27,7 @@ public sealed record TopicView(
     public bool Equals(TopicView? other) =>
         other is not null
         && Name == other.Name
+        && Id == other.Id
         && Partitions.SequenceEqual(other.Partitions)
         && Config.Count == other.Config.Count
         && Config.All(other.Config.Contains);

@@ -17,7 +17,7 @@ public sealed record Hold(ResourceKey Holder, string Message)
     /// <summary>The reason of the conditions of a held resource. No worker is active for such a resource.</summary>
     public const string WaitingForRestore = nameof(WaitingForRestore);
 
-    public Health ToHealth() => new Health.Retrying(WaitingForRestore, Message);
+    public Health ToHealth() => new Health.Retrying(WaitingForRestore, Message) { Holder = Holder };
 
     /// <summary>Returns the resource that the reported hold names, or null if the status reports no hold.</summary>
     public static ResourceKey? HolderOf(KubeObject live) =>

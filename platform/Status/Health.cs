@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Resources;
+
 namespace GitOpsKafka.Platform.Status;
 
 /// <summary>The health of a resource in kstatus terms. A closed hierarchy. Immutable.</summary>
@@ -18,6 +20,9 @@ public abstract record Health(string Reason, string Message)
         /// Whether the worker has stopped trying, so that the reconciler must request the change again.
         /// </summary>
         public bool IsRetryPending { get; init; }
+
+        /// <summary>The resource that holds the change, or null.</summary>
+        public ResourceKey? Holder { get; init; }
     }
 
     /// <summary>The state of the resource could not be read from its server.</summary>

@@ -82,6 +82,12 @@ public sealed record KafkaTopicStatus : ResourceStatus
     [Description("Current number of replicas of each partition.")]
     public int? ReplicationFactor { get; init; }
 
+    [Description("The ID of the topic in Kafka. If Kafka no longer has that topic, the resource reports TopicLost.")]
+    public string? TopicId { get; init; }
+
+    [Description("The KafkaRestore that the topic has waited for. If it succeeds, the topic may have a new ID.")]
+    public string? AwaitedRestore { get; init; }
+
     [Description("The spec that Kafka last matched, as JSON. Set only for a topic that is not managed by Git.")]
     public string? ConfirmedSpec { get; init; }
 

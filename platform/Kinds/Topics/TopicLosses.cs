@@ -1,5 +1,8 @@
 using System.Globalization;
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Identity;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -7,10 +10,32 @@ using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
-/// <summary>Decides for a worker whether a write to a topic would destroy its records. Pure.</summary>
+/// <summary>Decides for a worker whether a topic has lost its records, or a write would delete them. Pure.</summary>
 public static class TopicLosses
 {
+    /// <summary>The reason of Stalled while the loss of a topic is neither restored nor accepted.</summary>
+    public const string TopicLost = nameof(TopicLost);
+
     private const string RetentionMs = "retention.ms";
+
+    /// <summary>Returns the loss of the topic that the status describes, or null if Kafka has it.</summary>
+    /// <param name="topic">The live resource.</param>
+    /// <param name="view">Null if Kafka has no topic with that name.</param>
+    /// <param name="cluster">The live parent; null if it is unknown.</param>
+    public static Hazard? FindLostTopic(KafkaTopic topic, TopicView? view, KubeObject? cluster)
+    {
+        var recorded = topic.Status?.TopicId;
+        var isLost = view is null
+            ? recorded is not null || ((IServerObject)topic).AdoptedName is not null
+            : recorded is not null && view.FormatId() is { } id && id != recorded;
+        if (!isLost || IsEphemeral(cluster))
+            return null;
+        return Hazard.Loss(
+            $"accepting that topic {topic.TopicName} was deleted in Kafka or lost with its volumes "
+                + "(to get its records back, add a KafkaRestore instead)",
+            Approval.OfSetting("lost-topic", recorded ?? topic.TopicName)
+        );
+    }
 
     /// <summary>Returns whether only Kafka knows the retention that the write replaces.</summary>
     public static bool ReplacesInheritedRetention(TopicEffect.AlterTopicConfig alter, TopicView view) =>
@@ -28,8 +53,8 @@ public static class TopicLosses
     /// <param name="observed">Contains the view from which the effects were planned.</param>
     /// <param name="cluster">The live parent; null if it is unknown.</param>
     /// <param name="isRatedAsLoss">Whether the plan has found a loss, possibly from defaults that are not live yet.</param>
-    /// <returns>Null if the effects destroy nothing.</returns>
-    public static NeededApproval? Find(
+    /// <returns>Empty if the effects destroy nothing.</returns>
+    public static IEnumerable<Hazard> Find(
         IEnumerable<Effect> effects,
         TopicView view,
         ObservedState observed,
@@ -59,7 +84,7 @@ public static class TopicLosses
                 _ => [],
             }
         );
-        return NeededApproval.ForUpdate(hazards, desired);
+        return hazards.Where(hazard => hazard.Result is not null);
     }
 
     private static RiskContext ContextOf(ObservedState observed, KubeObject? cluster)
@@ -70,6 +95,11 @@ public static class TopicLosses
             Related = new RelatedResourceSet(parent is null ? [] : [parent], isComplete: false),
         };
     }
+
+    private static bool IsEphemeral(KubeObject? cluster) =>
+        cluster is not null
+        && LiveRelatedResources.Read(cluster) is KafkaCluster managed
+        && NodeGroup.BrokerPools(managed).All(pool => pool.Role.Storage is null);
 
     private static bool IsSettled(KubeObject cluster) =>
         !ReconcileProgress.IsReconciling(cluster)

@@ -43,6 +43,8 @@ internal static class TopicPlanning
         var comparison = view is null
             ? CompareMissing(difference, topic, policy)
             : Compare(topic, view, policy, observed);
+        if (view is not null && !policy.IsReadOnly)
+            comparison = CompareId(comparison, difference.Live?.Status.TopicId, view);
         // A lagging broker reports too few partitions, and admission compares a new count with the status.
         if (view is not null && difference.Live?.At("spec", "partitions")?.GetInt32() != topic.Spec.Partitions)
             comparison = comparison with { Block = comparison.Block ?? CheckReportedPartitionCount(difference, topic) };
@@ -52,7 +54,7 @@ internal static class TopicPlanning
             {
                 Exclusion = policy.CheckOwnership(topic),
                 Unreadable = Comparison.ReasonOf(failure),
-                IsStatusOutdated = difference.HasOutdatedStatus,
+                IsStatusOutdated = comparison.IsStatusOutdated || difference.HasOutdatedStatus,
                 IsObservationOutdated = difference.Live?.Status.Partitions < view?.Partitions.Length,
             }
         );
@@ -97,8 +99,22 @@ internal static class TopicPlanning
             deltas = [DeletionDelta(topic)];
         return new Comparison([creation], deltas)
         {
-            AccurateStall = policy.IsReadOnly ? ExternalReasons.TopicNotFound : null,
+            AccurateStall = policy.IsReadOnly ? ExternalReasons.TopicNotFound : TopicLosses.TopicLost,
             Block = ProviderLimits.CheckCreation(policy.Provider, creation),
+        };
+    }
+
+    private static Comparison CompareId(Comparison comparison, string? recorded, TopicView view)
+    {
+        if (view.FormatId() is not { } id || id == recorded)
+            return comparison;
+        if (recorded is null)
+            return comparison with { IsStatusOutdated = true };
+        return comparison with
+        {
+            Effects = comparison.Effects.Insert(0, new AdoptRecreatedTopic(view.Name)),
+            Deltas = comparison.Deltas.Insert(0, Comparison.Delta("kafka.topicId", id, recorded)),
+            AccurateStall = TopicLosses.TopicLost,
         };
     }
 
@@ -139,7 +155,7 @@ internal static class TopicPlanning
         && difference.ClusterMissingSince is null;
 
     private static FieldDelta DeletionDelta(KafkaTopic topic) =>
-        Comparison.Delta("kafka.topic", null, $"{topic.TopicName} is recreated because it was deleted in Kafka");
+        Comparison.Delta("kafka.topic", null, $"{topic.TopicName}, which Kafka has lost");
 
     private static TopicEffect.CreateTopic PlanCreation(KafkaTopic topic) =>
         new(topic.TopicName, topic.Spec.Partitions, topic.Spec.ReplicationFactor, DesiredConfig(topic));

@@ -30,6 +30,13 @@ public static class TopicStatus
             Commit = live.Annotation(MetadataKeys.Commit),
             Partitions = view?.Partitions.Length ?? previous?.Partitions,
             ReplicationFactor = SettledFactorOf(view) ?? previous?.ReplicationFactor ?? view?.ReplicationFactor,
+            TopicId = previous?.TopicId,
+            AwaitedRestore = health switch
+            {
+                Health.Retrying { Holder: { } restore } => restore.ToString(),
+                Health.Ready or { Reason: TopicLosses.TopicLost } => null,
+                _ => previous?.AwaitedRestore,
+            },
             ConfirmedSpec = previous?.ConfirmedSpec,
         };
 
@@ -54,7 +61,12 @@ public static class TopicStatus
         // The message stays in the status while a newer change is blocked.
         var health = new Health.Ready("TopicReady", $"the last accepted change of topic {view.Name} was applied");
         var status = Of(live, view, health, now);
-        return status with { ReplicationFactor = factor ?? status.ReplicationFactor, OnlyObserved = null };
+        return status with
+        {
+            ReplicationFactor = factor ?? status.ReplicationFactor,
+            TopicId = view.FormatId(),
+            OnlyObserved = null,
+        };
     }
 
     /// <summary>

@@ -8,5 +8,7 @@ public static class TopicStatusExtensions
     extension(LiveStatus status)
     {
         public int? Partitions => status.Number("partitions");
+
+        public string? TopicId => status.Field("topicId")?.GetString();
     }
 }

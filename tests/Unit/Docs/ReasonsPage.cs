@@ -445,6 +445,11 @@ internal static class ReasonsPage
             "Choose another name, or [move the resource](../guides/tenants.md#move-a-topic-to-a-teams-namespace).",
         ],
         [
+            "TopicLost",
+            "Kafka no longer has the topic, or has another topic with its name.",
+            "[Restore the topic, or accept the loss](../guides/restore.md#lost-topics).",
+        ],
+        [
             "PartitionsCannotDecrease",
             "The topic has more partitions than the manifest requests.",
             "Raise `spec.partitions`. Deleting and recreating the topic also works, but loses its records.",

@@ -167,6 +167,7 @@ internal sealed partial class VolatileValues
             |Pod\ (spec\.nodeName|status\.(podIP|hostIP).*)
             |PersistentVolumeClaim\ spec\.volumeName
             |KafkaMirror\ status\.connection\.revision
+            |KafkaTopic\ status\.topicId
             |(topic|cluster)\ id
             )$
             """,

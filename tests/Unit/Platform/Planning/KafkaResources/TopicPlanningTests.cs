@@ -245,7 +245,7 @@ public sealed class TopicPlanningTests
     }
 
     [Fact]
-    public void Topic_that_was_deleted_in_Kafka_is_drift_and_is_recreated()
+    public void Topic_that_was_deleted_in_Kafka_is_drift()
     {
         var change = Assert.Single(
             new World().HasInGit(World.Topic()).Has(World.Topic(), MarkReconciled).HasNoTopics().Plan().Changes
