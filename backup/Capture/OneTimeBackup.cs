@@ -186,8 +186,8 @@ internal sealed class OneTimeBackup : IDisposable
     /// <summary>Also folds catalogs, and deletes the packs of interrupted runs.</summary>
     private async Task ApplyRetentionAsync(CancellationToken cancellationToken)
     {
-        // A run that selected nothing, perhaps because a permission was revoked, must not expire the real backups.
-        var period = Status.Last is { Topics.Count: > 0 } ? _settings.Retention : null;
+        // A run that lacks topics, perhaps because a permission was revoked, must not expire the backups that have them.
+        var period = Status is { Last.Topics.Count: > 0, Omission: null } ? _settings.Retention : null;
         try
         {
             await new BackupRetention(_repository, period, _time).RunAsync(cancellationToken);

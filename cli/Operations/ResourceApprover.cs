@@ -112,6 +112,8 @@ internal sealed class ResourceApprover(CliServices services, IKubernetesApi api,
             );
         else
             services.Console.WriteData(DocumentSerializer.Serialize(format, new { Approved = approved }));
+        if (!skipsDelay && approved.Exists(change => Approval.Parse(change.Approval)!.Covers(Approval.Deletion)))
+            services.Console.Note("a deletion first waits for the deletionDelay of its cluster, unless you add --now");
         services.Console.Note(
             "the running reconciler applies what you have approved; follow it with 'gitopskafka status'"
         );

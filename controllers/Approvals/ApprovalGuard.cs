@@ -27,7 +27,7 @@ internal sealed class ApprovalGuard(UncachedObserver observer, ApprovalReporter 
         if (ThrowawayClusters.AllowsLoss(await observer.GetLiveAsync(cluster, cancellationToken)))
             return null;
         if (await observer.GetLiveAsync(run.Desired.Key, cancellationToken) is not { } live)
-            return needed.ToBlock(run.Desired.Key, status.Now, current: null);
+            return needed.ToCreationBlock(status.Now, run.Desired.Manifest.Annotation(MetadataKeys.Approve));
 
         var block = await reporter.DescribeAsync(live, needed, cancellationToken);
         await ReportAsync(run, live, needed, block, cancellationToken);

@@ -4,6 +4,7 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Clusters.Healing;
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.EventClusters;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Objects;
@@ -18,8 +19,7 @@ internal sealed class ClusterLossGuard(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     VolumeRetainer volumes,
-    ApprovalGuard approvals,
-    TimeProvider time
+    ApprovalGuard approvals
 )
 {
     /// <summary>Returns if the remaining change deletes no records, or if it is approved.</summary>
@@ -28,10 +28,12 @@ internal sealed class ClusterLossGuard(
     {
         if (snapshot.Change is not { } change)
             return;
-        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is null)
-            await RequireReuseAsync(run, change, cancellationToken);
-        else if (
-            ClusterLosses.Find(change, snapshot.Observed) is { } needed
+        var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
+        var needed = live?.Annotation(MetadataKeys.DesiredHash) is null
+            ? await FindReuseAsync(run, change, cancellationToken)
+            : ClusterLosses.Find(change, snapshot.Observed);
+        if (
+            needed is not null
             && !run.IsApproved(needed.Result)
             && await AffectsRecordsAsync(run, needed, cancellationToken)
             && await approvals.CheckAsync(run, needed, cancellationToken) is { } unapproved
@@ -42,7 +44,8 @@ internal sealed class ClusterLossGuard(
     /// <summary>Lets a deleted cluster return to its volumes without an approval, if it keeps their records.</summary>
     public async Task MarkVolumesAsync(KubeObject cluster, CancellationToken cancellationToken)
     {
-        var mark = ClusterLosses.MarkOf(ReadableClusters.Read(cluster));
+        if (ClusterLosses.MarkOf(cluster) is not { } mark)
+            return;
         var claims = await kubernetes.ListAsync(
             ResourceType.PersistentVolumeClaims,
             cluster.Key.Namespace,
@@ -91,10 +94,16 @@ internal sealed class ClusterLossGuard(
     }
 
     /// <summary>No plan sees the <see cref="RestoredClaims"/> that a new cluster would mount.</summary>
-    private async Task RequireReuseAsync(ClusterRun run, Change change, CancellationToken cancellationToken)
+    private async Task<NeededApproval?> FindReuseAsync(
+        ClusterRun run,
+        Change change,
+        CancellationToken cancellationToken
+    )
     {
-        if (run.Request.Operation != ChangeOperation.Create || run.IsApproved(ClusterLosses.ReuseVolumes))
-            return;
+        // The event cluster has one topic, which has its own retention.
+        if (run.Request.Operation != ChangeOperation.Create || run.Desired.Key.Name == EventCluster.Name)
+            return null;
+
         var keys =
             from write in change.Effects.OfType<Effect.ApplyObject>()
             where write.Desired.Key.Type == ResourceType.StatefulSets
@@ -103,14 +112,15 @@ internal sealed class ClusterLossGuard(
             select key;
         var claims = await volumes.ReadPvcsAsync([.. keys], cancellationToken);
         if (claims.TrueForAll(claim => claim.IsTerminating || ClusterLosses.KeepsRecordsOf(claim, run.Cluster)))
-            return;
+            return null;
 
-        var current = run.Desired.Manifest.Annotation(MetadataKeys.Approve);
-        throw new KubernetesApiException(
-            HttpStatusCode.Forbidden,
-            NeededApproval.Code,
-            "the volumes of the cluster exist, and the retention in this manifest would apply to their records; "
-                + NeededApproval.DescribeLine(ClusterLosses.ReuseVolumes, time.GetUtcNow(), current)
-        );
+        return new NeededApproval
+        {
+            Result = ClusterLosses.ReuseVolumes,
+            Reason =
+                "the volumes of the cluster exist, and their records may need a longer retention or more brokers "
+                + "than this manifest has",
+            ManifestHash = run.Desired.Hash,
+        };
     }
 }

@@ -79,7 +79,7 @@ internal sealed class MirrorController(
         if (
             !run.RevertsDrift
             && change?.Effects.Any(SelectsTopics) == true
-            && await FindInheritedLossAsync(mirror, connection, cancellationToken) is { } loss
+            && await FindInheritedLossAsync(mirror, connection, observed, cancellationToken) is { } loss
         )
             return new StepResult.Requeue(RetentionTooShort, loss);
         var connect = connects.For(mirror.ConnectKey);
@@ -124,6 +124,7 @@ internal sealed class MirrorController(
     private async Task<string?> FindInheritedLossAsync(
         KafkaMirror mirror,
         MirrorConnection connection,
+        ObservedState observed,
         CancellationToken cancellationToken
     )
     {
@@ -137,6 +138,9 @@ internal sealed class MirrorController(
             return null;
         var inSource = await MirrorRetentionReader.ReadAsync(kafka.For(mirror.SourceKey), cancellationToken);
         var inTarget = await MirrorRetentionReader.ReadAsync(kafka.For(key), cancellationToken);
-        return MirrorRetention.FindInheritedLoss(mirror, connection, target, inSource, inTarget);
+        var running = observed
+            .ViewsOf<MirrorConnectorViews>()[mirror.ConnectKey]
+            .ByName.GetValueOrDefault(MirrorConnectors.SourceNameOf(mirror.Metadata.Name));
+        return MirrorRetention.FindInheritedLoss(mirror, connection, target, inSource, inTarget, running);
     }
 }

@@ -59,13 +59,17 @@ internal sealed class TopicLossGuard(
         CancellationToken cancellationToken
     )
     {
+        // After its own write, the run may see a lagging broker.
+        var isInherited =
+            run.Request.Deltas.Any(delta => delta.Path == TopicLosses.InheritedPath)
+            && !run.Written<TopicEffect.CreateTopic>().Any();
         // An approval travels through the event topic, whose loss the audit log reports by itself.
         if (
             run.RevertsDeletion
-            || run.Desired.Key.Name == EventCluster.Name
+            || run.Desired.Value is KafkaTopic { ClusterKey.Name: EventCluster.Name }
             || run.Resource.Live is not { } live
             || ResourceJson.TryRead<KafkaTopic>(live.Json) is not { } topic
-            || TopicLosses.FindLostTopic(topic, view, cluster) is not { } lost
+            || TopicLosses.FindLostTopic(topic, view, cluster, isInherited) is not { } lost
         )
             return null;
         if (view is not null)

@@ -44,11 +44,10 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
             return WithApproval(change);
 
         var current = desired.Manifest.Annotation(MetadataKeys.Approve) ?? live?.Annotation(MetadataKeys.Approve);
-        return change with
-        {
-            NeededApproval = needed,
-            Blocked = FindReported(needed, live) ?? needed.ToBlock(change.Key, revision.Commit.Time, current),
-        };
+        var block = live is null
+            ? needed.ToCreationBlock(revision.Commit.Time, current)
+            : FindReported(needed, live) ?? needed.ToBlock(change.Key, revision.Commit.Time, current);
+        return change with { NeededApproval = needed, Blocked = block };
     }
 
     /// <summary>Returns whether a person has approved a deletion. That also lifts the limits of pruning.</summary>
@@ -98,6 +97,8 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
             found = null;
         if (kind.IsLossFoundByWorker && found is not null)
             return kind.MayStillCauseLoss(change, live!, observed) ? found : null;
+        if (found is not null && change.Operation == ChangeOperation.Create)
+            return found;
 
         var predicted = NeededApproval.ForUpdate(change.Hazards, desired);
         if (predicted is null || found?.Result == predicted.Result)

@@ -64,8 +64,11 @@ public sealed record NeededApproval
         return new BlockReason(Code, $"{facts}; {DescribeLine(Result, now, current)}; or run: {CommandFor(key)}");
     }
 
-    /// <summary>Returns the sentence with the line that approves a result in a manifest.</summary>
-    public static string DescribeLine(string result, DateTimeOffset now, string? current) =>
+    /// <summary>Returns the block of a resource that does not exist, which only its manifest can approve.</summary>
+    public BlockReason ToCreationBlock(DateTimeOffset now, string? current) =>
+        new(Code, $"{Reason}; {DescribeLine(Result, now, current)}");
+
+    private static string DescribeLine(string result, DateTimeOffset now, string? current) =>
         "to approve it, add this line to metadata.annotations: "
         + $"{MetadataKeys.Approve}: {Quote(Approval.Suggest(result, now, current))}";
 

@@ -52,12 +52,18 @@ internal static class ContainerDeletions
         const string RuleId = "GEN-187";
         if (observed is null)
             return DenyUnchecked(RuleId, "the namespace for retained PVCs");
-        if (FindRetained(name, observed) is not [var first, ..] retained)
+        // A backup is listed last, and the command for a cluster does not delete it.
+        var owners = FindRetained(name, observed)
+            .CountBy(claim => observed.Find(claim)!.Label(MetadataKeys.Cluster)!, StringComparer.Ordinal)
+            .OrderBy(owner => owner.Key.Contains('.', StringComparison.Ordinal))
+            .ToList();
+        if (owners.Count == 0)
             return AdmissionDecision.Allow;
+        var counts = owners.Select(owner => $"{Print.Count(owner.Value, "retained PVC")} of {owner.Key}");
         return Deny(
             RuleId,
-            $"the namespace has {Print.Count(retained.Count, "retained PVC")} with Kafka data, such as {first.Name}; "
-                + $"to delete that data, first run: kubectl -n {name} delete pvc -l {MetadataKeys.Cluster} --wait=false"
+            $"the namespace has {string.Join(" and ", counts)}; to delete the data of {owners[0].Key}, first run: "
+                + $"kubectl -n {name} delete pvc -l {MetadataKeys.Cluster}={owners[0].Key} --wait=false"
         );
     }
 

@@ -18,7 +18,9 @@ internal sealed class VolumeRetentionLoop(VolumePolicyWriter policies, ClusterLo
     public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
         var volumes = RetainedVolumes.PoliciesOf(item.Live, item.Observed).ToList();
-        await losses.UnmarkVolumesAsync(volumes.Select(volume => volume.Claim), cancellationToken);
+        // A cluster outside Git exists before its first change has checked the marks.
+        if (item.Live.Annotation(MetadataKeys.DesiredHash) is not null)
+            await losses.UnmarkVolumesAsync(volumes.Select(volume => volume.Claim), cancellationToken);
         return await policies.ReconcileAsync(item, volumes, cancellationToken);
     }
 }

@@ -46,6 +46,12 @@ webhooks:
     failurePolicy: Fail
     sideEffects: None
     rules: [{apiGroups: [""], apiVersions: [v1], resources: [namespaces], operations: [DELETE], scope: Cluster}]
+  {{- /* This entry also guards a namespace whose label is missing, for example because a policy has rejected it. */}}
+  - name: all-namespaces.gitopskafka.io
+    {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
+    failurePolicy: Ignore
+    sideEffects: None
+    rules: [{apiGroups: [""], apiVersions: [v1], resources: [namespaces], operations: [DELETE], scope: Cluster}]
   - name: crds.gitopskafka.io
     {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
     objectSelector:

@@ -68,6 +68,25 @@ webhooks:
     matchPolicy: Equivalent
     sideEffects: None
     timeoutSeconds: 5
+  # Also guards a namespace whose label is missing, for example because a policy has rejected it.
+  - name: all-namespaces.gitopskafka.io
+    admissionReviewVersions: [v1]
+    clientConfig:
+      service:
+        namespace: gitopskafka
+        name: gitopskafka-webhook
+        path: /validate
+        port: 443
+    rules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        resources: [namespaces]
+        operations: [DELETE]
+        scope: Cluster
+    failurePolicy: Ignore
+    matchPolicy: Equivalent
+    sideEffects: None
+    timeoutSeconds: 5
   # Denies the deletion of a CRD of GitOpsKafka while resources use it, because Kubernetes would delete them all.
   - name: crds.gitopskafka.io
     admissionReviewVersions: [v1]

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Topics;
+using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules;
@@ -71,22 +72,24 @@ public sealed class MirrorRetention
 
     /// <summary>
     /// Describes a selected topic that would get a shorter retention than in the source, although nothing that the user
-    /// wrote for that topic or mirror asks for it. MirrorMaker does not copy the defaults of the source's brokers.
+    /// wrote for that topic or mirror asks for it. MirrorMaker does not copy the static defaults of the brokers.
     /// </summary>
+    /// <param name="running">The connector that copies records today, whose topics are skipped; null for none.</param>
     /// <returns>Null if there is no such topic.</returns>
     public static string? FindInheritedLoss(
         KafkaMirror mirror,
         MirrorConnection connection,
         KafkaCluster target,
         RetentionView inSource,
-        RetentionView inTarget
+        RetentionView inTarget,
+        ConnectorView? running
     )
     {
         var selection = MirrorSelection.TopicsOf(mirror, connection);
         var defaults = TopicDefaults.Of(SettingComparison.ConfigOf(target.Spec.Config));
         var shorter = (
             from topic in inSource.Topics
-            where selection.Matches(topic.Key)
+            where selection.Matches(topic.Key) && (running is null || !MirrorSelection.IsCopiedBy(running, topic.Key))
             let existing = inTarget.Topics.GetValueOrDefault(MirrorSelection.TargetNameOf(mirror, topic.Key))
             where existing?.IsOwn != true
             let retention = existing?.Milliseconds ?? PredictRetention(mirror, topic.Value, defaults)

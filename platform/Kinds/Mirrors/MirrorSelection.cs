@@ -1,5 +1,7 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.Observation;
 
 namespace GitOpsKafka.Platform.Kinds.Mirrors;
 
@@ -31,6 +33,16 @@ public static class MirrorSelection
         {
             Exclude = [.. topics.Exclude, .. InternalTopics, .. serverTopics, .. connection.StorageTopics, .. cycles],
         };
+    }
+
+    /// <summary>Returns whether a running connector copies a topic. Its lists come from <see cref="ToRegexList"/>.</summary>
+    public static bool IsCopiedBy(ConnectorView connector, string topic)
+    {
+        return Matches("topics") && !Matches("topics.exclude");
+
+        bool Matches(string key) =>
+            connector.Config.GetValueOrDefault(key) is { } list
+            && Regex.IsMatch(topic, $"^({list.Replace(',', '|')})$", RegexOptions.None, TimeSpan.FromSeconds(1));
     }
 
     public static NameSelection GroupsOf(KafkaMirror mirror) =>

@@ -218,7 +218,7 @@ public sealed class TopicKind
         ResourceDifference difference,
         KafkaTopic resource,
         ObservedState observed
-    ) => TopicPlanning.Plan(difference, resource, observed);
+    ) => TopicLosses.Inherit(TopicPlanning.Plan(difference, resource, observed), difference);
 
     /// <summary>Deletes the topic after a final checkpoint, unless Kafka reports that it does not exist.</summary>
     protected override IEnumerable<Effect> PlanDeletion(KafkaTopic resource, ObservedState observed)

@@ -2,11 +2,13 @@ using System.Globalization;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rules;
+using GitOpsKafka.Platform.Servers;
 
 namespace GitOpsKafka.Platform.Kinds.Topics;
 
@@ -16,17 +18,21 @@ public static class TopicLosses
     /// <summary>The reason of Stalled while the loss of a topic is neither restored nor accepted.</summary>
     public const string TopicLost = nameof(TopicLost);
 
+    /// <summary>The path of the delta with which a request says that a deleted KafkaTopic had its topic.</summary>
+    public const string InheritedPath = "status.topicId";
+
     private const string RetentionMs = "retention.ms";
 
     /// <summary>Returns the loss of the topic that the status describes, or null if Kafka has it.</summary>
     /// <param name="topic">The live resource.</param>
     /// <param name="view">Null if Kafka has no topic with that name.</param>
     /// <param name="cluster">The live parent; null if it is unknown.</param>
-    public static Hazard? FindLostTopic(KafkaTopic topic, TopicView? view, KubeObject? cluster)
+    /// <param name="isInherited">Whether a deleted predecessor of the resource had the topic.</param>
+    public static Hazard? FindLostTopic(KafkaTopic topic, TopicView? view, KubeObject? cluster, bool isInherited)
     {
         var recorded = topic.Status?.TopicId;
         var isLost = view is null
-            ? recorded is not null || ((IServerObject)topic).AdoptedName is not null
+            ? isInherited || recorded is not null || ((IServerObject)topic).AdoptedName is not null
             : recorded is not null && view.FormatId() is { } id && id != recorded;
         if (!isLost || IsEphemeral(cluster))
             return null;
@@ -36,6 +42,17 @@ public static class TopicLosses
             Approval.OfSetting("lost-topic", recorded ?? topic.TopicName)
         );
     }
+
+    /// <summary>Keeps <c>kubectl delete</c> of a KafkaTopic that Git declares from accepting the loss of its topic.</summary>
+    internal static Change? Inherit(Change? change, ResourceDifference difference) =>
+        change is not null
+        && difference is { Live: null, IsManifestApplied: true, ObservedDeletion.AdoptedName: { } name }
+        && !TopicKind.Instance.PropagatesDeletion(difference.Desired.Manifest)
+            ? change with
+            {
+                Deltas = change.Deltas.Add(Comparison.Delta(InheritedPath, null, name)),
+            }
+            : change;
 
     /// <summary>Returns whether only Kafka knows the retention that the write replaces.</summary>
     public static bool ReplacesInheritedRetention(TopicEffect.AlterTopicConfig alter, TopicView view) =>
@@ -99,10 +116,10 @@ public static class TopicLosses
     private static bool IsEphemeral(KubeObject? cluster) =>
         cluster is not null
         && LiveRelatedResources.Read(cluster) is KafkaCluster managed
-        && NodeGroup.BrokerPools(managed).All(pool => pool.Role.Storage is null);
+        && NodeGroup.BrokerPools(managed).All(pool => pool.Role is { Storage: null, DeclaredStorage: not null });
 
     private static bool IsSettled(KubeObject cluster) =>
         !ReconcileProgress.IsReconciling(cluster)
         && !cluster.IsConditionTrue("Stalled")
-        && (ReportedBlock.Of(cluster) is null || !UnmanagedResources.IsUnmanaged(cluster));
+        && ReportedBlock.Of(cluster)?.Reason.Code is null or FinalizePlanning.NotApproved;
 }

@@ -151,6 +151,35 @@ public sealed class ClusterApprovalTests
             Assert.NotNull(platform.Find(key));
         });
 
+    [Theory]
+    [InlineData("1209600000", "1209600000", true)]
+    [InlineData("1209600000", Hour, false)]
+    [InlineData("replicas: 4", "replicas: 3", false)]
+    public void Cluster_outside_Git_returns_only_with_its_retention_and_its_brokers(
+        string before,
+        string after,
+        bool returns
+    ) =>
+        Run(async platform =>
+        {
+            var key = ResourceKey.Of(Cluster.Kind, Cluster.Namespace, "manual");
+            var manifest =
+                ClusterYaml.Replace("name: main", "name: manual").Replace("replicas: 3", "replicas: 4")
+                + "  controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}\n";
+            await platform.Platform.CreateAsync(manifest);
+            await platform.WaitAsync();
+            await platform.Platform.Environment.Kubernetes.DeleteAsync(ResourceKinds.ObjectOf(key), null, default);
+            await platform.WaitAsync();
+
+            await platform.Platform.CreateAsync(manifest.Replace(before, after));
+            await platform.WaitAsync(10);
+
+            Assert.Equal(returns, platform.Find(key)!.IsConditionTrue("Ready"));
+            if (!returns)
+                await platform.AnnotateAsync(key, platform.SuggestionOf(key));
+            Assert.True(platform.Find(key)!.IsConditionTrue("Ready"));
+        });
+
     private static string ClusterWith(string line) =>
         ClusterYaml.Replace("log.retention.ms: 1209600000", line, StringComparison.Ordinal);
 }

@@ -68,6 +68,21 @@ public sealed class LostTopicTests
         });
 
     [Fact]
+    public void Deleting_the_resource_with_kubectl_does_not_accept_the_loss() =>
+        Run(async platform =>
+        {
+            platform.Kafka.Topics.Delete(Topic.Name);
+            await platform.WaitAsync();
+
+            await platform.Platform.Environment.Kubernetes.DeleteAsync(ResourceKinds.ObjectOf(Topic), null, default);
+            await platform.WaitAsync(20);
+            Assert.False(platform.HasTopic);
+
+            await platform.AnnotateAsync(Topic, platform.SuggestionOf(Topic));
+            Assert.True(platform.HasTopic);
+        });
+
+    [Fact]
     public void Topic_whose_status_has_no_ID_gets_one_and_is_guarded() =>
         Run(async platform =>
         {

@@ -44,7 +44,7 @@ public sealed class OperationsCommandTests : IDisposable
 
         Assert.Equal(0, result.Code);
         Assert.StartsWith(
-            "group-reset=",
+            "flash=Waiting until 20",
             (await _api.GetAsync(key, default))!.Annotation("gitopskafka.io/approve"),
             StringComparison.Ordinal
         );

@@ -106,6 +106,21 @@ internal sealed class ReleasePlatform : IAsyncDisposable
         }
     }
 
+    /// <summary>Gives Kafka the recorded topics without their settings, because a missing topic counts as lost.</summary>
+    public void RestoreTopics()
+    {
+        var topics = Objects
+            .Where(live => live.Key.Type.Kind == KafkaTopic.KindName)
+            .Select(live => ResourceJson.Read<KafkaTopic>(live.Json));
+        foreach (var topic in topics)
+        {
+            if (topic.Status is { Partitions: { } partitions, ReplicationFactor: { } factor })
+                _kafka
+                    .Cluster(ExternalServers.ManagedKeyOf(topic.ClusterKey))
+                    .Topics.Create(topic.TopicName, partitions, factor, ImmutableDictionary<string, string>.Empty);
+        }
+    }
+
     /// <summary>Gives the registries the recorded schemas, because an empty registry blocks its Schemas.</summary>
     public async Task RestoreSchemasAsync()
     {
@@ -284,12 +299,12 @@ internal sealed class ReleasePlatform : IAsyncDisposable
     /// <summary>Only pods are simulated, so two managed servers also act as the external ones.</summary>
     private sealed class ExternalServers(SimulatedKafka kafka) : IKafkaAdminProvider
     {
-        public IKafkaAdmin For(ResourceKey cluster) =>
-            kafka.For(
-                cluster.Kind == KafkaCluster.KindName
-                    ? cluster
-                    : ResourceKey.Of(KafkaCluster.KindName, cluster.Namespace, "legacy")
-            );
+        public static ResourceKey ManagedKeyOf(ResourceKey cluster) =>
+            cluster.Kind == KafkaCluster.KindName
+                ? cluster
+                : ResourceKey.Of(KafkaCluster.KindName, cluster.Namespace, "legacy");
+
+        public IKafkaAdmin For(ResourceKey cluster) => kafka.For(ManagedKeyOf(cluster));
 
         public ISchemaRegistry ForRegistry(ResourceKey registry) =>
             kafka.ForRegistry(ResourceKey.Of(SchemaRegistry.KindName, registry.Namespace, "shop"));

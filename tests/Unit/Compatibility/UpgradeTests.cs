@@ -99,7 +99,7 @@ public sealed class UpgradeTests
     }
 
     /// <summary>
-    /// The simulated Kafka starts empty, so the worker has to apply every topic, user and connector again.
+    /// The simulated Kafka has only empty topics, so the worker has to apply every setting, user and connector again.
     /// That exercises the code that could rotate a credential or restart a pod.
     /// </summary>
     [Theory]
@@ -110,6 +110,7 @@ public sealed class UpgradeTests
         var recorded = release.ReadObjects();
         await using var platform = new ReleasePlatform(age: TimeSpan.FromMinutes(10));
         platform.Restore(recorded.Select(live => WithHostAddress(live, recorded)));
+        platform.RestoreTopics();
         await platform.RestoreSchemasAsync();
         platform.Git.Commit("Add the platform", release.ReadManifests());
         if (release.ReadEditedManifests() is { IsEmpty: false } edited)

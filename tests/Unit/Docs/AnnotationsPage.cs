@@ -164,7 +164,7 @@ internal static class AnnotationsPage
         [
             "gitopskafka.io/retained-config",
             "PersistentVolumeClaim",
-            "A hash of the configuration with which a deleted cluster may return without an approval.",
+            "The number of brokers, and a hash of the configuration, with which a deleted cluster may return without an approval.",
         ],
         [
             "gitopskafka.io/former-reclaim-policy",

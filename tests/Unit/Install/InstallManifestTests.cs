@@ -106,9 +106,13 @@ public sealed partial class InstallManifestTests
             ResourceKinds.All.Select(kind => kind.Type.Plural).Concat(scales).Append("kafkaoperations").Order(),
             configuration.Webhooks[0].Rules.SelectMany(rule => rule.Resources).Order()
         );
-        var namespaces = Assert.Single(configuration.Webhooks.Skip(1));
-        Assert.Equal(["namespaces"], Assert.Single(namespaces.Rules).Resources);
-        Assert.Equal("Ignore", namespaces.FailurePolicy);
+        // Only an entry that selects the guarded objects may block deletions during an outage.
+        Assert.Equal(
+            ["namespaces Fail True", "namespaces Ignore False", "customresourcedefinitions Fail True"],
+            from entry in configuration.Webhooks.Skip(1)
+            let isSelective = (entry.NamespaceSelector ?? entry.ObjectSelector)?.MatchLabels is not null
+            select $"{entry.Rules.Single().Resources.Single()} {entry.FailurePolicy} {isSelective}"
+        );
     }
 
     [Fact]

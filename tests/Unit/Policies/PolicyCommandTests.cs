@@ -102,7 +102,7 @@ public sealed class PolicyCommandTests : IDisposable
         _harness.Kubernetes.Add(new PolicyPlatform().Has(cluster).World);
         _harness.Write("carts.yaml", Carts);
 
-        var result = await _harness.RunAsync("plan", ".", "--source=teams");
+        var result = await _harness.RunAsync("plan", ".", "--source=teams", "--prune=false");
 
         Assert.Contains("see https://wiki.example.com) [PO-04]", result.Output + result.Error);
         Assert.Equal(isBlocked, result.Output.Contains("PolicyViolated", StringComparison.Ordinal));

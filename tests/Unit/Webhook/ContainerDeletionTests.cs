@@ -42,8 +42,8 @@ public sealed class ContainerDeletionTests
         var observed = Observe(Claim());
 
         Assert.EndsWith(
-            "has 1 retained PVC with Kafka data, such as data-0-prod-brokers-0; to delete that data, first run: "
-                + "kubectl -n streaming delete pvc -l gitopskafka.io/cluster --wait=false [GEN-187]",
+            "has 1 retained PVC of prod; to delete the data of prod, first run: "
+                + "kubectl -n streaming delete pvc -l gitopskafka.io/cluster=prod --wait=false [GEN-187]",
             Delete("streaming", observed).Message(),
             StringComparison.Ordinal
         );

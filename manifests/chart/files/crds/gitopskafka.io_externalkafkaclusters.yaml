@@ -61,7 +61,7 @@ spec:
             type: object
             properties:
               allowDataLoss:
-                description: If true, removing the cluster or its topics from Git, and settings that delete records, need no approval. Use it only for throwaway clusters. Adding it to an existing cluster needs an approval itself.
+                description: If true, removing the cluster or its topics from Git, and settings that delete records, need no approval. Use it only for throwaway clusters. Setting it on a cluster with records, or on an external cluster, needs an approval itself.
                 type: boolean
               allowDeletion:
                 description: If true, deleting a KafkaTopic or KafkaUser can delete the topic or user in Kafka. If false, only the resource is deleted. For a user, GitOpsKafka deletes the ACLs, the declared quotas and the managed password. It keeps its own principal, and each topic or user that was only observed or has been blocked since its creation.

@@ -61,7 +61,7 @@ spec:
             type: object
             properties:
               allowDataLoss:
-                description: If true, removing the cluster or its topics from Git, and settings that delete records, need no approval. Use it only for throwaway clusters. Adding it to an existing cluster needs an approval itself.
+                description: If true, removing the cluster or its topics from Git, and settings that delete records, need no approval. Use it only for throwaway clusters. Setting it on a cluster with records, or on an external cluster, needs an approval itself.
                 type: boolean
               authorization:
                 description: "Required. Either {type: simple} for ACLs, or {type: none} to allow all clients all operations."

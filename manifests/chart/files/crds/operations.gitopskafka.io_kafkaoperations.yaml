@@ -114,6 +114,9 @@ spec:
                 items:
                   type: string
                 x-kubernetes-list-type: atomic
+              endedApproval:
+                description: A value of the annotation gitopskafka.io/approve that has expired, or that predates this attempt.
+                type: string
               interrupted:
                 description: True if an earlier attempt was interrupted after its start, so the server may have its write.
                 type: boolean

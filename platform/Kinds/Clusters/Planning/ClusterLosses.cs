@@ -1,8 +1,10 @@
+using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Rules.KafkaSettings;
 
@@ -41,20 +43,44 @@ public static class ClusterLosses
                 .Any();
     }
 
-    /// <summary>Identifies the part of a spec that decides how long a cluster keeps its records.</summary>
-    public static string MarkOf(KafkaCluster cluster) =>
-        cluster.Spec.AllowDataLoss == true
-            ? ThrowawayClusters.Field
-            : CanonicalJson.Hash(
-                JsonSerializer.SerializeToElement(
-                    new { cluster.Spec.Config, cluster.Spec.TieredStorage },
-                    ResourceJson.Options
-                )
-            )[..16];
+    /// <summary>
+    /// Returns what a cluster must have to return to its volumes: its number of brokers, and a hash of the settings that
+    /// decide how long it keeps records. An edit with kubectl counts only if a worker has applied it.
+    /// </summary>
+    /// <returns>Null if no spec of the cluster was applied.</returns>
+    public static string? MarkOf(KubeObject live)
+    {
+        if (ThrowawayClusters.AllowsLoss(live))
+            return ThrowawayClusters.Field;
+        var applied = UnmanagedResources.IsUnmanaged(live)
+            ? UnmanagedResources.LastApplied(live)
+            : ForeignFields.RemoveFrom(live);
+        return applied is null
+            ? null
+            : $"{ReadableClusters.Read(live).BrokerCount()} {HashOf(ReadableClusters.Read(applied))}";
+    }
 
-    /// <summary>Returns whether a cluster keeps the records on a PVC for as long as the last user of that PVC did.</summary>
+    /// <summary>Returns whether a cluster serves and keeps the records that the last user of a PVC had.</summary>
     public static bool KeepsRecordsOf(KubeObject claim, KafkaCluster cluster) =>
-        claim.Annotation(RetainedConfig) is { } mark && (mark == ThrowawayClusters.Field || mark == MarkOf(cluster));
+        claim.Annotation(RetainedConfig)?.Split(' ') switch
+        {
+            [ThrowawayClusters.Field] => true,
+            [var count, var hash] => int.TryParse(count, CultureInfo.InvariantCulture, out var brokers)
+                && brokers <= cluster.BrokerCount()
+                && hash == HashOf(cluster),
+            _ => false,
+        };
+
+    private static string HashOf(KafkaCluster cluster)
+    {
+        var settings = new
+        {
+            cluster.Spec.Config,
+            cluster.Spec.TieredStorage,
+            cluster.Spec.AllowDataLoss,
+        };
+        return CanonicalJson.Hash(JsonSerializer.SerializeToElement(settings, ResourceJson.Options))[..16];
+    }
 
     private static IEnumerable<(string Key, string Value)> SettingsIn(string result) =>
         from part in result.Split(' ')

@@ -135,8 +135,8 @@ public sealed class TeardownLoopTests
             });
         }
 
-        // The writes are for two StatefulSets, three PVCs and the removal of the finalizer.
-        Assert.Equal(6, crashes.Count);
+        // The writes are for two StatefulSets, three deleted and three retained PVCs, and the removal of the finalizer.
+        Assert.Equal(9, crashes.Count);
     }
 
     [Fact]
