@@ -1412,6 +1412,29 @@ webhooks:
       namespace: gitopskafka
       path: /validate
       port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: all-namespaces.gitopskafka.io
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - v1
+    operations:
+    - DELETE
+    resources:
+    - namespaces
+    scope: Cluster
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: gitopskafka-webhook
+      namespace: gitopskafka
+      path: /validate
+      port: 443
   failurePolicy: Fail
   matchPolicy: Equivalent
   name: crds.gitopskafka.io

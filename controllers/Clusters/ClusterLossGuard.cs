@@ -111,15 +111,17 @@ internal sealed class ClusterLossGuard(
             where key.Type == ResourceType.PersistentVolumeClaims
             select key;
         var claims = await volumes.ReadPvcsAsync([.. keys], cancellationToken);
-        if (claims.TrueForAll(claim => claim.IsTerminating || ClusterLosses.KeepsRecordsOf(claim, run.Cluster)))
+        if (
+            claims.Find(claim => !claim.IsTerminating && !ClusterLosses.KeepsRecordsOf(claim, run.Cluster))
+            is not { } used
+        )
             return null;
 
         return new NeededApproval
         {
             Result = ClusterLosses.ReuseVolumes,
             Reason =
-                "the volumes of the cluster exist, and their records may need a longer retention or more brokers "
-                + "than this manifest has",
+                $"PVC {used.Key.Name} exists, and its records may need a longer retention or more brokers than this manifest has",
             ManifestHash = run.Desired.Hash,
         };
     }

@@ -66,6 +66,7 @@ internal sealed class TopicLossGuard(
         // An approval travels through the event topic, whose loss the audit log reports by itself.
         if (
             run.RevertsDeletion
+            || ThrowawayClusters.AllowsLoss(cluster)
             || run.Desired.Value is KafkaTopic { ClusterKey.Name: EventCluster.Name }
             || run.Resource.Live is not { } live
             || ResourceJson.TryRead<KafkaTopic>(live.Json) is not { } topic

@@ -42,6 +42,11 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
         var needed = FindNeeded(change, desired, live);
         if (needed is null || AllowsLoss(desired.Manifest) || Consent.Covers(change.Key, needed.Result))
             return WithApproval(change);
+        if (
+            change.Operation == ChangeOperation.Create
+            && ThrowawayClusters.IsApprovedIn(desired, needed, revision.Commit.Time)
+        )
+            return change;
 
         var current = desired.Manifest.Annotation(MetadataKeys.Approve) ?? live?.Annotation(MetadataKeys.Approve);
         var block = live is null

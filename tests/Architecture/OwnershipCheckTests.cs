@@ -32,6 +32,8 @@ public sealed class OwnershipCheckTests
         "SuspendHandler",
         "RemoveFinalizersCommand",
         "Uninstaller",
+        // It sets only its own label on a namespace, which belongs to the user.
+        "NamespaceLabelLoop",
         // They change only what they have created, or a simulated server.
         "RepositoryStatusStore",
         "ClusterPlatform",

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Integration.Fixtures;
 using GitOpsKafka.Tests.Support;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Integration.External;
 
@@ -38,10 +39,11 @@ internal sealed class ExternalTeam(LivePlatform platform, string @namespace) : I
     /// <param name="spec">Further fields of the spec, in YAML's flow style.</param>
     public string Cluster(KafkaConnectionSpec connection, string spec = "", string name = Legacy) =>
         Manifest(
-            "ExternalKafkaCluster",
-            name,
-            $"connection: {JsonSerializer.Serialize(connection, ResourceJson.Options)}, {ManagedServer.Complete(spec)}"
-        );
+                "ExternalKafkaCluster",
+                name,
+                $"connection: {JsonSerializer.Serialize(connection, ResourceJson.Options)}, allowDataLoss: true, {ManagedServer.Complete(spec)}"
+            )
+            .Replace("metadata: {", $"metadata: {{{SimulatedApprover.OfDataLoss}, ", StringComparison.Ordinal);
 
     public string Topic(string name, string spec = "partitions: 1", string cluster = $"name: {Legacy}") =>
         Manifest("KafkaTopic", name, $"clusterRef: {{kind: ExternalKafkaCluster, {cluster}}}, {spec}");

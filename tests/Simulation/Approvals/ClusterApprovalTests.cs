@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Resources;
@@ -166,12 +168,12 @@ public sealed class ClusterApprovalTests
             var manifest =
                 ClusterYaml.Replace("name: main", "name: manual").Replace("replicas: 3", "replicas: 4")
                 + "  controllers: {replicas: 1, storage: {volumes: [{id: 0, size: 1Gi}]}}\n";
-            await platform.Platform.CreateAsync(manifest);
+            await ApplyAsync(platform, manifest);
             await platform.WaitAsync();
             await platform.Platform.Environment.Kubernetes.DeleteAsync(ResourceKinds.ObjectOf(key), null, default);
             await platform.WaitAsync();
 
-            await platform.Platform.CreateAsync(manifest.Replace(before, after));
+            await ApplyAsync(platform, manifest.Replace(before, after));
             await platform.WaitAsync(10);
 
             Assert.Equal(returns, platform.Find(key)!.IsConditionTrue("Ready"));
@@ -179,6 +181,15 @@ public sealed class ClusterApprovalTests
                 await platform.AnnotateAsync(key, platform.SuggestionOf(key));
             Assert.True(platform.Find(key)!.IsConditionTrue("Ready"));
         });
+
+    private static Task<KubeObject> ApplyAsync(GuardedPlatform platform, string yaml)
+    {
+        var file = ManifestParser.Parse("cluster.yaml", Encoding.UTF8.GetBytes(yaml), ManifestLimits.Default);
+        var environment = platform.Platform.Environment;
+        var commit = environment.Repository.RevisionOf(environment.Repository.Head).Commit;
+        var manifest = RevisionReader.Read(commit, [file]).Resources.Values.Single().Manifest;
+        return environment.Kubernetes.ApplyAsync(manifest, new("kubectl"), default);
+    }
 
     private static string ClusterWith(string line) =>
         ClusterYaml.Replace("log.retention.ms: 1209600000", line, StringComparison.Ordinal);

@@ -190,31 +190,31 @@ public sealed class EventClusterTests
     }
 
     [Fact]
-    public void Return_to_the_default_retention_needs_an_approval()
+    public void Return_to_defaults_that_delete_records_needs_an_approval()
     {
         const string Year = "31536000000";
         var edited = _installation.Cluster.Defaults[0].Manifest.ToNode();
-        (edited["spec"]!["config"] ??= new JsonObject())["log.retention.ms"] = Year;
+        (edited["spec"]!["config"] ??= new JsonObject())["log.retention.check.interval.ms"] = Year;
         _installation.Push("orders.yaml", Orders);
 
         _installation.Run(async () =>
         {
             await _installation.WaitUntilReadyAsync(OrdersKey);
             _installation.Push("events.yaml", edited.ToJsonString());
-            await _installation.WaitUntilAsync(IsApplied, "the longer retention");
+            await _installation.WaitUntilAsync(IsApplied, "the suspended cleanup");
             await _installation.SettleAsync();
 
             _installation.Push("events.yaml", null);
             await _installation.SettleAsync();
             Assert.True(IsApplied());
             await _installation.ApproveAsync(_installation.ClusterKey);
-            await _installation.WaitUntilAsync(() => !IsApplied(), "the default retention");
+            await _installation.WaitUntilAsync(() => !IsApplied(), "the default cleanup");
             await _installation.SettleAsync();
             await _installation.WaitUntilReadyAsync(_installation.ClusterKey);
             Assert.Empty(_installation.EventsAbout<PlatformEvent.ChangeFailed>(_installation.ClusterKey));
         });
 
-        bool IsApplied() => _installation.IsConfigured($"log.retention.ms={Year}");
+        bool IsApplied() => _installation.IsConfigured($"log.retention.check.interval.ms={Year}");
     }
 
     private KubeObject LiveCluster() => _installation.Find(_installation.ClusterKey)!;

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kubernetes;
+using GitOpsKafka.Tests.Simulation.Generated.Crashes;
 using GitOpsKafka.Tests.Simulation.Generated.Regressions;
 using GitOpsKafka.Tests.Support.Generated;
 using GitOpsKafka.Tests.Support.Generated.Model;
@@ -18,6 +19,10 @@ namespace GitOpsKafka.Tests.Simulation.Generated;
 public sealed class ForeignObjectTests(ITestOutputHelper output)
 {
     /// <summary>The reconciler does not prune a source that declares nothing.</summary>
+    private const string ReuseApproval = """
+        {"metadata": {"annotations": {"gitopskafka.io/approve": "reuse-volumes until 2099-01-01"}}}
+        """;
+
     private static readonly ManifestSet Remainder = ManifestSet.Empty.With(
         JsonNode
             .Parse(
@@ -204,11 +209,17 @@ public sealed class ForeignObjectTests(ITestOutputHelper output)
         KubeObject? foreign
     )
     {
+        if (foreign?.Key.Type == ResourceType.PersistentVolumeClaims)
+        {
+            var clusters = manifests.Keys.Where(key => key.Kind == "KafkaCluster");
+            manifests = clusters.Aggregate(manifests, (set, key) => WrittenWorkloads.Patch(set, key, ReuseApproval));
+        }
+
         var step = new HistoryStep("install", manifests.ToFiles());
         await platform.CreateAsync(Prerequisites.For([step]));
         if (foreign is not null)
             platform.Environment.Kubernetes.Verbs.Create(foreign, SimulatedUser.Person, "other-operator");
-        // A cluster in the first commit may be a rebuild, which needs an approval to use an existing volume.
+        // An approval in the first commit does not count.
         await platform.PushAsync(new HistoryStep("start", Remainder.ToFiles()));
         // The controllers of Kubernetes write the status of the foreign object first.
         await platform.WaitAsync(TimeSpan.FromMinutes(1));

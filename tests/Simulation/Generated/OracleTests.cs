@@ -42,7 +42,9 @@ public sealed class OracleTests
     [Fact]
     public void Edit_without_an_effect_is_reported()
     {
-        var ignored = Edit with { After = new(Edit.After.Objects.SetItem(Topic, Edit.Before.Objects[Topic])) };
+        // The resource has another approval too.
+        var unchanged = Edit.Before.Objects.Where(entry => entry.Key is Topic or Resource);
+        var ignored = Edit with { After = new(Edit.After.Objects.SetItems(unchanged)) };
 
         AssertReports("spec.config has no visible effect", EditOracle.Check(ignored));
     }

@@ -37,7 +37,7 @@ public sealed class SimulatedPlatformTests
             await CommitAsync(platform, External, ExternalTopic(config));
             if (risk != "safe")
             {
-                var topic = ResourceKey.Parse("KafkaTopic/streaming/orders");
+                var topic = ResourceKey.Parse("KafkaTopic/streaming/legacy.orders");
                 await SimulatedApprover.ApproveAsync(platform.Environment.Kubernetes, topic);
                 await platform.WaitAsync(TimeSpan.FromMinutes(5));
             }

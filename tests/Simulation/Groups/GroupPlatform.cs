@@ -84,10 +84,6 @@ internal sealed class GroupPlatform(SimulatedPlatform platform)
     /// <param name="others">Further manifests.</param>
     public async Task PushAsync(string? spec, string others = "")
     {
-        // An approval in the first commit does not count.
-        var allowsLoss = ClusterSpec.Contains("allowDataLoss", StringComparison.Ordinal);
-        if (allowsLoss && platform.Events.Count == 0)
-            await platform.StartEmptyAsync();
         if (!HasCluster && spec?.Contains("offsetReset", StringComparison.Ordinal) == true)
             await CommitAsync(spec: null);
 
@@ -96,7 +92,7 @@ internal sealed class GroupPlatform(SimulatedPlatform platform)
             ResourceKey.Of("ExternalKafkaCluster", "streaming", ClusterName),
             $"connection: {{bootstrapServers: '{ExternalHosts.Kafka}:9092'}}, {ManagedServer.Complete(ClusterSpec)}"
         );
-        if (allowsLoss)
+        if (ClusterSpec.Contains("allowDataLoss", StringComparison.Ordinal))
             cluster = cluster.Replace("metadata: {", $"metadata: {{{SimulatedApprover.OfDataLoss}, ");
         var text = cluster + (spec is null ? "" : Dependent(Key, spec, ClusterName)) + others;
         await platform.PushAsync(

@@ -212,6 +212,7 @@ public sealed class MigrationTests
         Run(async cluster =>
         {
             await cluster.ApproveAsync("rollback=zookeeper");
+            await cluster.WaitAsync(1);
             await cluster.PushAsync(OnKRaft);
             await cluster.WaitAsync(10);
 

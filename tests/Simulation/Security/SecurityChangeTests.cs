@@ -219,9 +219,15 @@ public sealed class SecurityChangeTests
                 new Incident.ResourceAnnotated(Cluster, MetadataKeys.Approve, "finalize=authorization until 2099-01-01")
             );
             await PushAsync(platform, Secured(Combined, isPermissive: true));
-            await WaitAsync(platform, monitor, () =>
-                $"{monitor.Live.At("status")}".Contains("authorization to be removed")
-            );
+            await WaitAsync(platform, monitor, () => !monitor.Admits("stranger"));
+            await WaitForEndAsync(platform, monitor);
+            await PushAsync(platform, Plain(Combined));
+            await WaitAsync(platform, monitor, () => monitor.Admits("stranger"));
+            await WaitForEndAsync(platform, monitor);
+
+            await PushAsync(platform, Secured(Combined, isPermissive: true));
+            await WaitAsync(platform, monitor, () => monitor.Live.FindTrueCondition("Blocked") is not null);
+            await platform.WaitAsync(TimeSpan.FromMinutes(15));
 
             Assert.True(monitor.Admits("stranger"));
             return true;

@@ -20,7 +20,16 @@ internal sealed class CheckedKubernetes(
     {
         // The eviction guard delays evictions until replicas are in sync, and does so without a requested change.
         // The record of an operation reports its wait and its result, also while no change runs.
-        if (options.FieldManager != MetadataKeys.EvictionManager && desired.Key.Type != ResourceType.KafkaOperations)
+        // The marks that protect a retained PVC outlast the changes of its resource.
+        var isMark =
+            desired.Key.Type == ResourceType.PersistentVolumeClaims
+            && options.FieldManager is MetadataKeys.DeletionManager or MetadataKeys.RetentionManager
+            && desired.At("spec") is null;
+        if (
+            !isMark
+            && options.FieldManager != MetadataKeys.EvictionManager
+            && desired.Key.Type != ResourceType.KafkaOperations
+        )
             invariants.CheckApply(process, desired);
         return base.ApplyAsync(desired, options, cancellationToken);
     }

@@ -177,13 +177,6 @@ internal sealed class SimulatedPlatform : IGeneratedPlatform
         return Task.FromResult(Environment.Repository.Head);
     }
 
-    /// <summary>Starts with a commit without manifests, so that the reconciler sees the next approvals arrive.</summary>
-    public async Task StartEmptyAsync()
-    {
-        await PushAsync(new HistoryStep("Start", ImmutableSortedDictionary<string, string>.Empty));
-        await WaitAsync(TimeSpan.FromMinutes(1));
-    }
-
     /// <summary>Fills the repository with commits, given by their files. Call <see cref="Start"/> afterward.</summary>
     public void RestoreCommits(IEnumerable<ImmutableSortedDictionary<string, string>> commits)
     {

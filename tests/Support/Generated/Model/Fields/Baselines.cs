@@ -33,14 +33,19 @@ internal static class Baselines
         var key = ((string)resource["key"]!).Split('/');
         var spec = resource["spec"]!.DeepClone();
         // The generated histories delete topics and shorten retentions, which the tests of approvals cover.
-        // An external cluster would need an approval of that field, which a restart of the reconciler ends.
-        if (key[0] == "KafkaCluster")
+        if (key[0] is "KafkaCluster" or "ExternalKafkaCluster")
             spec["allowDataLoss"] ??= true;
+        var metadata = new JsonObject { ["name"] = key[2], ["namespace"] = key[1] };
+        if (key[0] == "ExternalKafkaCluster")
+            metadata["annotations"] = new JsonObject
+            {
+                ["gitopskafka.io/approve"] = "allowDataLoss=true until 2099-01-01",
+            };
         return new JsonObject
         {
             ["apiVersion"] = "gitopskafka.io/v1alpha1",
             ["kind"] = key[0],
-            ["metadata"] = new JsonObject { ["name"] = key[2], ["namespace"] = key[1] },
+            ["metadata"] = metadata,
             ["spec"] = key[0] == "KafkaCluster" ? OpenCluster.Complete(spec) : spec,
         };
     }
