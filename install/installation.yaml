@@ -1435,6 +1435,33 @@ webhooks:
       namespace: gitopskafka
       path: /validate
       port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: volumes.gitopskafka.io
+  objectSelector:
+    matchExpressions:
+    - key: gitopskafka.io/cluster
+      operator: Exists
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - v1
+    operations:
+    - DELETE
+    resources:
+    - persistentvolumeclaims
+    scope: Namespaced
+  sideEffects: None
+  timeoutSeconds: 5
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: gitopskafka-webhook
+      namespace: gitopskafka
+      path: /validate
+      port: 443
   failurePolicy: Fail
   matchPolicy: Equivalent
   name: crds.gitopskafka.io

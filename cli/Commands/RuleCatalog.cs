@@ -25,6 +25,7 @@ internal static class RuleCatalog
         WorkerMetadata(),
         Namespaces(),
         Definitions(),
+        Claims(),
     ];
 
     private static RuleInfo[] Yaml() =>
@@ -322,6 +323,13 @@ internal static class RuleCatalog
             "GEN-188",
             "A CRD cannot be deleted while resources use it",
             "Kubernetes deletes every resource of a CRD regardless of approvals and deletion protection."
+        );
+
+    private static RuleInfo Claims() =>
+        Error(
+            "GEN-189",
+            "The PVC of a cluster's only broker or controller, or of a second one, is deleted only with an approval",
+            "The node loses its data at its next restart, and no other node may have a copy."
         );
 
     private static RuleInfo Scale() =>

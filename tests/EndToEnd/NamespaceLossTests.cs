@@ -64,6 +64,14 @@ public sealed class NamespaceLossTests(ITestOutputHelper output)
             await cluster.KubectlAsync(
                 "-n",
                 Namespace,
+                "annotate",
+                "pvc",
+                "--all",
+                "gitopskafka.io/approve=delete until 2099-01-01"
+            );
+            await cluster.KubectlAsync(
+                "-n",
+                Namespace,
                 "delete",
                 "pvc",
                 "-l",

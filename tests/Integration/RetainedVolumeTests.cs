@@ -34,6 +34,17 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
             await KubectlAsync("patch", "secret", CaSecret, "--type=merge", "-p", owner);
             await WaitForCaOwnersAsync("");
 
+            var kept = await Platform.Kubectl.RunAsync(
+                default,
+                "delete",
+                "pvc",
+                "--all",
+                "-n",
+                Namespace,
+                "--wait=false"
+            );
+            Assert.Contains("GEN-189", kept.Error, StringComparison.Ordinal);
+
             await KubectlAsync("delete", "kafkacluster", "crates", "--cascade=foreground", "--timeout=90s");
             await WaitForCaOwnersAsync("PersistentVolumeClaim");
             await ApplyClusterAsync("Retain");
@@ -100,7 +111,7 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
             Assert.Contains("GEN-188", definition.Error, StringComparison.Ordinal);
             await KubectlAsync("delete", "kafkabackup", "crates", "--timeout=90s");
             await WaitForGuardAsync(Namespace, "true");
-            Assert.Contains("such as archive", await TryDeleteNamespaceAsync(Namespace), StringComparison.Ordinal);
+            Assert.Contains("PVC of backup.crates", await TryDeleteNamespaceAsync(Namespace), StringComparison.Ordinal);
 
             await SetWebhookUrlAsync($"{Platform.Webhook.Url}/missing");
             try

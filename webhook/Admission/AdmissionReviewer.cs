@@ -141,7 +141,7 @@ public sealed class AdmissionReviewer(Func<IRelatedResources> getRelated, Update
                 CachedObject = Observe()?.Find(new ObjectKey(kind.Type, request.Namespace, request.Name)),
             };
         var decision = ContainerDeletions.IsRequestedBy(request)
-            ? ContainerDeletions.Decide(request, Observe())
+            ? ContainerDeletions.Decide(request, requester, Observe(), time.GetUtcNow())
             : new AdmissionValidator(getRelated(), preview, time, requester).Decide(request);
         var summary = new ReviewSummary(
             request.Operation,

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -8,20 +9,35 @@ namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
 /// Guards the objects whose deletion removes their contents without any other check: a namespace with retained or
-/// protected PVCs (GEN-187), and a CRD with resources (GEN-188). Pure. See decision 0008.
+/// protected PVCs (GEN-187), a CRD with resources (GEN-188), and a PVC whose data has no other copy (GEN-189). Pure.
+/// See decision 0008.
 /// </summary>
 internal static class ContainerDeletions
 {
     public static bool IsRequestedBy(ReviewRequest request) =>
         request is { Operation: Operation.Delete, SubResource: "" }
-        && (IsOfType(request, ResourceType.Namespaces) || IsOfType(request, CrdWriter.Definitions));
+        && (
+            IsOfType(request, ResourceType.Namespaces)
+            || IsOfType(request, CrdWriter.Definitions)
+            || IsOfType(request, ResourceType.PersistentVolumeClaims)
+        );
 
     /// <param name="observed">Null if the caches may be stale.</param>
-    public static AdmissionDecision Decide(ReviewRequest request, ObservedState? observed)
+    public static AdmissionDecision Decide(
+        ReviewRequest request,
+        Requester requester,
+        ObservedState? observed,
+        DateTimeOffset now
+    )
     {
         // The namespace controller sends the last deletion of a terminating namespace.
         if (DeletionTimestamp.IsSet(request.OldObject))
             return AdmissionDecision.Allow;
+        // A worker has its own gate.
+        if (IsOfType(request, ResourceType.PersistentVolumeClaims))
+            return requester == Requester.Worker || observed is null
+                ? AdmissionDecision.Allow
+                : DecideClaim(request, observed, now);
         return IsOfType(request, ResourceType.Namespaces)
             ? DecideNamespace(request.Name, observed)
             : DecideDefinition(request.Name, observed);
@@ -62,8 +78,33 @@ internal static class ContainerDeletions
         var counts = owners.Select(owner => $"{Print.Count(owner.Value, "retained PVC")} of {owner.Key}");
         return Deny(
             RuleId,
-            $"the namespace has {string.Join(" and ", counts)}; to delete the data of {owners[0].Key}, first run: "
+            $"the namespace has {string.Join(" and ", counts)}; to delete the data of {owners[0].Key}, delete that resource and run: "
                 + $"kubectl -n {name} delete pvc -l {MetadataKeys.Cluster}={owners[0].Key} --wait=false"
+        );
+    }
+
+    private static AdmissionDecision DecideClaim(ReviewRequest request, ObservedState observed, DateTimeOffset now)
+    {
+        var metadata = request.OldObject.At("metadata");
+        var approval = Approval.Parse(metadata?.At("annotations")?.Text(MetadataKeys.Approve));
+        if (
+            approval?.Covers(Approval.Deletion, now) == true
+            || metadata?.At("labels")?.Text(MetadataKeys.Cluster) is not { } name
+        )
+            return AdmissionDecision.Allow;
+
+        var claim = new ObjectKey(ResourceType.PersistentVolumeClaims, request.Namespace, request.Name);
+        var losses =
+            from kind in ResourceKinds.All
+            let server = observed.Find(new ObjectKey(kind.Type, claim.Namespace, name))
+            where server is { IsTerminating: false }
+            select kind.Deletion.FindLossOfClaim(server, claim, observed);
+        if (losses.OfType<string>().FirstOrDefault() is not { } loss)
+            return AdmissionDecision.Allow;
+        return Deny(
+            "GEN-189",
+            $"the cluster {name} uses this PVC, and {loss}; delete the cluster first, or accept the loss with: kubectl -n {claim.Namespace} "
+                + $"annotate --overwrite pvc {claim.Name} '{MetadataKeys.Approve}={Approval.Suggest(Approval.Deletion, now, current: null)}'"
         );
     }
 

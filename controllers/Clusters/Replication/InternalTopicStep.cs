@@ -52,9 +52,10 @@ internal sealed class InternalTopicStep(IKafkaAdminProvider kafka, MetadataFacts
             : new ClusterStepResult.Continue(snapshot);
     }
 
-    /// <summary>The replication of the internal topics follows the number of brokers.</summary>
+    /// <summary>The replication of the internal topics follows the number of brokers, up to three.</summary>
     private static bool MayAddBrokers(FieldDelta delta) =>
-        delta.Path == "spec.brokers.replicas" || delta.Path.StartsWith("spec.brokerPools", StringComparison.Ordinal);
+        (delta.Path == "spec.brokers.replicas" && delta.Before?.GetInt32() is not >= 3)
+        || delta.Path.StartsWith("spec.brokerPools", StringComparison.Ordinal);
 
     private static ClusterStepResult.Continue WaitAside(ClusterRun run, ClusterSnapshot snapshot, string reason)
     {

@@ -52,6 +52,13 @@ webhooks:
     failurePolicy: Ignore
     sideEffects: None
     rules: [{apiGroups: [""], apiVersions: [v1], resources: [namespaces], operations: [DELETE], scope: Cluster}]
+  - name: volumes.gitopskafka.io
+    {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
+    objectSelector:
+      matchExpressions: [{key: gitopskafka.io/cluster, operator: Exists}]
+    failurePolicy: Ignore
+    sideEffects: None
+    rules: [{apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims], operations: [DELETE], scope: Namespaced}]
   - name: crds.gitopskafka.io
     {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
     objectSelector:

@@ -87,6 +87,27 @@ webhooks:
     matchPolicy: Equivalent
     sideEffects: None
     timeoutSeconds: 5
+  # Denies the deletion of a PVC whose data has no other copy.
+  - name: volumes.gitopskafka.io
+    admissionReviewVersions: [v1]
+    clientConfig:
+      service:
+        namespace: gitopskafka
+        name: gitopskafka-webhook
+        path: /validate
+        port: 443
+    objectSelector:
+      matchExpressions: [{key: gitopskafka.io/cluster, operator: Exists}]
+    rules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        resources: [persistentvolumeclaims]
+        operations: [DELETE]
+        scope: Namespaced
+    failurePolicy: Ignore
+    matchPolicy: Equivalent
+    sideEffects: None
+    timeoutSeconds: 5
   # Denies the deletion of a CRD of GitOpsKafka while resources use it, because Kubernetes would delete them all.
   - name: crds.gitopskafka.io
     admissionReviewVersions: [v1]

@@ -60,6 +60,7 @@ internal static class BrokerSettingRisks
             "offsets.retention.minutes"
         ),
         new(RiskClass.AccessLoss, IsDisabled, AllowEveryone),
+        new(RiskClass.OpenAccess, (settings, key) => settings.Becomes(key, "true"), AllowEveryone),
         new(RiskClass.AccessLoss, IsNarrowed, "ssl.cipher.suites", "ssl.enabled.protocols"),
         new(RiskClass.AccessLoss, (settings, key) => !settings.Becomes(key, "TLSv1.3"), "ssl.protocol"),
         new(

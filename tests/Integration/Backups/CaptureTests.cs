@@ -183,6 +183,7 @@ public sealed class CaptureTests(SharedCaptureBrokers brokers) : IDisposable
                 : Task.CompletedTask;
         using var stop = new CancellationTokenSource();
         var loop = backup.CreateLoop();
+        loop.Guard.Receive(new SyncRequest { CreatedAt = DateTimeOffset.UnixEpoch });
 
         var running = Loops.RunAsync(stop.Token, loop.RunRoundsAsync, loop.RunRetentionAsync);
         await Eventually.TrueAsync(() => Task.FromResult(backup.Report.First?.Sequence == 2), "the expiry");

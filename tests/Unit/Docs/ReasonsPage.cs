@@ -683,7 +683,8 @@ internal static class ReasonsPage
             "OfflinePartitions",
             "`PartitionsHealthy=False`",
             "A partition has no leader, so clients cannot read or write it.",
-            "Restore the brokers that have its replicas.",
+            "Restore the brokers that have its replicas. If a PVC was deleted, "
+                + "[reattach its volume](../guides/restore.md#reattach-retained-volumes).",
         ],
         [
             "UnderMinimumInSync",

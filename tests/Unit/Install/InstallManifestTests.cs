@@ -108,7 +108,12 @@ public sealed partial class InstallManifestTests
         );
         // Only an entry that selects the guarded objects may block deletions during an outage.
         Assert.Equal(
-            ["namespaces Fail True", "namespaces Ignore False", "customresourcedefinitions Fail True"],
+            [
+                "namespaces Fail True",
+                "namespaces Ignore False",
+                "persistentvolumeclaims Ignore False",
+                "customresourcedefinitions Fail True",
+            ],
             from entry in configuration.Webhooks.Skip(1)
             let isSelective = (entry.NamespaceSelector ?? entry.ObjectSelector)?.MatchLabels is not null
             select $"{entry.Rules.Single().Resources.Single()} {entry.FailurePolicy} {isSelective}"

@@ -42,7 +42,7 @@ public sealed class ContainerDeletionTests
         var observed = Observe(Claim());
 
         Assert.EndsWith(
-            "has 1 retained PVC of prod; to delete the data of prod, first run: "
+            "has 1 retained PVC of prod; to delete the data of prod, delete that resource and run: "
                 + "kubectl -n streaming delete pvc -l gitopskafka.io/cluster=prod --wait=false [GEN-187]",
             Delete("streaming", observed).Message(),
             StringComparison.Ordinal
@@ -53,6 +53,36 @@ public sealed class ContainerDeletionTests
     [Fact]
     public void Deleted_PVC_does_not_protect_its_namespace() =>
         Assert.True(Delete("streaming", Observe(Claim(deletedAt: "2027-01-01T00:00:00Z"))).IsAllowed());
+
+    [Theory]
+    [InlineData(1, false, null, false)]
+    [InlineData(1, false, "delete until 1999-01-01", false)]
+    [InlineData(1, false, "delete until 2099-01-01", true)]
+    [InlineData(3, false, null, true)]
+    [InlineData(3, true, null, false)]
+    public void PVC_needs_an_approval_unless_the_other_brokers_keep_theirs(
+        int brokers,
+        bool isOtherDeleted,
+        string? approval,
+        bool isAllowed
+    )
+    {
+        var cluster = JsonNode.Parse(Reviews.Prod)!;
+        cluster["spec"]!["brokers"]!["replicas"] = brokers;
+        var other = Claim(isOtherDeleted ? "2027-01-01T00:00:00Z" : null).ToNode();
+        other["metadata"]!["name"] = "data-0-prod-brokers-1";
+        var observed = Observe(
+            KubeObject.Of(ResourceKinds.Clusters, cluster),
+            Claim(),
+            KubeObject.Of(Claim().Key.Type, other)
+        );
+        var claim = Claim().ToNode();
+        claim["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/approve"] = approval ?? "" };
+
+        var response = Delete(Claim().Key.Name, observed, Claim().Key.Type, claim.ToJsonString());
+
+        Assert.Equal(isAllowed, response.IsAllowed());
+    }
 
     [Fact]
     public void Stale_caches_deny_the_deletion()
@@ -98,15 +128,21 @@ public sealed class ContainerDeletionTests
                 )
         );
 
-    private static ReviewResponse Delete(string name, ObservedState? observed, ResourceType? type = null)
+    private static ReviewResponse Delete(
+        string name,
+        ObservedState? observed,
+        ResourceType? type = null,
+        string? claim = null
+    )
     {
+        var old = claim ?? $$"""{"metadata": {"name": "{{name}}"} }""";
         type ??= ResourceType.Namespaces;
         var review = $$$"""
             {"kind": "AdmissionReview", "apiVersion": "admission.k8s.io/v1",
              "request": {"uid": "{{{Reviews.Uid}}}",
                "kind": {"group": "{{{type.Group}}}", "version": "v1", "kind": "{{{type.Kind}}}"},
                "name": "{{{name}}}", "operation": "DELETE", "userInfo": {"username": "ada", "groups": ["system:masters"]},
-               "oldObject": {"metadata": {"name": "{{{name}}}"} } } }
+               "namespace": "{{{(claim is null ? "" : "streaming")}}}", "oldObject": {{{old}}} } }
             """;
         var reviewer = new AdmissionReviewer(
             () => NoRelatedResources.Instance,

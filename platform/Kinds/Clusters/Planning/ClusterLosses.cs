@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
@@ -70,6 +71,31 @@ public static class ClusterLosses
                 && hash == HashOf(cluster),
             _ => false,
         };
+
+    /// <inheritdoc cref="DeletionPolicy.FindLossOfClaim"/>
+    internal static string? FindLossOfClaim(KubeObject live, ObjectKey claim, ObservedState observed)
+    {
+        if (ThrowawayClusters.AllowsLoss(live) || ReadableClusters.TryRead(live) is not { } cluster)
+            return null;
+        var nodes = new ClusterIdentity(cluster, live.Uid)
+            .Roles.SelectMany(
+                role => role.DesiredOrdinals,
+                (role, ordinal) => (role.IsBroker, Pod: role.PodName(ordinal))
+            )
+            .ToList();
+        if (nodes.Find(node => IsOf(claim, node.Pod)) is not { Pod: not null } own)
+            return null;
+
+        var peers = nodes.FindAll(node => node.IsBroker == own.IsBroker && node != own);
+        if (peers.Count == 0)
+            return $"no other node has a copy of the data of {own.Pod}";
+        var deleted = observed
+            .InNamespace(claim.Type, claim.Namespace)
+            .FirstOrDefault(other => other.IsTerminating && peers.Exists(node => IsOf(other.Key, node.Pod)));
+        return deleted is null ? null : $"PVC {deleted.Key.Name} of another node is already being deleted";
+
+        static bool IsOf(ObjectKey claim, string pod) => claim.Name.EndsWith($"-{pod}", StringComparison.Ordinal);
+    }
 
     private static string HashOf(KafkaCluster cluster)
     {
