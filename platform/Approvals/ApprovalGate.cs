@@ -44,7 +44,7 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
             return WithApproval(change);
         if (
             change.Operation == ChangeOperation.Create
-            && ThrowawayClusters.IsApprovedIn(desired, needed, revision.Commit.Time)
+            && ThrowawayClusters.IsApprovedIn(live ?? desired.Manifest, needed, revision.Commit.Time)
         )
             return change;
 

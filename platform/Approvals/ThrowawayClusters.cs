@@ -32,9 +32,8 @@ public static class ThrowawayClusters
     /// Returns whether a new cluster needs only this field approved, and its manifest does so. A rebuild then restores
     /// this standing approval, as it restores <c>deletionPolicy: Delete</c>.
     /// </summary>
-    internal static bool IsApprovedIn(DesiredResource cluster, NeededApproval needed, DateTimeOffset now) =>
-        needed.Result == Approval.OfSetting(Field, "true")
-        && Approval.Of(cluster.Manifest)?.Covers(needed.Result, now) == true;
+    internal static bool IsApprovedIn(KubeObject manifest, NeededApproval needed, DateTimeOffset now) =>
+        needed.Result == Approval.OfSetting(Field, "true") && Approval.Of(manifest)?.Covers(needed.Result, now) == true;
 
     internal static IEnumerable<Hazard> Rate(bool allowedLoss, bool allowsLoss) =>
         allowsLoss && !allowedLoss

@@ -538,9 +538,11 @@ public sealed class ChartRenderingTests : IDisposable
         Assert.Equal($"{folder}/tls.key", chart.Variable("webhook", "Webhook__KeyFile"));
         Assert.Empty(chart.OfKind("Secret"));
         var rules = chart.Get("ClusterRole", "gitopskafka-webhook")["rules"]!.AsArray();
-        var write = rules.Single(rule => rule!["verbs"]!.AsArray().GetValues<string>().Contains("patch"))!;
-        AssertIs("[validatingwebhookconfigurations]", write["resources"]);
-        AssertIs("[gitopskafka]", write["resourceNames"]);
+        var writes = rules.Where(rule => rule!["verbs"]!.AsArray().GetValues<string>().Contains("patch")).ToList();
+        Assert.Equal(["namespaces", "validatingwebhookconfigurations"], writes.Select(ResourceOf).Order());
+        AssertIs("[gitopskafka]", writes.Single(rule => ResourceOf(rule) != "namespaces")!["resourceNames"]);
+
+        static string ResourceOf(JsonNode? rule) => (string)rule!["resources"]!.AsArray().Single()!;
     }
 
     private static JsonObject[] Configurations(RenderedObjects chart) =>
