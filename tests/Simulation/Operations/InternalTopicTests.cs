@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -35,17 +36,20 @@ public sealed class InternalTopicTests
 
     [Fact]
     public void Scale_out_is_ready_only_after_the_default_replication_is_reached() =>
-        OperatedCluster.Run(Spec(3, ""), async cluster =>
+        SimulatedPlatform.Run(1, async platform =>
         {
+            var cluster = new OperatedCluster(platform);
+            await cluster.ApplyAsync(Spec(1, ""));
             await CreateAsync(cluster, Offsets, replicas: 1, minIsr: null);
 
             // The status does not list the topic yet.
-            var commit = await cluster.PushAsync(Spec(4, ""));
+            var commit = await cluster.PushAsync(Spec(3, ""));
             await cluster.WaitUntilAsync(() =>
                 cluster.Live.Status.Commit == commit && cluster.Live.IsConditionTrue("Ready")
             );
 
             Assert.Equal((3, null), await DescribeAsync(cluster, Offsets));
+            return true;
         });
 
     [Fact]
