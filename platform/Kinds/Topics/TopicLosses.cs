@@ -19,7 +19,7 @@ public static class TopicLosses
     public const string TopicLost = nameof(TopicLost);
 
     /// <summary>The path of the delta with which a request says that a deleted KafkaTopic had its topic.</summary>
-    public const string InheritedPath = "status.topicId";
+    public const string InheritedPath = "expectedTopic";
 
     private const string RetentionMs = "retention.ms";
 

@@ -272,8 +272,11 @@ public sealed class TopicPlanningTests
         Assert.Equal(ChangeOperation.Restore, change.Operation);
         Assert.IsType<Cause.FromDrift>(change.Cause);
         Assert.Equal(
-            "KafkaTopic/streaming/orders.v1: absent → \"recreated; uid 7a3f was deleted\"",
-            Assert.Single(change.Deltas).ToString()
+            [
+                "KafkaTopic/streaming/orders.v1: absent → \"recreated; uid 7a3f was deleted\"",
+                "expectedTopic: absent → \"orders.v1\"",
+            ],
+            change.Deltas.Select(delta => delta.ToString())
         );
         Assert.False(Assert.IsType<Effect.ApplyObject>(Assert.Single(change.Effects)).Exists);
     }
