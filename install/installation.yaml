@@ -1451,6 +1451,7 @@ webhooks:
     - DELETE
     resources:
     - persistentvolumeclaims
+    - secrets
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 5

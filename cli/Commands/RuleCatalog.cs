@@ -26,6 +26,7 @@ internal static class RuleCatalog
         Namespaces(),
         Definitions(),
         Claims(),
+        CaKeys(),
     ];
 
     private static RuleInfo[] Yaml() =>
@@ -330,6 +331,13 @@ internal static class RuleCatalog
             "GEN-189",
             "The PVC of a cluster's only broker or controller, or of a second one, is deleted only with an approval",
             "The node loses its data at its next restart, and no other node may have a copy."
+        );
+
+    private static RuleInfo CaKeys() =>
+        Error(
+            "GEN-190",
+            "The Secret with the key of a cluster's CA is deleted only with an approval",
+            "Without the key, the cluster gets a new CA, and clients that trust only the old one lose access."
         );
 
     private static RuleInfo Scale() =>

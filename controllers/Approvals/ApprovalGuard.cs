@@ -24,7 +24,10 @@ internal sealed class ApprovalGuard(UncachedObserver observer, ApprovalReporter 
         if (run.IsApproved(needed.Result))
             return null;
         var cluster = ResourceKinds.ParentOf(run.Desired.Manifest) ?? run.Desired.Key;
-        if (ThrowawayClusters.AllowsLoss(await observer.GetLiveAsync(cluster, cancellationToken)))
+        if (
+            ThrowawayClusters.AppliesTo(run.Desired.Key)
+            && ThrowawayClusters.AllowsLoss(await observer.GetLiveAsync(cluster, cancellationToken))
+        )
             return null;
         if (await observer.GetLiveAsync(run.Desired.Key, cancellationToken) is not { } live)
             return needed.ToCreationBlock(status.Now, run.Desired.Manifest.Annotation(MetadataKeys.Approve));

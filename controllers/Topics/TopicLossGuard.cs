@@ -4,6 +4,7 @@ using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.EventClusters;
+using GitOpsKafka.Platform.Identity;
 using GitOpsKafka.Platform.Kinds.Topics;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
@@ -23,6 +24,7 @@ internal sealed class TopicLossGuard(
     CachedReader cache,
     StoredRecords records,
     UncachedObserver observer,
+    IdentityGuard identities,
     ApprovalGuard approvals
 )
 {
@@ -70,13 +72,29 @@ internal sealed class TopicLossGuard(
             || run.Desired.Value is KafkaTopic { ClusterKey.Name: EventCluster.Name }
             || run.Resource.Live is not { } live
             || ResourceJson.TryRead<KafkaTopic>(live.Json) is not { } topic
-            || TopicLosses.FindLostTopic(topic, view, cluster, isInherited) is not { } lost
         )
+            return null;
+        var evidence = topic.Status?.Partitions is null ? await FindPredecessorAsync(topic, cancellationToken) : null;
+        if (TopicLosses.FindLostTopic(evidence ?? topic, view, cluster, isInherited) is not { } lost)
             return null;
         if (view is not null)
             return await IsRestoredAsync(topic, cancellationToken) ? null : lost;
         await RequireMissingAsync(topic, cancellationToken);
         return lost;
+    }
+
+    /// <summary>Returns the resource that hands the topic over, so that a rename does not accept a loss.</summary>
+    private async Task<KafkaTopic?> FindPredecessorAsync(KafkaTopic topic, CancellationToken cancellationToken)
+    {
+        var observed = await identities.ObserveAsync(topic, cancellationToken);
+        return Declarations
+            .FindOthers(topic, observed)
+            .Cast<KafkaTopic>()
+            .FirstOrDefault(other =>
+                other.Status?.TopicId is not null
+                && observed.Find(ResourceKinds.ObjectOf(other.Key)) is { IsTerminating: false } live
+                && !ConfirmedDeletions.IsMarked(live)
+            );
     }
 
     private async Task<bool> IsRestoredAsync(KafkaTopic topic, CancellationToken cancellationToken) =>

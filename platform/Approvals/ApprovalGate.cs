@@ -40,7 +40,11 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
 
         var live = observed.Find(desired.Manifest.Key);
         var needed = FindNeeded(change, desired, live);
-        if (needed is null || AllowsLoss(desired.Manifest) || Consent.Covers(change.Key, needed.Result))
+        if (
+            needed is null
+            || Consent.Covers(change.Key, needed.Result)
+            || (ThrowawayClusters.AppliesTo(change.Key) && AllowsLoss(desired.Manifest))
+        )
             return WithApproval(change);
         if (
             change.Operation == ChangeOperation.Create

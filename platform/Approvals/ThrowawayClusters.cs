@@ -1,7 +1,9 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Approvals;
 
@@ -25,6 +27,9 @@ public static class ThrowawayClusters
             ? IsSetIn(UnmanagedResources.LastApplied(live!))
             : FieldOwners.Of(live!, [new FieldDelta($"spec.{Field}", null, null)]).IsEmpty;
     }
+
+    /// <summary>Returns whether the field waives the approvals of a resource. Those of a user protect access.</summary>
+    public static bool AppliesTo(ResourceKey resource) => resource.Kind != KafkaUser.KindName;
 
     internal static bool IsSetIn(KubeObject? cluster) => cluster?.At("spec", Field)?.ValueKind == JsonValueKind.True;
 

@@ -84,14 +84,8 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>The worst result of applying a manifest over an unknown object in the server. Default safe.</summary>
     internal virtual RiskClass OverwriteRisk => RiskClass.Safe;
 
-    /// <summary>
-    /// The case in which a worker finds that a predicted loss needs no approval, as a clause that follows "unless". Null
-    /// if the planner decides, which is the default.
-    /// </summary>
-    internal virtual string? LossExemption => null;
-
-    /// <summary>Whether only a comparison with the server shows that an update needs an approval.</summary>
-    internal bool IsLossFoundByWorker => LossExemption is not null;
+    /// <summary>Whether only a comparison with the server shows that an update needs an approval. Default false.</summary>
+    internal virtual bool IsLossFoundByWorker => false;
 
     /// <summary>Returns whether a loss that a worker has found may remain. By default, any write to the server may.</summary>
     internal virtual bool MayStillCauseLoss(Change change, KubeObject live, ObservedState observed) =>
@@ -102,7 +96,7 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// Default null, with which the loss always needs an approval.
     /// </summary>
     /// <param name="result">What an approval of the loss would name.</param>
-    internal virtual string? FindExemption(string result) => LossExemption;
+    internal virtual string? FindExemption(string result) => null;
 
     /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
     internal virtual bool CanPlanInvalid => true;

@@ -31,7 +31,13 @@ public static class KeptObjects
             && kind.HasGivenAccess(resource)
             && !TenantAccess.IsEntitledIn(parent, resource)
         )
-            parent = Acceptance.Of(cluster).FindVersion(cluster) ?? parent;
+        {
+            var accepted = Acceptance.Of(cluster).FindVersion(cluster);
+            if (accepted is null && IsAwaitedBy(cluster, kind, resource, observed))
+                return null;
+            parent = accepted ?? parent;
+        }
+
         if (
             TenantAccess.IsTenantResource(resource)
             && TenantAccess.CheckOwnership(resource, parent, observed, MustNotInherit) is { } block
@@ -47,6 +53,15 @@ public static class KeptObjects
         bool MustNotInherit(Resource other) =>
             other is IServerObject { AdoptedName: null } && (resource as IServerObject)?.MustNotLeaveTo(other) == true;
     }
+
+    /// <summary>
+    /// If kubectl has edited a cluster from Git, its earlier grants are unknown. A name was then the tenant's if a worker
+    /// has applied it for this resource, and no other resource declares it.
+    /// </summary>
+    private static bool IsAwaitedBy(KubeObject cluster, ITenantKind kind, Resource resource, ObservedState observed) =>
+        ReportedBlock.Of(cluster)?.Reason.Code == TenantAccess.AccessRemains
+        && ((IServerObject)resource).AdoptedName == ResourceKinds.Of(resource).GuardedNameOf(resource)
+        && kind.FindWithSameName(resource, new LiveRelatedResources(observed)).All(other => other.Key == resource.Key);
 
     /// <summary>Returns the deletion with only the effect that deletes the Kubernetes object.</summary>
     public static Change Keep(Change deletion, string reason) => Keep(deletion, new Effect.LeaveInKafka(reason));

@@ -110,6 +110,9 @@ public static class MetadataKeys
     /// <summary>The field manager of <see cref="DeleteAt"/>.</summary>
     public const string DelayManager = "gitopskafka-deletion-delay";
 
+    /// <summary>The field manager of the webhook through which reviews reach the audit log.</summary>
+    public const string AuditManager = "gitopskafka-audit";
+
     /// <summary>
     /// The field managers that write without any user action, which are all of the above except those of the CLI.
     /// </summary>
@@ -140,6 +143,7 @@ public static class MetadataKeys
         PendingSettingsManager,
         DeletionManager,
         DelayManager,
+        AuditManager,
     ];
 
     /// <summary>The prefix of the labels and annotations that GitOpsKafka defines.</summary>

@@ -103,7 +103,8 @@ public sealed class NamespaceLossTests(ITestOutputHelper output)
             );
 
             await cluster.KubectlAsync("create", "namespace", Namespace);
-            await AssertCliAsync(cluster, 0, "is active", "reconcile", "--wait", "--timeout=10m");
+            await AssertCliAsync(cluster, 1, "lost-topic=orders", "reconcile", "--wait", "--timeout=10m");
+            await AssertCliAsync(cluster, 0, "orders", "operations", "approve", "kafkatopic/orders", "-n", Namespace);
             await WaitForAlertsAsync(cluster, prometheus, count: 0);
             await WaitForStatusAsync(cluster, 0, "nothing needs attention");
 

@@ -47,6 +47,8 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
 
             await KubectlAsync("delete", "kafkacluster", "crates", "--cascade=foreground", "--timeout=90s");
             await WaitForCaOwnersAsync("PersistentVolumeClaim");
+            var guarded = await Platform.Kubectl.RunAsync(default, "delete", "secret", CaSecret, "-n", Namespace);
+            Assert.Contains("GEN-190", guarded.Error, StringComparison.Ordinal);
             await ApplyClusterAsync("Retain");
             await WaitForCaOwnersAsync("");
             Assert.Equal(ca, await WaitForCaAsync());
@@ -113,7 +115,7 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
             await WaitForGuardAsync(Namespace, "true");
             Assert.Contains("PVC of backup.crates", await TryDeleteNamespaceAsync(Namespace), StringComparison.Ordinal);
 
-            await SetWebhookUrlAsync($"{Platform.Webhook.Url}/missing");
+            await SetWebhookPathAsync("missing");
             try
             {
                 await Eventually.TrueAsync(
@@ -128,7 +130,7 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
             }
             finally
             {
-                await SetWebhookUrlAsync($"{Platform.Webhook.Url}");
+                await SetWebhookPathAsync("validate");
             }
 
             await KubectlAsync("delete", "pvc", "archive", "--wait=false");
@@ -139,13 +141,15 @@ public sealed partial class RetainedVolumeTests(OldServerPlatform platform, ITes
     private async Task<string> TryDeleteNamespaceAsync(string name) =>
         (await Platform.Kubectl.RunAsync(default, "delete", "namespace", name, "--dry-run=server")).Error;
 
-    private Task<string> SetWebhookUrlAsync(string url) =>
-        KubectlAsync(
-            "patch",
-            "validatingwebhookconfiguration/gitopskafka",
-            "-p",
-            $$"""{"webhooks": [{"name": "namespaces.gitopskafka.io", "clientConfig": {"url": "{{url}}"} }]}"""
-        );
+    /// <summary>Applies the whole configuration, because a patch would own the URL and outlast the test.</summary>
+    private async Task SetWebhookPathAsync(string path)
+    {
+        var configuration = NamespaceWebhookPath().Replace(Platform.Webhook.ValidatingConfiguration, path);
+        (await Platform.Kubectl.ApplyAsync(configuration, default)).EnsureSuccess();
+    }
+
+    [GeneratedRegex(@"(?<=name: namespaces\.gitopskafka\.io\n.*\n.*/)validate")]
+    private static partial Regex NamespaceWebhookPath();
 
     private Task WaitForGuardAsync(string name, string value) =>
         WaitForValueAsync($"namespace/{name}", @".metadata.labels.gitopskafka\.io/retained-volumes", value);

@@ -1,5 +1,7 @@
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.CrdSchemas;
+using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Certificates;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -9,8 +11,8 @@ namespace GitOpsKafka.Webhook.Admission;
 
 /// <summary>
 /// Guards the objects whose deletion removes their contents without any other check: a namespace with retained or
-/// protected PVCs (GEN-187), a CRD with resources (GEN-188), and a PVC whose data has no other copy (GEN-189). Pure.
-/// See decision 0008.
+/// protected PVCs (GEN-187), a CRD with resources (GEN-188), a PVC whose data has no other copy (GEN-189), and the Secret
+/// with the key of a CA (GEN-190). Pure. See decision 0008.
 /// </summary>
 internal static class ContainerDeletions
 {
@@ -20,6 +22,7 @@ internal static class ContainerDeletions
             IsOfType(request, ResourceType.Namespaces)
             || IsOfType(request, CrdWriter.Definitions)
             || IsOfType(request, ResourceType.PersistentVolumeClaims)
+            || IsOfType(request, ResourceType.Secrets)
         );
 
     /// <param name="observed">Null if the caches may be stale.</param>
@@ -33,14 +36,31 @@ internal static class ContainerDeletions
         // The namespace controller sends the last deletion of a terminating namespace.
         if (DeletionTimestamp.IsSet(request.OldObject))
             return AdmissionDecision.Allow;
+        if (IsOfType(request, ResourceType.Namespaces))
+            return DecideNamespace(request.Name, observed);
+        if (IsOfType(request, CrdWriter.Definitions))
+            return DecideDefinition(request.Name, observed);
+
         // A worker has its own gate.
-        if (IsOfType(request, ResourceType.PersistentVolumeClaims))
-            return requester == Requester.Worker || observed is null
-                ? AdmissionDecision.Allow
-                : DecideClaim(request, observed, now);
-        return IsOfType(request, ResourceType.Namespaces)
-            ? DecideNamespace(request.Name, observed)
-            : DecideDefinition(request.Name, observed);
+        var metadata = request.OldObject.At("metadata");
+        if (
+            requester == Requester.Worker
+            || observed is null
+            || Approval.Parse(metadata?.At("annotations")?.Text(MetadataKeys.Approve))?.Covers(Approval.Deletion, now)
+                == true
+            || metadata?.At("labels")?.Text(MetadataKeys.Cluster) is not { } cluster
+        )
+            return AdmissionDecision.Allow;
+        var (ruleId, resource, loss) = IsOfType(request, ResourceType.Secrets)
+            ? ("GEN-190", "secret", FindLossOfSecret(request, cluster, observed))
+            : ("GEN-189", "pvc", FindLossOfClaim(request, cluster, observed));
+        if (loss is null)
+            return AdmissionDecision.Allow;
+        return Deny(
+            ruleId,
+            $"{loss}, or accept the loss with: kubectl -n {request.Namespace} annotate --overwrite {resource} {request.Name} "
+                + $"'{MetadataKeys.Approve}={Approval.Suggest(Approval.Deletion, now, current: null)}'"
+        );
     }
 
     /// <summary>Returns the PVCs that a resource retains or protects, or that a deleted resource has left.</summary>
@@ -83,29 +103,35 @@ internal static class ContainerDeletions
         );
     }
 
-    private static AdmissionDecision DecideClaim(ReviewRequest request, ObservedState observed, DateTimeOffset now)
+    private static string? FindLossOfClaim(ReviewRequest request, string cluster, ObservedState observed)
     {
-        var metadata = request.OldObject.At("metadata");
-        var approval = Approval.Parse(metadata?.At("annotations")?.Text(MetadataKeys.Approve));
-        if (
-            approval?.Covers(Approval.Deletion, now) == true
-            || metadata?.At("labels")?.Text(MetadataKeys.Cluster) is not { } name
-        )
-            return AdmissionDecision.Allow;
-
         var claim = new ObjectKey(ResourceType.PersistentVolumeClaims, request.Namespace, request.Name);
         var losses =
             from kind in ResourceKinds.All
-            let server = observed.Find(new ObjectKey(kind.Type, claim.Namespace, name))
+            let server = observed.Find(new ObjectKey(kind.Type, claim.Namespace, cluster))
             where server is { IsTerminating: false }
             select kind.Deletion.FindLossOfClaim(server, claim, observed);
-        if (losses.OfType<string>().FirstOrDefault() is not { } loss)
-            return AdmissionDecision.Allow;
-        return Deny(
-            "GEN-189",
-            $"the cluster {name} uses this PVC, and {loss}; delete the cluster first, or accept the loss with: kubectl -n {claim.Namespace} "
-                + $"annotate --overwrite pvc {claim.Name} '{MetadataKeys.Approve}={Approval.Suggest(Approval.Deletion, now, current: null)}'"
-        );
+        return losses.OfType<string>().FirstOrDefault() is { } loss
+            ? $"the cluster {cluster} uses this PVC, and {loss}; delete the cluster first"
+            : null;
+    }
+
+    /// <summary>The retained PVCs of a deleted cluster own its CAs, which the cluster needs when it returns.</summary>
+    private static string? FindLossOfSecret(ReviewRequest request, string cluster, ObservedState observed)
+    {
+        if (Enum.GetValues<CaKind>().All(kind => CertificateSecrets.KeySecretName(cluster, kind) != request.Name))
+            return null;
+        var users = request
+            .OldObject.At("metadata", "ownerReferences")
+            .Items()
+            .Select(OwnerReference.Read)
+            .Where(owner => owner.IsOfType(ResourceType.PersistentVolumeClaims))
+            .Select(owner => new ObjectKey(ResourceType.PersistentVolumeClaims, request.Namespace, owner.Name))
+            .Prepend(ResourceKinds.ObjectOf(ResourceKey.Of(KafkaCluster.KindName, request.Namespace, cluster)));
+        return users.Any(user => observed.Find(user) is { IsTerminating: false })
+            ? $"this Secret has the only key of a CA that the clients of {cluster} rely on; to replace the CA, see "
+                + "'gitopskafka docs guides/listeners.md#rotate-a-ca'"
+            : null;
     }
 
     private static AdmissionDecision DecideDefinition(string name, ObservedState? observed)

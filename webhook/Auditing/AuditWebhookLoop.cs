@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Webhook.Auditing;
@@ -20,8 +21,6 @@ internal sealed class AuditWebhookLoop(
     IEventPublisher? publisher = null
 ) : BackgroundService
 {
-    private const string FieldManager = "gitopskafka-audit";
-
     /// <summary>The interval while the token is unknown.</summary>
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
@@ -65,7 +64,11 @@ internal sealed class AuditWebhookLoop(
         _token = token;
         var desired = AuditWebhookEntry.Render(validating, token);
         if (!JsonNode.DeepEquals(current, desired))
-            await kubernetes.ApplyAsync(WithEntry(live!, desired), new ApplyOptions(FieldManager), cancellationToken);
+            await kubernetes.ApplyAsync(
+                WithEntry(live!, desired),
+                new ApplyOptions(MetadataKeys.AuditManager),
+                cancellationToken
+            );
         return null;
     }
 

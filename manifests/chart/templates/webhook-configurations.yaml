@@ -58,7 +58,7 @@ webhooks:
       matchExpressions: [{key: gitopskafka.io/cluster, operator: Exists}]
     failurePolicy: Ignore
     sideEffects: None
-    rules: [{apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims], operations: [DELETE], scope: Namespaced}]
+    rules: [{apiGroups: [""], apiVersions: [v1], resources: [persistentvolumeclaims, secrets], operations: [DELETE], scope: Namespaced}]
   - name: crds.gitopskafka.io
     {{- include "gitopskafka.webhookClient" (dict "root" $ "path" "/validate") | nindent 4 }}
     objectSelector:

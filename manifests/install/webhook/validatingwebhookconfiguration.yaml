@@ -87,7 +87,7 @@ webhooks:
     matchPolicy: Equivalent
     sideEffects: None
     timeoutSeconds: 5
-  # Denies the deletion of a PVC whose data has no other copy.
+  # Denies the deletion of a PVC whose data has no other copy, and of a Secret with the key of a CA.
   - name: volumes.gitopskafka.io
     admissionReviewVersions: [v1]
     clientConfig:
@@ -101,7 +101,7 @@ webhooks:
     rules:
       - apiGroups: [""]
         apiVersions: [v1]
-        resources: [persistentvolumeclaims]
+        resources: [persistentvolumeclaims, secrets]
         operations: [DELETE]
         scope: Namespaced
     failurePolicy: Ignore

@@ -97,7 +97,9 @@ public sealed class TopicKind
 
     internal override RiskClass OverwriteRisk => RiskClass.DataLoss;
 
-    internal override string LossExemption => "the topic is empty";
+    internal override bool IsLossFoundByWorker => true;
+
+    internal override string FindExemption(string result) => "the topic is empty";
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) =>
         deltas.Any(delta => delta.Path.EndsWith(".replicationFactor", StringComparison.Ordinal))

@@ -77,7 +77,10 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
 
     internal override RiskClass OverwriteRisk => RiskClass.AccessLoss;
 
-    internal override string LossExemption => "the user's Secret already exists";
+    internal override bool IsLossFoundByWorker => true;
+
+    internal override string? FindExemption(string result) =>
+        CredentialRules.IsTypeChange(result) ? null : "the user's Secret already exists";
 
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
@@ -115,7 +118,8 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
         ResourceJson.TryRead<KafkaUser>(live.Json) is { } user && UserPlanning.FindListing(user, observed) is not null;
 
     internal override bool MayStillCauseLoss(Change change, KubeObject live, ObservedState observed) =>
-        LiveRelatedResources.Read(live) is KafkaUser user && UserTakeovers.Find(user, user.Status, observed).Any();
+        change.Hazards.Any(hazard => CredentialRules.IsTypeChange(hazard.Result))
+        || (LiveRelatedResources.Read(live) is KafkaUser user && UserTakeovers.Find(user, user.Status, observed).Any());
 
     internal override bool MayStillBeBlocked(BlockReason reason, KubeObject live, ObservedState observed) =>
         ExternalPlanning.MayStillBeBlocked(reason, live, IsServerObserved(live, observed));

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Rules;
 using GitOpsKafka.Platform.Kinds.ExternalClusters;
 using GitOpsKafka.Platform.Kinds.Users.Rendering;
 using GitOpsKafka.Platform.Kinds.Users.Rotations;
+using GitOpsKafka.Platform.Kinds.Users.Rules;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -25,7 +26,13 @@ internal static class UserRisks
         foreach (var hazard in RateFirstAcl(after.Except(before), user, context))
             yield return hazard;
         if (FindLostCredential(previous, user) is { } cause)
-            yield return new Hazard(RiskClass.AccessLoss, cause);
+            yield return new Hazard(RiskClass.AccessLoss, cause)
+            {
+                Result =
+                    previous.Key == user.Key && IsIssued(previous)
+                        ? CredentialRules.FindTypeChange(previous, user)
+                        : null,
+            };
         else if (
             previous.Spec.Authentication is not null
             && UserSecrets.IsUnused(user, UserSecrets.KeyOf(previous).Name)
@@ -90,6 +97,12 @@ internal static class UserRisks
             ExternalKafkaCluster external => external.ChecksLockout(),
             _ => false,
         };
+
+    /// <summary>An edit with kubectl can declare a type that the user has never had, and its revert takes nothing away.</summary>
+    private static bool IsIssued(KafkaUser user) =>
+        user.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
+            ? user.Status?.CertificateExpiry is not null
+            : user.Status?.PasswordRevision is not null;
 
     private static string? FindLostCredential(KafkaUser previous, KafkaUser user)
     {

@@ -21,6 +21,9 @@ internal sealed class WebhookProcess(string folder, CertificateAuthority ca) : I
     /// </summary>
     public string MutatingConfiguration => _address.MutatingConfiguration;
 
+    /// <summary>The ValidatingWebhookConfiguration from the install manifests, with the address of this webhook.</summary>
+    public string ValidatingConfiguration => _address.WithLocalAddress(WebhookAddress.ValidatingConfiguration);
+
     /// <summary>Starts the webhook, waits until its caches are synced and applies the webhook configuration.</summary>
     /// <param name="configuration">
     /// The webhook configuration as in the install manifests, which refers to a Service.

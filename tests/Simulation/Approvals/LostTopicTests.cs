@@ -83,6 +83,24 @@ public sealed class LostTopicTests
         });
 
     [Fact]
+    public void Renaming_the_resource_does_not_accept_the_loss() =>
+        Run(async platform =>
+        {
+            var renamed = ResourceKey.Of(Topic.Kind, Topic.Namespace, "books");
+            platform.Kafka.Topics.Delete(Topic.Name);
+            await platform.WaitAsync();
+
+            var manifest = TopicYaml.Replace("ledger", "books").Replace("spec:", "spec:\n  topicName: ledger");
+            await platform.CommitAsync(TopicFile, manifest);
+            await platform.WaitAsync(20);
+            Assert.False(platform.HasTopic);
+
+            await platform.AnnotateAsync(renamed, platform.SuggestionOf(renamed));
+            Assert.True(platform.HasTopic);
+            Assert.Null(platform.Find(Topic));
+        });
+
+    [Fact]
     public void Topic_whose_status_has_no_ID_gets_one_and_is_guarded() =>
         Run(async platform =>
         {

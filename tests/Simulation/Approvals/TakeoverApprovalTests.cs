@@ -92,6 +92,37 @@ public sealed class TakeoverApprovalTests
         });
 
     [Fact]
+    public void Takeover_waits_on_a_cluster_that_allows_data_loss() => RunWithPrincipal("export", async platform =>
+        {
+            var throwaway = platform.Head[ClusterFile].Replace("  version:", "  allowDataLoss: true\n  version:");
+            await platform.CommitAsync(ClusterFile, WithApproval(throwaway, $"allowDataLoss=true{Until}"));
+            Assert.True(ThrowawayClusters.AllowsLoss(platform.Find(Cluster)));
+
+            await platform.CommitAsync(File, Manifest(Generated));
+
+            Assert.Equal(NeededApproval.Code, platform.BlockOf(Export)?.Code);
+            Assert.True(platform.Kafka.Accepts("export", Legacy));
+        });
+
+    [Fact]
+    public void Approval_of_another_credential_type_counts_once() => RunWithPrincipal("other", async platform =>
+        {
+            var withoutPassword = WithApproval(Manifest(ReadsLedger), $"authentication=none{Until}");
+            await platform.CommitAsync(File, Manifest($"{Generated}, {ReadsLedger}"));
+            await platform.CommitAsync(File, withoutPassword);
+            Assert.Null(platform.Kafka.Users.PasswordOf("export"));
+
+            await platform.CommitAsync(File, Manifest($"{Generated}, {ReadsLedger}"));
+            await platform.CommitAsync(File, withoutPassword);
+            await platform.WaitAsync(minutes: 10);
+            Assert.NotNull(platform.Kafka.Users.PasswordOf("export"));
+
+            await platform.AnnotateAsync(Export, platform.SuggestionOf(Export));
+            Assert.Null(platform.Kafka.Users.PasswordOf("export"));
+            AssertReady(platform);
+        });
+
+    [Fact]
     public void Removal_of_a_waiting_user_leaves_the_principal_unchanged() =>
         RunWithPrincipal("export", async platform =>
         {

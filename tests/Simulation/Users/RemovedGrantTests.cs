@@ -24,22 +24,21 @@ public sealed class RemovedGrantTests
     private static readonly ResourceKey Shared = ResourceKey.Of("KafkaCluster", "streaming", "shared");
     private static readonly ResourceKey Web = ResourceKey.Of("KafkaUser", "shop", "shop-web");
 
-    [Fact]
-    public void Removal_is_blocked_until_the_deletion_of_the_user_has_revoked_its_access() =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Removal_is_blocked_until_the_deletion_of_the_user_has_revoked_its_access(bool isInGit) =>
         Run(async platform =>
         {
-            await ApplySharedAsync(platform, Grant);
-            await ApplyUserAsync(platform, Web, Shared, Reads);
-
-            await ApplySharedAsync(platform, "[]");
-            Assert.Equal(TenantAccess.AccessRemains, platform.BlockOf(Shared)?.Code);
-            Assert.True(HasAccess(KafkaOf(platform, Shared)));
+            var cluster = await GrantAndRemoveAsync(platform, isInGit);
+            Assert.Equal(TenantAccess.AccessRemains, platform.BlockOf(cluster)?.Code);
+            Assert.True(HasAccess(KafkaOf(platform, cluster)));
 
             await platform.Platform.CauseAsync(new Incident.ResourceDeleted(Web));
             await platform.WaitAsync();
 
-            Assert.False(HasAccess(KafkaOf(platform, Shared)));
-            Assert.Null(platform.BlockOf(Shared));
+            Assert.False(HasAccess(KafkaOf(platform, cluster)));
+            Assert.Null(platform.BlockOf(cluster));
         });
 
     [Theory]
@@ -48,21 +47,8 @@ public sealed class RemovedGrantTests
     public void Owner_ends_the_access_of_a_team_that_keeps_its_user(bool isInGit) =>
         Run(async platform =>
         {
-            var cluster = isInGit ? Cluster : Shared;
+            var cluster = await GrantAndRemoveAsync(platform, isInGit);
             var successor = ResourceKey.Of("KafkaUser", "streaming", Web.Name);
-            await (
-                isInGit
-                    ? platform.CommitAsync(ClusterFile, $"{ClusterYaml}  tenants: {Grant}\n")
-                    : ApplySharedAsync(platform, Grant)
-            );
-            await ApplyUserAsync(platform, Web, cluster, Reads);
-
-            if (isInGit)
-                await platform.CommitAsync(ClusterFile, ClusterYaml);
-            var patch = JsonNode.Parse("""{"spec": {"tenants": null}}""")!.AsObject();
-            var api = platform.Platform.Environment.Kubernetes;
-            await api.PatchAsync(ResourceKinds.ObjectOf(cluster), patch, "kubectl", default);
-            await platform.WaitAsync();
             await ApplyUserAsync(platform, successor, cluster, """ "acls": [] """);
             Assert.Equal(TenantAccess.AccessRemains, platform.BlockOf(cluster)?.Code);
             Assert.True(HasAccess(KafkaOf(platform, cluster)));
@@ -75,6 +61,25 @@ public sealed class RemovedGrantTests
             await platform.WaitAsync();
             Assert.Null(platform.BlockOf(cluster));
         });
+
+    private static async Task<ResourceKey> GrantAndRemoveAsync(GuardedPlatform platform, bool isInGit)
+    {
+        var cluster = isInGit ? Cluster : Shared;
+        await (
+            isInGit
+                ? platform.CommitAsync(ClusterFile, $"{ClusterYaml}  tenants: {Grant}\n")
+                : ApplySharedAsync(platform, Grant)
+        );
+        await ApplyUserAsync(platform, Web, cluster, Reads);
+
+        if (isInGit)
+            await platform.CommitAsync(ClusterFile, ClusterYaml);
+        var patch = JsonNode.Parse("""{"spec": {"tenants": null}}""")!.AsObject();
+        var api = platform.Platform.Environment.Kubernetes;
+        await api.PatchAsync(ResourceKinds.ObjectOf(cluster), patch, "kubectl", default);
+        await platform.WaitAsync();
+        return cluster;
+    }
 
     private static SimulatedKafkaCluster KafkaOf(GuardedPlatform platform, ResourceKey cluster) =>
         platform.Platform.Environment.Kafka.Cluster(cluster);

@@ -112,11 +112,13 @@ public sealed partial class InstallManifestTests
                 "namespaces Fail True",
                 "namespaces Ignore False",
                 "persistentvolumeclaims Ignore False",
+                "secrets Ignore False",
                 "customresourcedefinitions Fail True",
             ],
             from entry in configuration.Webhooks.Skip(1)
             let isSelective = (entry.NamespaceSelector ?? entry.ObjectSelector)?.MatchLabels is not null
-            select $"{entry.Rules.Single().Resources.Single()} {entry.FailurePolicy} {isSelective}"
+            from resource in entry.Rules.Single().Resources
+            select $"{resource} {entry.FailurePolicy} {isSelective}"
         );
     }
 

@@ -84,6 +84,36 @@ public sealed class ContainerDeletionTests
         Assert.Equal(isAllowed, response.IsAllowed());
     }
 
+    [Theory]
+    [InlineData("prod-cluster-ca-key", "cluster", "", false)]
+    [InlineData("prod-clients-ca-key", "volume", "", false)]
+    [InlineData("prod-clients-ca-key", "deleted volume", "", true)]
+    [InlineData("prod-clients-ca-key", "cluster", "delete until 2099-01-01", true)]
+    [InlineData("prod-brokers-certs", "cluster", "", true)]
+    public void Key_of_a_CA_needs_an_approval_while_its_cluster_or_a_retained_volume_exists(
+        string name,
+        string live,
+        string approval,
+        bool isAllowed
+    )
+    {
+        var observed = Observe(
+            live == "cluster"
+                ? KubeObject.Of(ResourceKinds.Clusters, JsonNode.Parse(Reviews.Prod)!)
+                : Claim(live == "volume" ? null : "2027-01-01T00:00:00Z")
+        );
+        var secret = $$"""
+            {"data": {"ca.key": "a2V5"},
+             "metadata": {"name": "{{name}}", "labels": {"gitopskafka.io/cluster": "prod"},
+               "annotations": {"gitopskafka.io/approve": "{{approval}}"},
+               "ownerReferences": [{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "name": "{{Claim().Key.Name}}"}]} }
+            """;
+
+        var response = Delete(name, observed, ResourceType.Secrets, secret);
+
+        Assert.Equal(isAllowed, response.IsAllowed());
+    }
+
     [Fact]
     public void Stale_caches_deny_the_deletion()
     {

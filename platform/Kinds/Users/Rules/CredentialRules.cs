@@ -136,15 +136,19 @@ internal static class CredentialRules
 
     /// <summary>Returns the message for a change of type that is not confirmed, or null.</summary>
     /// <param name="now">Null if the end of the approval has been checked at admission.</param>
-    public static string? FindMissingConfirmation(KafkaUser old, KafkaUser user, DateTimeOffset? now = null)
-    {
-        if (old.Spec.Authentication is not { Type: var oldType } || TypeOf(old) == TypeOf(user))
-            return null;
-        var value = oldType == ListenerAuthenticationType.Mtls ? TypeOf(user) + KeepCertificate : TypeOf(user);
-        return Approval.Of(user)?.Covers(ResultPrefix + value, now ?? DateTimeOffset.MinValue) == true
-            ? null
-            : ConfirmationRequired + Approval.LineFor(ResultPrefix + value);
-    }
+    public static string? FindMissingConfirmation(KafkaUser old, KafkaUser user, DateTimeOffset? now = null) =>
+        FindTypeChange(old, user) is { } result
+        && Approval.Of(user)?.Covers(result, now ?? DateTimeOffset.MinValue) != true
+            ? ConfirmationRequired + Approval.LineFor(result)
+            : null;
+
+    /// <summary>Returns the result that approves another type of credential, or null if the user had none or keeps it.</summary>
+    public static string? FindTypeChange(KafkaUser old, KafkaUser user) =>
+        old.Spec.Authentication is { Type: var oldType } && TypeOf(old) != TypeOf(user)
+            ? ResultPrefix + TypeOf(user) + (oldType == ListenerAuthenticationType.Mtls ? KeepCertificate : "")
+            : null;
+
+    public static bool IsTypeChange(string? result) => result?.Contains(ResultPrefix, StringComparison.Ordinal) == true;
 
     private static IEnumerable<Finding> CheckAuthentication(
         KafkaUser user,
