@@ -322,14 +322,14 @@ internal static class RuleCatalog
     private static RuleInfo Definitions() =>
         Error(
             "GEN-188",
-            "A CRD cannot be deleted while resources use it",
+            "A CRD of GitOpsKafka cannot be deleted while any of its resources exist",
             "Kubernetes deletes every resource of a CRD regardless of approvals and deletion protection."
         );
 
     private static RuleInfo Claims() =>
         Error(
             "GEN-189",
-            "The PVC of a cluster's only broker or controller, or of a second one, is deleted only with an approval",
+            "The PVC of a cluster's node is deleted only with an approval",
             "The node loses its data at its next restart, and no other node may have a copy."
         );
 

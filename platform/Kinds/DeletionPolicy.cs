@@ -36,11 +36,6 @@ public sealed record DeletionPolicy(RiskClass Risk, ProtectionRule Protection, b
     public Func<KubeObject, ObservedState, IEnumerable<KubeObject>> FindDisposableClaims { get; init; } = (_, _) => [];
 
     /// <summary>
-    /// Returns why a live server may lose data with one of its PVCs, or null if it can recover. Default null.
-    /// </summary>
-    public Func<KubeObject, ObjectKey, ObservedState, string?> FindLossOfClaim { get; init; } = (_, _, _) => null;
-
-    /// <summary>
     /// Whether a deletion with kubectl is planned as a change, so that the audit log records it. Default false.
     /// </summary>
     public bool PlansUnmanagedDeletion { get; init; }

@@ -33,7 +33,7 @@ public static class KeptObjects
         )
         {
             var accepted = Acceptance.Of(cluster).FindVersion(cluster);
-            if (accepted is null && IsAwaitedBy(cluster, kind, resource, observed))
+            if (accepted is null && Acceptance.Of(cluster) != Acceptance.None && HasOwnName(kind, resource, observed))
                 return null;
             parent = accepted ?? parent;
         }
@@ -56,12 +56,12 @@ public static class KeptObjects
 
     /// <summary>
     /// If kubectl has edited a cluster from Git, its earlier grants are unknown. A name was then the tenant's if a worker
-    /// has applied it for this resource, and no other resource declares it.
+    /// has applied it for this resource, and for no other.
     /// </summary>
-    private static bool IsAwaitedBy(KubeObject cluster, ITenantKind kind, Resource resource, ObservedState observed) =>
-        ReportedBlock.Of(cluster)?.Reason.Code == TenantAccess.AccessRemains
-        && ((IServerObject)resource).AdoptedName == ResourceKinds.Of(resource).GuardedNameOf(resource)
-        && kind.FindWithSameName(resource, new LiveRelatedResources(observed)).All(other => other.Key == resource.Key);
+    private static bool HasOwnName(ITenantKind kind, Resource resource, ObservedState observed) =>
+        ((IServerObject)resource).AdoptedName == ResourceKinds.Of(resource).GuardedNameOf(resource)
+        && kind.FindWithSameName(resource, new LiveRelatedResources(observed))
+            .All(other => other is IServerObject { AdoptedName: null } || other.Key == resource.Key);
 
     /// <summary>Returns the deletion with only the effect that deletes the Kubernetes object.</summary>
     public static Change Keep(Change deletion, string reason) => Keep(deletion, new Effect.LeaveInKafka(reason));

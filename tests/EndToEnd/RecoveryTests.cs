@@ -345,7 +345,16 @@ public sealed class RecoveryTests(RealPlatform platform, ITestOutputHelper outpu
         var count = clients.Acknowledged.Count;
         await WaitUntilAsync(() => clients.Acknowledged.Count > count, "the producer to continue");
         var (value, _) = clients.Acknowledged.ElementAt(count);
-        await WaitUntilAsync(() => clients.Received.Contains(value), "the consumer to continue");
+        try
+        {
+            await WaitUntilAsync(() => clients.Received.Contains(value), $"the consumer to receive {value}");
+        }
+        finally
+        {
+            LogStep(
+                $"the consumer is at {clients.Received.Last()}, after these errors: {string.Join(", ", clients.ReadErrors.Distinct())}"
+            );
+        }
     }
 
     private Task WaitForCheckpointAsync()

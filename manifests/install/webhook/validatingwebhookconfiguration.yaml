@@ -87,7 +87,7 @@ webhooks:
     matchPolicy: Equivalent
     sideEffects: None
     timeoutSeconds: 5
-  # Denies the deletion of a PVC whose data has no other copy, and of a Secret with the key of a CA.
+  # Denies the deletion of the PVC of a node, and of a Secret with the key of a CA.
   - name: volumes.gitopskafka.io
     admissionReviewVersions: [v1]
     clientConfig:

@@ -70,7 +70,6 @@ public sealed class ClusterKind
                 from volume in RetainedVolumes.PoliciesOf(live, observed)
                 where volume.Policy == ReclaimPolicy.Delete
                 select volume.Claim,
-            FindLossOfClaim = ClusterLosses.FindLossOfClaim,
             PlansUnmanagedDeletion = true,
         };
 

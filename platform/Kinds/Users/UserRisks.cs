@@ -28,10 +28,9 @@ internal static class UserRisks
         if (FindLostCredential(previous, user) is { } cause)
             yield return new Hazard(RiskClass.AccessLoss, cause)
             {
-                Result =
-                    previous.Key == user.Key && IsIssued(previous)
-                        ? CredentialRules.FindTypeChange(previous, user)
-                        : null,
+                Result = IsIssued(previous, (context.FindLive(user.Key) as KafkaUser)?.Status)
+                    ? CredentialRules.FindTypeChange(previous, user)
+                    : null,
             };
         else if (
             previous.Spec.Authentication is not null
@@ -99,10 +98,10 @@ internal static class UserRisks
         };
 
     /// <summary>An edit with kubectl can declare a type that the user has never had, and its revert takes nothing away.</summary>
-    private static bool IsIssued(KafkaUser user) =>
+    private static bool IsIssued(KafkaUser user, KafkaUserStatus? status) =>
         user.Spec.Authentication?.Type == ListenerAuthenticationType.Mtls
-            ? user.Status?.CertificateExpiry is not null
-            : user.Status?.PasswordRevision is not null;
+            ? status?.CertificateExpiry is not null
+            : status is { PasswordRevision: not null } or { Secret: not null, CertificateExpiry: null };
 
     private static string? FindLostCredential(KafkaUser previous, KafkaUser user)
     {

@@ -30,6 +30,9 @@ internal sealed class VaultClients(string bootstrapServers, string caPem, string
     /// <summary>The error of each record of the background producer that failed.</summary>
     public ConcurrentQueue<ErrorCode> WriteErrors { get; } = [];
 
+    /// <summary>The error of each failed poll or commit of the background consumer.</summary>
+    public ConcurrentQueue<ErrorCode> ReadErrors { get; } = [];
+
     /// <summary>The records that the background consumer has received, in order.</summary>
     public ConcurrentQueue<string> Received { get; } = [];
 
@@ -147,6 +150,7 @@ internal sealed class VaultClients(string bootstrapServers, string caPem, string
             catch (KafkaException failure) when (!failure.Error.IsFatal)
             {
                 // The topic is missing or fenced, or the cluster is gone. An application would keep polling too.
+                ReadErrors.Enqueue(failure.Error.Code);
                 Thread.Sleep(Pause);
             }
 

@@ -130,7 +130,7 @@ public sealed class TenantMetadataTests
         foreach (var manager in DocumentedMetadata.FieldManagers.Select(name => $"fieldManager={name}"))
         {
             AssertDenied(manager, await client.CreateAsync(Topic("shop.new", Forever), manager));
-            foreach (var edit in edits.Append(Topic(Manual, Day)))
+            foreach (var edit in edits)
                 AssertDenied(manager, await client.PatchAsync(edit, manager));
         }
     }

@@ -81,7 +81,10 @@ public sealed class LostPasswordTests
         "namespace: streaming}\nspec:\n  clusterRef",
         "namespace: streaming, annotations: {gitopskafka.io/rotate: now}}\nspec:\n  clusterRef"
     )]
-    [InlineData("\n  authentication:", "\n  # authentication:")]
+    [InlineData(
+        "}\nspec:\n  clusterRef: {name: orders}\n  authentication:",
+        ", annotations: {gitopskafka.io/approve: authentication=none until 2099-01-01}}\nspec:\n  clusterRef: {name: orders}\n  #"
+    )]
     public void Retired_password_is_revoked_although_the_responding_broker_has_lost_it(
         string text,
         string replacement

@@ -17,6 +17,8 @@ namespace GitOpsKafka.Tests.Unit.Webhook;
 
 public sealed class ContainerDeletionTests
 {
+    private const string ClaimUid = "uid-of-the-claim";
+
     [Theory]
     [InlineData("Retain", false, false)]
     [InlineData("Delete", true, false)]
@@ -55,44 +57,37 @@ public sealed class ContainerDeletionTests
         Assert.True(Delete("streaming", Observe(Claim(deletedAt: "2027-01-01T00:00:00Z"))).IsAllowed());
 
     [Theory]
-    [InlineData(1, false, null, false)]
-    [InlineData(1, false, "delete until 1999-01-01", false)]
-    [InlineData(1, false, "delete until 2099-01-01", true)]
-    [InlineData(3, false, null, true)]
-    [InlineData(3, true, null, false)]
-    public void PVC_needs_an_approval_unless_the_other_brokers_keep_theirs(
-        int brokers,
-        bool isOtherDeleted,
-        string? approval,
-        bool isAllowed
-    )
+    [InlineData(0, "", false)]
+    [InlineData(0, "delete until 1999-01-01", false)]
+    [InlineData(0, "delete until 2099-01-01", true)]
+    [InlineData(3, "", true)]
+    public void PVC_needs_an_approval_unless_its_broker_was_removed(int broker, string approval, bool isAllowed)
     {
         var cluster = JsonNode.Parse(Reviews.Prod)!;
-        cluster["spec"]!["brokers"]!["replicas"] = brokers;
-        var other = Claim(isOtherDeleted ? "2027-01-01T00:00:00Z" : null).ToNode();
-        other["metadata"]!["name"] = "data-0-prod-brokers-1";
-        var observed = Observe(
-            KubeObject.Of(ResourceKinds.Clusters, cluster),
-            Claim(),
-            KubeObject.Of(Claim().Key.Type, other)
-        );
+        cluster["spec"]!["brokers"]!["replicas"] = 3;
+        var observed = Observe(KubeObject.Of(ResourceKinds.Clusters, cluster));
+        var name = $"data-0-prod-brokers-{broker}";
         var claim = Claim().ToNode();
-        claim["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/approve"] = approval ?? "" };
+        claim["metadata"]!["name"] = name;
+        claim["metadata"]!["annotations"] = new JsonObject { ["gitopskafka.io/approve"] = approval };
 
-        var response = Delete(Claim().Key.Name, observed, Claim().Key.Type, claim.ToJsonString());
+        var response = Delete(name, observed, Claim().Key.Type, claim.ToJsonString());
 
         Assert.Equal(isAllowed, response.IsAllowed());
     }
 
     [Theory]
-    [InlineData("prod-cluster-ca-key", "cluster", "", false)]
-    [InlineData("prod-clients-ca-key", "volume", "", false)]
-    [InlineData("prod-clients-ca-key", "deleted volume", "", true)]
-    [InlineData("prod-clients-ca-key", "cluster", "delete until 2099-01-01", true)]
-    [InlineData("prod-brokers-certs", "cluster", "", true)]
+    [InlineData("prod-cluster-ca-key", "cluster", null, "", false)]
+    [InlineData("prod-cluster-ca-key", "cluster", "uid-of-a-deleted-cluster", "", true)]
+    [InlineData("prod-clients-ca-key", "volume", null, "", false)]
+    [InlineData("prod-clients-ca-key", "volume", ClaimUid, "", false)]
+    [InlineData("prod-clients-ca-key", "deleted volume", ClaimUid, "", true)]
+    [InlineData("prod-clients-ca-key", "cluster", null, "delete until 2099-01-01", true)]
+    [InlineData("prod-brokers-certs", "cluster", null, "", true)]
     public void Key_of_a_CA_needs_an_approval_while_its_cluster_or_a_retained_volume_exists(
         string name,
         string live,
+        string? owner,
         string approval,
         bool isAllowed
     )
@@ -102,11 +97,10 @@ public sealed class ContainerDeletionTests
                 ? KubeObject.Of(ResourceKinds.Clusters, JsonNode.Parse(Reviews.Prod)!)
                 : Claim(live == "volume" ? null : "2027-01-01T00:00:00Z")
         );
+        var owners = owner is null ? "" : $$"""{"uid": "{{owner}}"}""";
         var secret = $$"""
-            {"data": {"ca.key": "a2V5"},
-             "metadata": {"name": "{{name}}", "labels": {"gitopskafka.io/cluster": "prod"},
-               "annotations": {"gitopskafka.io/approve": "{{approval}}"},
-               "ownerReferences": [{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "name": "{{Claim().Key.Name}}"}]} }
+            {"metadata": {"name": "{{name}}", "labels": {"gitopskafka.io/cluster": "prod"},
+               "annotations": {"gitopskafka.io/approve": "{{approval}}"}, "ownerReferences": [{{owners}}]} }
             """;
 
         var response = Delete(name, observed, ResourceType.Secrets, secret);
@@ -115,9 +109,12 @@ public sealed class ContainerDeletionTests
     }
 
     [Fact]
-    public void Stale_caches_deny_the_deletion()
+    public void Stale_caches_deny_the_deletion_of_what_may_be_guarded()
     {
-        Assert.False(Delete("streaming", observed: null).IsAllowed());
+        const string Guarded = """{"metadata": {"labels": {"gitopskafka.io/retained-volumes": "true"} } }""";
+        Assert.False(Delete("streaming", observed: null, ResourceType.Namespaces, Guarded).IsAllowed());
+        Assert.True(Delete("scratch", observed: null).IsAllowed());
+        Assert.False(Delete(Claim().Key.Name, observed: null, Claim().Key.Type, $"{Claim().Json}").IsAllowed());
         Assert.False(Delete("kafkatopics.gitopskafka.io", observed: null, CrdWriter.Definitions).IsAllowed());
         Assert.True(Delete("kafkatopics.kafka.strimzi.io", observed: null, CrdWriter.Definitions).IsAllowed());
     }
@@ -125,8 +122,9 @@ public sealed class ContainerDeletionTests
     [Theory]
     [InlineData("kafkaclusters.gitopskafka.io", false)]
     [InlineData("kafkaoperations.operations.gitopskafka.io", false)]
-    [InlineData("kafkatopics.gitopskafka.io", true)]
-    public void CRD_is_deleted_only_if_no_resource_uses_it(string name, bool isAllowed)
+    [InlineData("kafkatopics.gitopskafka.io", false)]
+    [InlineData("kafkatopics.kafka.strimzi.io", true)]
+    public void CRD_is_deleted_only_if_no_resource_exists(string name, bool isAllowed)
     {
         var observed = Observe(KubeObject.Of(ResourceKinds.Clusters, JsonNode.Parse(Reviews.Prod)!));
 
@@ -143,6 +141,7 @@ public sealed class ContainerDeletionTests
                "labels": {"gitopskafka.io/cluster": "prod", "gitopskafka.io/role": "broker"}}}
             """
         )!;
+        json["metadata"]!["uid"] = ClaimUid;
         if (deletedAt is not null)
             json["metadata"]!["deletionTimestamp"] = deletedAt;
         return KubeObject.Of(ResourceType.PersistentVolumeClaims, json);

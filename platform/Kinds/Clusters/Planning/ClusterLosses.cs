@@ -72,29 +72,17 @@ public static class ClusterLosses
             _ => false,
         };
 
-    /// <inheritdoc cref="DeletionPolicy.FindLossOfClaim"/>
-    internal static string? FindLossOfClaim(KubeObject live, ObjectKey claim, ObservedState observed)
+    /// <summary>
+    /// Returns the node whose data a PVC holds, or null if its deletion needs no approval. Other replicas do not make it
+    /// safe, because a topic can have only one, and the same command may be deleting their PVCs.
+    /// </summary>
+    public static string? FindNodeOfClaim(KubeObject live, string claim)
     {
         if (ThrowawayClusters.AllowsLoss(live) || ReadableClusters.TryRead(live) is not { } cluster)
             return null;
-        var nodes = new ClusterIdentity(cluster, live.Uid)
-            .Roles.SelectMany(
-                role => role.DesiredOrdinals,
-                (role, ordinal) => (role.IsBroker, Pod: role.PodName(ordinal))
-            )
-            .ToList();
-        if (nodes.Find(node => IsOf(claim, node.Pod)) is not { Pod: not null } own)
-            return null;
-
-        var peers = nodes.FindAll(node => node.IsBroker == own.IsBroker && node != own);
-        if (peers.Count == 0)
-            return $"no other node has a copy of the data of {own.Pod}";
-        var deleted = observed
-            .InNamespace(claim.Type, claim.Namespace)
-            .FirstOrDefault(other => other.IsTerminating && peers.Exists(node => IsOf(other.Key, node.Pod)));
-        return deleted is null ? null : $"PVC {deleted.Key.Name} of another node is already being deleted";
-
-        static bool IsOf(ObjectKey claim, string pod) => claim.Name.EndsWith($"-{pod}", StringComparison.Ordinal);
+        return new ClusterIdentity(cluster, live.Uid)
+            .Roles.SelectMany(role => role.DesiredOrdinals.Select(role.PodName))
+            .FirstOrDefault(pod => claim.EndsWith($"-{pod}", StringComparison.Ordinal));
     }
 
     private static string HashOf(KafkaCluster cluster)
