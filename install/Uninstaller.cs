@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Hosting;
+using GitOpsKafka.Platform.Kinds.Sources;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -51,10 +52,15 @@ internal sealed class Uninstaller(LiveInstallation installation, IInstallReporte
     /// <summary>
     /// Requests all deletions before it waits for any, because a user whose cluster is unreachable is released only
     /// when that cluster is terminating. Dependents come first, because rule GEN-08 ignores only terminating ones.
+    /// Sources precede them, because rule KU-103 protects their users.
     /// </summary>
     private async Task DeleteResourcesAsync(UninstallPlan plan, CancellationToken cancellationToken)
     {
-        var kinds = plan.Resources.GroupBy(live => live.Key.Type).Reverse().ToList();
+        var kinds = plan
+            .Resources.GroupBy(live => live.Key.Type)
+            .Reverse()
+            .OrderBy(kind => kind.Key.Kind != GitSource.KindName)
+            .ToList();
         foreach (var kind in kinds)
             await waiter.WaitAsync(
                 $"the deletion of the {kind.Key.Plural}",

@@ -63,6 +63,7 @@ public sealed class UserKind : KindDefinition<KafkaUser>, ILocallyPlannedKind, I
             .. PrincipalRules.All,
             .. CredentialRules.All,
             .. RotationRules.All,
+            .. UserDeletionRules.All,
             .. AclRules.All,
             .. GrantRules.All,
             .. QuotaRules.All,

@@ -408,6 +408,13 @@ internal static class UserCases
                 + "gitopskafka.io/approve: authentication=none,keep-certificate until YYYY-MM-DD",
             Update(Checkout, AllowCredentialChange(With(), "none,keep-certificate"))
         ),
+        Denies(
+            "KU-103",
+            Delete(FromGit(approval: ""), SourceCases.Payments),
+            "metadata.name: Forbidden: Git manages this user, and its deletion would lock out its clients; remove its "
+                + "manifest, or first set the annotation gitopskafka.io/approve: delete until YYYY-MM-DD",
+            Delete(FromGit("delete until 2099-01-01"), SourceCases.Payments)
+        ),
         Warns(
             "KU-17",
             Create(With(AclFor(AclResourceType.Cluster, null, AclOperation.Alter))),
@@ -490,6 +497,17 @@ internal static class UserCases
         };
 
     private static KafkaUser WithAclHost(string host) => With(OrdersAcl(AclOperation.Write) with { Host = host });
+
+    private static KafkaUser FromGit(string approval) =>
+        Checkout with
+        {
+            Metadata = Checkout.Metadata with
+            {
+                Labels = new Dictionary<string, string> { ["gitopskafka.io/source"] = "streaming_payments" },
+                Annotations = new Dictionary<string, string> { ["gitopskafka.io/approve"] = approval },
+            },
+            Status = new KafkaUserStatus { Secret = "checkout" },
+        };
 
     private static KafkaUser AllowCredentialChange(KafkaUser user, string type) =>
         user with
