@@ -91,6 +91,10 @@ internal sealed class ClusterReturn(EmptyCluster cluster)
         await BulkRecords.WriteAsync(await ConfigureAsync(password, "scram"), "drafts", partitions: 3, count: 30);
         AssertSame(before, await clerk.ReadAsGroupAsync("clerk"));
 
+        await AssertDeniedAsync("KU-103", "kafkauser/clerk");
+        await AssertDeniedAsync("GEN-189", "pvc", "--all");
+        await AssertDeniedAsync("GEN-190", "secret/ledger-clients-ca-key");
+
         var removal = await PushAsync("Remove the ledger", ("ledger/kafka.yaml", null), ("ledger/backup.yaml", null));
         await cluster.WaitUntilAsync(
             async () => (await cluster.FindAsync(Cluster, Namespace))!["status"]!["approval"] is not null,
@@ -148,12 +152,19 @@ internal sealed class ClusterReturn(EmptyCluster cluster)
         cluster.LogStep("cluster deleted");
     }
 
+    private async Task AssertDeniedAsync(string rule, params string[] objects)
+    {
+        var deletion = await cluster.Nodes.Kubectl.RunAsync(
+            None,
+            ["delete", "--wait=false", "-n", Namespace, .. objects]
+        );
+        cluster.LogStep(deletion.Error);
+        Assert.Contains(rule, deletion.Error, StringComparison.Ordinal);
+    }
+
     private async Task AssertNamespaceStaysAsync()
     {
-        var deletion = await cluster.Nodes.Kubectl.RunAsync(None, "delete", "namespace", Namespace, "--wait=false");
-
-        cluster.LogStep(deletion.Error);
-        Assert.Contains("GEN-187", deletion.Error, StringComparison.Ordinal);
+        await AssertDeniedAsync("GEN-187", $"namespace/{Namespace}");
         var api = cluster.Kubernetes.CoreV1;
         Assert.Null((await api.ReadNamespaceAsync(Namespace)).DeletionTimestamp());
         Assert.Equal(
