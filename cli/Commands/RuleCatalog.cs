@@ -102,7 +102,7 @@ internal static class RuleCatalog
             Warning(
                 YamlRules.Ambiguous,
                 "Values mean the same to every YAML parser",
-                "kubectl reads unquoted yes, no, on and off as booleans, and 010 as octal. Quote such values."
+                "kubectl reads 010 as octal, lets a merge key replace the keys above it, and reads a:b as a key."
             ),
             Warning(
                 YamlRules.NoManifests,
@@ -113,6 +113,11 @@ internal static class RuleCatalog
                 YamlRules.Encrypted,
                 "GitOpsKafka resources are not encrypted",
                 "GitOpsKafka does not decrypt SOPS files. An encrypted resource is neither applied nor pruned."
+            ),
+            Error(
+                YamlRules.Unquoted,
+                "Values that kubectl would rewrite are quoted",
+                "Without quotes, off becomes false, 1.10 becomes 1.1, and 0123 becomes 83."
             ),
             Error(
                 YamlRules.Truncated,
@@ -159,7 +164,7 @@ internal static class RuleCatalog
             Error(
                 SchemaRules.ForbiddenField,
                 "Manifests do not set server-side fields",
-                "Only earlier releases report this id. Fields such as status and metadata.uid are now ignored."
+                "GitOpsKafka ignores fields such as status and metadata.uid, and an editor does not suggest them."
             ),
             Error(
                 SchemaRules.DuplicateResource,

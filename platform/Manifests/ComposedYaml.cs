@@ -11,8 +11,8 @@ internal sealed record ComposedYaml(
 )
 {
     /// <summary>
-    /// Parses with YamlDotNet, so that existing manifests keep their meaning. If YamlDotNet rejects the syntax, parses
-    /// with <see cref="LenientYamlParser"/>. If both parsers reject it, reports the error of YamlDotNet.
+    /// Parses with YamlDotNet, or else with <see cref="LenientYamlParser"/>. If both parsers reject the syntax, reports
+    /// the error of YamlDotNet.
     /// </summary>
     /// <param name="firstLine">The line of the file on which the text begins.</param>
     public static ComposedYaml Parse(string text, int firstLine, ManifestLimits limits, AliasBudget aliases)

@@ -113,7 +113,11 @@ public abstract class ManifestNode
 }
 
 /// <summary>One entry of an object, with the position of its key. Immutable.</summary>
-public sealed record ManifestEntry(string Key, TextPosition Position, ManifestNode Value);
+public sealed record ManifestEntry(string Key, TextPosition Position, ManifestNode Value)
+{
+    /// <summary>Whether the file has other text than the key, such as <c>on</c> for the key <c>true</c>.</summary>
+    internal bool IsKeyRewritten { get; init; }
+}
 
 public enum ScalarKind
 {

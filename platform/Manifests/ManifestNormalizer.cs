@@ -1,17 +1,21 @@
 using System.Collections.Immutable;
+using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Rules;
 
 namespace GitOpsKafka.Platform.Manifests;
 
 /// <summary>
-/// Prepares a document for the schema check. It removes null fields, as the API server does, and lets
-/// <see cref="AmbiguousScalars"/> choose the value of scalars such as <c>yes</c>. Not thread-safe.
+/// Prepares a document for the schema check. It removes null fields, as the API server does, and reports the
+/// <see cref="RewrittenScalars"/>. Messages never quote a value, which could be a secret. Not thread-safe.
 /// </summary>
-internal sealed class ManifestNormalizer(ManifestErrorList errors, ManifestErrorList warnings)
+internal sealed partial class ManifestNormalizer(ManifestErrorList errors, ManifestErrorList warnings)
 {
     private const string MissingSpaceWarning =
         "this entry is read as a key without a value and is ignored; write it as key: value, with a space";
+
+    private const string OctalWarning =
+        "the number starts with 0, so it is read as octal; remove the 0, or quote the value";
 
     public ManifestNode.Map Normalize(SchemaNode schema, ManifestNode.Map root) =>
         (ManifestNode.Map)Visit(schema, root, FieldPath.Root, root.Position);
@@ -28,21 +32,18 @@ internal sealed class ManifestNormalizer(ManifestErrorList errors, ManifestError
                 var itemSchema = (schema as SchemaNode.List)?.Items ?? schema;
                 var items = list.Items.Select((item, i) => Visit(itemSchema, item, path.Index(i), item.Position));
                 return new ManifestNode.Sequence(list.Position, [.. items]);
-            case ManifestNode.Scalar { Kind: not ScalarKind.Boolean, RawText: { } rawText } number
-                when schema is SchemaNode.Text && CoreSchemaScalars.ReadIfDifferent(number) is null:
-                // The schema check would suggest quoting the converted number: "83" for 0123.
-                errors.Add(
-                    position,
-                    SchemaRules.WrongType,
-                    "must be a string, but is read as a number; quote it",
-                    path
-                );
-                return new ManifestNode.Scalar(number.Position, ScalarKind.Text, rawText);
-            case ManifestNode.Scalar { RawText: not null } scalar when schema is not null:
-                var (value, warning) = AmbiguousScalars.Choose(schema, scalar, path);
-                if (warning is not null)
-                    warnings.Add(position, YamlRules.Ambiguous, warning, path);
-                return value;
+            case ManifestNode.Scalar { RawText: { } rawText } scalar when schema is not null:
+                if (!RewrittenScalars.NeedsQuotes(schema, scalar, path))
+                {
+                    if (schema is not SchemaNode.FreeForm && OctalNumber().IsMatch(rawText))
+                        warnings.Add(position, YamlRules.Ambiguous, OctalWarning, path);
+                    return scalar;
+                }
+
+                var result = scalar.Kind == ScalarKind.Boolean ? "a boolean" : "a number and changes its digits";
+                errors.Add(position, YamlRules.Unquoted, $"kubectl reads this value as {result}; quote it", path);
+                // The other checks get the quoted value, so that they do not repeat this error.
+                return new ManifestNode.Scalar(scalar.Position, ScalarKind.Text, rawText);
             default:
                 return node;
         }
@@ -53,6 +54,8 @@ internal sealed class ManifestNormalizer(ManifestErrorList errors, ManifestError
         var entries = ImmutableArray.CreateBuilder<ManifestEntry>(map.Entries.Length);
         foreach (var entry in map.Entries)
         {
+            if (entry.IsKeyRewritten)
+                errors.Add(entry.Position, YamlRules.Unquoted, $"kubectl reads this key as {entry.Key}; quote it", path);
             var field = schema switch
             {
                 SchemaNode.Object fields => fields.Find(entry.Key)?.Node,
@@ -77,4 +80,8 @@ internal sealed class ManifestNormalizer(ManifestErrorList errors, ManifestError
 
         return new ManifestNode.Map(map.Position, entries.DrainToImmutable());
     }
+
+    /// <summary>Below 8, octal and decimal numbers have the same digits.</summary>
+    [GeneratedRegex(@"^[-+]?0+[1-7][0-7]+\z")]
+    private static partial Regex OctalNumber();
 }

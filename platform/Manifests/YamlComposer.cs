@@ -13,7 +13,7 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
     private readonly Dictionary<string, ManifestNode> _anchors = new(StringComparer.Ordinal);
     private int _nodes;
 
-    /// <summary>The warnings about keys whose meaning depends on the YAML parser.</summary>
+    /// <summary>The warnings about merge keys whose meaning depends on the YAML parser.</summary>
     public List<(TextPosition Position, string Message)> Warnings { get; } = [];
 
     /// <summary>
@@ -76,19 +76,23 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
                 return null;
             if (key is null)
                 continue;
+            var entry = new ManifestEntry(key.Text, events.Position(parsed.Start), value)
+            {
+                IsKeyRewritten = key.RawText is not null,
+            };
             if (parsed is Scalar { Value: "<<", Style: ScalarStyle.Plain, Tag.IsEmpty: true })
                 Merge(map, parsed, value);
-            else if (map.LineOf(key) is { } line)
-                events.Report(parsed, YamlRules.DuplicateKey, $"the key \"{key}\" is already defined on line {line}");
+            else if (map.LineOf(key.Text) is { } line)
+                events.Report(parsed, YamlRules.DuplicateKey, $"the key \"{key.RawText ?? key.Text}\" is already defined on line {line}");
             else
-                map.Add(new ManifestEntry(key, events.Position(parsed.Start), value));
+                map.Add(entry);
         }
 
         return null;
     }
 
     /// <summary>Returns the key, or null after an error.</summary>
-    private string? ReadKey(ParsingEvent parsed, int depth)
+    private ManifestNode.Scalar? ReadKey(ParsingEvent parsed, int depth)
     {
         // Only values count toward the limit of a document.
         _nodes--;
@@ -100,10 +104,7 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
             return null;
         }
 
-        if (CoreSchemaScalars.ReadIfDifferent(key) is not { Kind: ScalarKind.Text } coreKey)
-            return key.Text;
-        Warnings.Add((key.Position, $"kubectl reads the key {coreKey.Text} as \"{key.Text}\"; quote it"));
-        return coreKey.Text;
+        return key;
     }
 
     private void Merge(YamlMapBuilder map, ParsingEvent key, ManifestNode value)

@@ -46,6 +46,9 @@ public static class YamlRules
     /// <summary>A warning: SOPS has encrypted a document that may be a GitOpsKafka resource.</summary>
     public const string Encrypted = "YAML-20";
 
+    /// <summary>A value or key must be quoted, because kubectl would rewrite it.</summary>
+    public const string Unquoted = "YAML-21";
+
     /// <summary>The last entry of a truncated list of errors.</summary>
     public const string Truncated = "YAML-99";
 }

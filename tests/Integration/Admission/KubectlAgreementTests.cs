@@ -92,7 +92,7 @@ public sealed class KubectlAgreementTests(ModernAdmissionApiServer server)
         });
     }
 
-    /// <summary>The results may differ only where the parser warns that kubectl reads a value differently.</summary>
+    /// <summary>The results may differ only where the parser rejects a value that kubectl rewrites.</summary>
     [SkippableFact]
     public async Task Git_and_admission_accept_the_same_files_with_the_same_result()
     {
@@ -114,7 +114,7 @@ public sealed class KubectlAgreementTests(ModernAdmissionApiServer server)
                 Commit,
                 [ManifestParser.Parse(file.Name, file.Content, ManifestLimits.Default)]
             );
-            if (revision.Warnings.Any(warning => warning.Message.StartsWith("kubectl reads", StringComparison.Ordinal)))
+            if (revision.Errors.Any(error => error.RuleId == YamlRules.Unquoted))
                 return;
             var fromGit = Describe(revision.Resources.Values.SingleOrDefault()?.Value as KafkaTopic);
             var fromKubectl = Describe(admitted.GetValueOrDefault(Path.GetFileNameWithoutExtension(file.Name)));
@@ -159,16 +159,11 @@ public sealed class KubectlAgreementTests(ModernAdmissionApiServer server)
 
             """;
 
-    /// <summary>Git keeps the spelling of a fraction, which means the same to Kafka.</summary>
     private static string Describe(KafkaTopic? topic)
     {
         if (topic is null)
             return "rejected";
-        var config = topic
-            .Spec.Config.OrderBy(setting => setting.Key, StringComparer.Ordinal)
-            .Select(setting =>
-                setting.Key.EndsWith("ratio", StringComparison.Ordinal) ? setting.Value.Text.TrimEnd('0') : $"{setting}"
-            );
+        var config = topic.Spec.Config.OrderBy(setting => setting.Key, StringComparer.Ordinal);
         return $"{topic.TopicName} {topic.Spec.Partitions} {topic.Spec.DeletionProtection} {string.Join(' ', config)}";
     }
 

@@ -69,25 +69,50 @@ public sealed class KubectlSyntaxTests
         Assert.Equal(Hash(Read(Topic.Replace("partitions: 12", plain))), Hash(file));
     }
 
-    /// <summary>Each expected value is the one that the YAML 1.2 parser of earlier releases produced.</summary>
     [Theory]
-    [InlineData("off", "off", true)]
-    [InlineData("1.10", "1.10", true)]
-    [InlineData("1234e5", "1234e5", true)]
-    [InlineData(".50", "0.50", true)]
-    [InlineData("0X1F", "0X1F", true)]
-    [InlineData("18446744073709551616", "18446744073709551616", true)]
-    [InlineData("9223372036854775807", "9223372036854775807", false)]
-    [InlineData("0x1F", "31", false)]
-    [InlineData("+5", "5", false)]
-    [InlineData("True", "true", false)]
-    [InlineData("0.5", "0.5", false)]
-    public void Connector_setting_keeps_its_earlier_value(string written, string value, bool isDifferentInKubectl)
+    [InlineData("9223372036854775807", "9223372036854775807")]
+    [InlineData("0x1F", "31")]
+    [InlineData("+5", "5")]
+    [InlineData("1_000", "1000")]
+    [InlineData("True", "true")]
+    [InlineData("0.5", "0.5")]
+    [InlineData(".5", "0.5")]
+    [InlineData("'off'", "off")]
+    [InlineData("'1.10'", "1.10")]
+    public void Connector_setting_has_the_value_that_kubectl_sends(string written, string value)
     {
         var file = Read($"{Connector}  config: {{mode: {written}}}\n");
 
+        Assert.Empty(file.Errors.Concat(file.Warnings));
         Assert.Equal(value, ((KafkaConnector)file.Resources.Single().Value).Spec.Config["mode"].Text);
-        Assert.Equal(isDifferentInKubectl ? ["YAML-18"] : [], file.Warnings.Select(warning => warning.RuleId));
+    }
+
+    [Theory]
+    [InlineData("mode: off")]
+    [InlineData("mode: 1.10")]
+    [InlineData("mode: 1234e5")]
+    [InlineData("mode: .50")]
+    [InlineData("mode: 0X1F")]
+    [InlineData("mode: 0123")]
+    [InlineData("mode: 18446744073709551616")]
+    [InlineData("min.cleanable.dirty.ratio: 1.0")]
+    [InlineData("log.cleaner.io.max.bytes.per.second: 1e+07")]
+    [InlineData("on: a")]
+    public void Setting_that_kubectl_would_rewrite_rejects_the_revision(string setting)
+    {
+        var revision = RevisionReader.Read(World.Commit, [Read($"{Connector}  config: {{{setting}}}\n")]);
+
+        var error = Assert.Single(revision.Errors, error => error.RuleId == "YAML-21");
+        Assert.EndsWith("; quote it", error.Message, StringComparison.Ordinal);
+        Assert.False(revision.IsValid);
+    }
+
+    [Fact]
+    public void Document_of_another_tool_needs_no_quotes()
+    {
+        var file = Read($"on: push\nenv: {{debug: off}}\n---\n{Topic}");
+
+        Assert.Equal(Hash(Read(Topic)), Hash(file));
     }
 
     [Fact]
@@ -100,34 +125,30 @@ public sealed class KubectlSyntaxTests
     [Fact]
     public void Sidecar_gets_booleans_and_integers_only_where_Kubernetes_needs_them()
     {
-        const string Written =
-            "{tty: yes, securityContext: {runAsUser: 1.00065e+09}, env: [{name: A, value: on}], "
-            + "resources: {limits: {cpu: 1.0, memory: 1e+09}}, workingDir: null}";
-        const string Plain =
-            "{tty: true, securityContext: {runAsUser: 1000650000}, env: [{name: A, value: 'on'}], "
-            + "resources: {limits: {cpu: '1.0', memory: '1e+09'}}, workingDir: null}";
+        const string Written = "{tty: yes, securityContext: {runAsUser: 1.00065e+09}, workingDir: null}";
+        const string Plain = "{tty: true, securityContext: {runAsUser: 1000650000}, workingDir: null}";
 
-        var file = Read(WithSidecar(Written));
+        var rewritten = Read(WithSidecar("{env: [{name: A, value: on}], resources: {limits: {cpu: 1.0}}}"));
 
-        Assert.Equal(Hash(Read(WithSidecar(Plain))), Hash(file));
-        Assert.Equal("spec.brokers.template.sidecars[0].env[0].value", Assert.Single(file.Warnings).Path?.ToString());
+        Assert.Equal(Hash(Read(WithSidecar(Plain))), Hash(Read(WithSidecar(Written))));
+        Assert.Equal(
+            [
+                "spec.brokers.template.sidecars[0].env[0].value",
+                "spec.brokers.template.sidecars[0].resources.limits.cpu",
+            ],
+            rewritten.Errors.Select(error => $"{error.Path}")
+        );
 
         static string WithSidecar(string sidecar) =>
             Cluster + "  brokers: {replicas: 3, template: {sidecars: [" + sidecar + "]}}\n";
     }
 
     [Fact]
-    public void Boolean_label_remains_a_string_with_a_warning()
-    {
-        var file = Read(Topic.Replace("spec:", "  labels: {critical: yes}\nspec:"));
-
-        Assert.Equal("yes", file.Resources.Single().Manifest.Label("critical"));
+    public void Boolean_label_is_rejected_as_kubectl_rejects_it() =>
         Assert.Equal(
-            "orders.yaml:6:12: metadata.labels[critical]: kubectl reads this value as a boolean and rejects the "
-                + "manifest; quote it [YAML-18]",
-            RevisionReader.Read(World.Commit, [file]).Warnings.Single().ToString()
+            "orders.yaml:6:12: metadata.labels[critical]: kubectl reads this value as a boolean; quote it [YAML-21]",
+            Assert.Single(Read(Topic.Replace("spec:", "  labels: {critical: yes}\nspec:")).Errors).ToString()
         );
-    }
 
     [Theory]
     [InlineData("partitions: 014")]
