@@ -8,6 +8,7 @@ using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Observers;
 using GitOpsKafka.Platform.BackupProtocol;
+using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Audit;
 
@@ -71,14 +72,23 @@ internal sealed record CliServices
 
     public required Func<EventTopicTarget, IAuditLogSource> AuditLog { get; init; }
 
-    /// <summary>Returns an environment variable, or else the value of one of its <see cref="Aliases"/>.</summary>
-    public string? Variable(string name) =>
-        Aliases
-            .Variables.Where(variable => variable.Name == name)
-            .Select(variable => variable.Alias)
-            .Prepend(name)
-            .Select(Environment)
-            .FirstOrDefault(value => value is not null);
+    /// <summary>Returns one of the CLI's own environment variables, or null if it is not set.</summary>
+    /// <exception cref="CommandException">Only a shortened or misspelled name is set.</exception>
+    public string? Variable(string name)
+    {
+        if (Environment(name) is { } value)
+            return value;
+
+        // Other names with our prefix are no errors, because Kubernetes sets variables for each Service.
+        var similar = VariableNames()
+            .FirstOrDefault(other =>
+                WordSuggestion.Distance(other, name) == 1
+                || (other.Contains('_') && name.StartsWith($"{other}_", StringComparison.Ordinal))
+            );
+        return similar is null
+            ? null
+            : throw new CommandException($"unknown environment variable {similar}; did you mean {name}?");
+    }
 
     public string FullPath(string path) => Path.GetFullPath(path, WorkingDirectory);
 }

@@ -71,10 +71,9 @@ internal static class CommandRunner
     /// </summary>
     public static (ParseResult Parsed, List<Option> UnusedOptions) Parse(RootCommand root, string[] args)
     {
-        // Shell completion must not offer the hidden spellings.
+        // Shell completion must not offer the global options that have no effect.
         if (args is [var first, ..] && first.StartsWith("[suggest", StringComparison.Ordinal))
             return (root.Parse(args, ParserSettings), []);
-        HiddenOptions.AddAliases(root);
         var unusedOptions = GlobalOptions.AddUnused(root);
         var ordered = GlobalOptions.MoveBehindCommand(root, args);
         return (root.Parse(ordered.Length == 0 ? ["--help"] : ordered, ParserSettings), unusedOptions);

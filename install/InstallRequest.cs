@@ -18,6 +18,9 @@ internal sealed record InstallRequest(
 
     public bool? HasArbitraryUserId { get; init; }
 
+    /// <summary>Returns the error for a configuration key that no process reads, or null.</summary>
+    public Func<string, string?> CheckKey { get; init; } = _ => null;
+
     /// <summary>Returns the values to install.</summary>
     /// <param name="installed">The values of the existing installation, or null if there is none.</param>
     /// <param name="version">The version of the CLI.</param>
@@ -34,6 +37,14 @@ internal sealed record InstallRequest(
             config = config.WithImage(Image);
         foreach (var (key, value) in Settings)
             config = config.WithSetting(key, value);
+
+        // A process would not start with the key, which can also come from the installed values.
+        foreach (var key in config.Settings.Keys)
+        {
+            if (CheckKey(key.Replace("__", ":", StringComparison.Ordinal)) is { } error)
+                throw new CommandException($"{error} (to remove an installed key, pass --set {key}=)");
+        }
+
         if (EventTopicSecret is not null && !config.HasExternalKafka)
             throw new CommandException(
                 "--kafka-config applies only to an external Kafka; also pass --bootstrap-servers"

@@ -38,36 +38,58 @@ internal sealed class ConfigurationKeys
     /// <summary>The type of each key. The entries of a map or a list are below its key.</summary>
     public IReadOnlyDictionary<string, Type> Types => _types;
 
-    /// <summary>
-    /// Returns the keys that are meant for this program, but that it does not read. The processes of an installation
-    /// share their environment, so a key of another section counts only on the command line, or if it resembles one of
-    /// these keys.
-    /// </summary>
-    public IEnumerable<IgnoredSetting> FindUnknown(IConfigurationRoot configuration)
+    /// <summary>Returns an error for each key that is meant for this program, but that it does not read.</summary>
+    public IEnumerable<string> FindUnknown(IConfigurationRoot configuration)
     {
         var commandLines = configuration.Providers.OfType<CommandLineConfigurationProvider>().ToList();
-        foreach (var (key, value) in configuration.AsEnumerable().OrderBy(pair => pair.Key, StringComparer.Ordinal))
-        {
-            var section = key.Split(':') is [var first, _, ..] ? first : null;
-            if (value is null || IsKnown(key) || UncheckedSections.Contains(section, StringComparer.OrdinalIgnoreCase))
-                continue;
-
-            var isOurs =
-                section is not null
-                && (_sections.Contains(section) || commandLines.Exists(line => line.TryGet(key, out _)));
-            var similar = FindSimilar(key, maxEdits: section is null ? 0 : 1)
-                ?? (isOurs ? WordSuggestion.FindClosest(key, _types.Keys) : null);
-            if (similar is not null)
-                yield return new(key, $"this program has no such key; did you mean {similar} ({VariableOf(similar)})?");
-            else if (isOurs)
-                yield return new(
-                    key,
-                    "this program has no such key; see 'gitopskafka docs reference/configuration.md'"
-                );
-        }
+        return KeysOf(configuration)
+            .Select(key => Check(key, isOnlyForUs: commandLines.Exists(line => line.TryGet(key, out _))))
+            .OfType<string>();
     }
 
+    /// <summary>Returns the error for an unknown key, or null. The error never contains the value.</summary>
+    /// <param name="isOnlyForUs">
+    /// False if other programs also get the key, as with the environment that the processes of an installation share. A
+    /// key of another section is then an error only if it is a typo of one of these keys.
+    /// </param>
+    public string? Check(string key, bool isOnlyForUs)
+    {
+        if (key.Split(':', 2) is not [var section, var name] || IsKnown(key))
+            return null;
+        if (UncheckedSections.Contains(section, StringComparer.OrdinalIgnoreCase))
+            return null;
+        var similar = FindSimilar(key, maxEdits: 1);
+        if (similar is null && !isOnlyForUs && !_sections.Contains(section))
+            return null;
+
+        var names = _types
+            .Keys.Where(known => known.StartsWith($"{section}:", StringComparison.OrdinalIgnoreCase))
+            .ToDictionary(known => known[(section.Length + 1)..], StringComparer.Ordinal);
+        similar ??= WordSuggestion.FindRelated(name, names.Keys) is { } related ? names[related] : null;
+        return similar is null
+            ? $"unknown configuration key {key}; see 'gitopskafka docs reference/configuration.md'"
+            : $"unknown configuration key {key}; did you mean {similar} ({VariableOf(similar)})?";
+    }
+
+    /// <summary>
+    /// Returns the variables that differ from a key only in their separators, such as <c>GIT_SIGNERS_FILE</c>. They are
+    /// no errors, because CI systems set <c>GIT_BRANCH</c>, and Kubernetes sets variables for each Service.
+    /// </summary>
+    public IEnumerable<IgnoredSetting> FindLookalikes(IConfiguration configuration) =>
+        from key in KeysOf(configuration)
+        where !key.Contains(':') && !IsKnown(key)
+        let similar = FindSimilar(key, maxEdits: 0)
+        where similar is not null
+        select new IgnoredSetting(key, $"it is not a key; did you mean {similar} ({VariableOf(similar)})?");
+
     public static string VariableOf(string key) => key.Replace(":", "__", StringComparison.Ordinal);
+
+    private static IEnumerable<string> KeysOf(IConfiguration configuration) =>
+        configuration
+            .AsEnumerable()
+            .Where(pair => pair.Value is not null)
+            .Select(pair => pair.Key)
+            .Order(StringComparer.Ordinal);
 
     private static string LettersOf(string key) => string.Concat(key.Where(char.IsAsciiLetterOrDigit));
 
@@ -88,7 +110,6 @@ internal sealed class ConfigurationKeys
 
     private bool IsKnown(string key) =>
         _types.ContainsKey(key)
-        || Aliases.Keys.Any(old => old.Alias.Equals(key, StringComparison.OrdinalIgnoreCase) && IsKnown(old.Name))
         || _types.Any(known =>
             IsCollection(known.Value) && key.StartsWith($"{known.Key}:", StringComparison.OrdinalIgnoreCase)
         );

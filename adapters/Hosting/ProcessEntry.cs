@@ -32,10 +32,10 @@ public static class ProcessEntry
         try
         {
             var application = createApplication();
+            foreach (var ignored in CheckSettings(application, switches))
+                application.Logger.SettingIgnored(ignored.Key, ignored.Reason);
             await application.Services.ValidateOptionsAsync(CancellationToken.None);
             mapRoutes?.Invoke(application);
-            foreach (var ignored in FindIgnoredSettings(application, switches))
-                application.Logger.SettingIgnored(ignored.Key, ignored.Reason);
             await application.RunAsync();
             return 0;
         }
@@ -64,13 +64,17 @@ public static class ProcessEntry
         services.GetService<IAsyncStartupValidator>()?.ValidateAsync(cancellationToken) ?? Task.CompletedTask;
 
     /// <summary>Returns the keys that are set but have no effect in an application with these components.</summary>
-    internal static IEnumerable<IgnoredSetting> FindIgnoredSettings(
+    /// <exception cref="OptionsValidationException">A key is unknown.</exception>
+    internal static IEnumerable<IgnoredSetting> CheckSettings(
         WebApplication application,
         params IEnumerable<SwitchTable> tables
-    ) =>
-        new ConfigurationKeys(tables)
-            .FindUnknown((IConfigurationRoot)application.Configuration)
-            .Concat(application.Services.GetServices<IgnoredSetting>());
+    )
+    {
+        var keys = new ConfigurationKeys(tables);
+        if (keys.FindUnknown((IConfigurationRoot)application.Configuration).ToList() is { Count: > 0 } unknown)
+            throw new OptionsValidationException(Options.DefaultName, typeof(ConfigurationKeys), unknown);
+        return keys.FindLookalikes(application.Configuration).Concat(application.Services.GetServices<IgnoredSetting>());
+    }
 
     /// <summary>Returns a line for each invalid option, or null if the exception has another cause.</summary>
     internal static string? DescribeInvalidSettings(Exception exception, SwitchTable switches)

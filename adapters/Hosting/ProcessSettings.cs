@@ -15,8 +15,8 @@ public static class ProcessSettings
     public const string DirectoryKey = "SettingsDirectory";
 
     /// <summary>
-    /// Adds the command line and then, with higher precedence, the settings directory if one is configured. It also
-    /// resolves the <see cref="Aliases"/> of keys in all sources, so call it after you have added the other sources.
+    /// Adds the command line and then, with higher precedence, the settings directory if one is configured. Call it
+    /// after you have added the other sources.
     /// </summary>
     /// <exception cref="OptionsValidationException">The directory does not exist.</exception>
     public static void AddProcessSettings(this ConfigurationManager configuration, string[] args, SwitchTable switches)
@@ -25,7 +25,6 @@ public static class ProcessSettings
         configuration.AddCommandLine(switches.WithBooleanValues(args), switches.Mappings);
         if (configuration[DirectoryKey] is { Length: > 0 } directory)
             AddDirectory(configuration, directory);
-        configuration.AddInMemoryCollection(ResolveAliases(((IConfigurationRoot)configuration).Providers));
     }
 
     /// <summary>
@@ -72,26 +71,5 @@ public static class ProcessSettings
                 [$"{DirectoryKey}: directory \"{directory}\" does not exist"]
             );
         configuration.AddKeyPerFile(Path.GetFullPath(directory), optional: false);
-    }
-
-    /// <summary>
-    /// Returns the values that are set through an alias, by the name of their key. If a key is set under both
-    /// spellings, the source with the higher precedence wins. Within one source, the name wins over its alias.
-    /// </summary>
-    private static Dictionary<string, string?> ResolveAliases(IEnumerable<IConfigurationProvider> providers)
-    {
-        var values = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
-        foreach (var provider in providers)
-        {
-            foreach (var (alias, name) in Aliases.Keys)
-            {
-                if (provider.TryGet(name, out _))
-                    values.Remove(name);
-                else if (provider.TryGet(alias, out var value))
-                    values[name] = value;
-            }
-        }
-
-        return values;
     }
 }

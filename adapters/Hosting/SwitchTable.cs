@@ -16,17 +16,16 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
 
     public string Help => string.Join('\n', HelpLines());
 
-    /// <summary>The configuration key of each option, by its name and by each of its <see cref="Aliases"/>.</summary>
+    /// <summary>The configuration key of each option, by its name.</summary>
     public Dictionary<string, string> Mappings =>
-        All.SelectMany(option => SpellingsOf(option).Select(name => (name, option.Setting)))
-            .ToDictionary(StringComparer.Ordinal);
+        All.ToDictionary(option => option.Name, option => option.Setting, StringComparer.Ordinal);
 
     public static bool IsHelpRequested(string[] args) =>
         args is ["help"] || args.Any(arg => arg is "--help" or "-h" or "-?");
 
     /// <summary>
-    /// Returns the first unknown option, or null if there is none. Full configuration keys contain a colon and are not
-    /// checked.
+    /// Returns the first unknown option, or null if there is none. Full configuration keys contain a colon, and
+    /// <see cref="ConfigurationKeys"/> checks them.
     /// </summary>
     public string? FindUnknownSwitch(string[] args) =>
         args.Where(IsSwitch)
@@ -38,7 +37,7 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
     {
         if (FindUnknownSwitch(args) is { } unknown)
         {
-            return WordSuggestion.FindClosest(unknown, All.Select(option => option.Name)) is { } closest
+            return WordSuggestion.FindRelated(unknown, Mappings.Keys) is { } closest
                 ? $"unknown option {unknown}; did you mean {closest}?"
                 : $"unknown option {unknown}; run {Program} --help to list the options";
         }
@@ -91,9 +90,7 @@ public sealed record SwitchTable(string Program, string Purpose, ImmutableArray<
 
     private static bool IsSwitch(string arg) => arg.StartsWith("--", StringComparison.Ordinal);
 
-    private Switch? Find(string name) => All.FirstOrDefault(option => SpellingsOf(option).Contains(name));
-
-    private IEnumerable<string> SpellingsOf(Switch option) => Aliases.OfFlag(Program, option.Name).Prepend(option.Name);
+    private Switch? Find(string name) => All.FirstOrDefault(option => option.Name == name);
 
     private IEnumerable<string> HelpLines()
     {

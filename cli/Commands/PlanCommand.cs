@@ -90,9 +90,10 @@ internal static class PlanCommand
         var failOn = FailureConditions.CreateOption();
         var servers = new ServerAddressOption();
         var portForward = new PortForwardOption();
-        var prune = new PruneOption(
-            "By default, deletions are planned only if the input is a single directory. With --prune, any input "
-                + "counts as the whole source. With --prune=false, no deletions are planned."
+        var prune = CommonOptions.Flag(
+            "--prune",
+            $"{SharedSwitches.Prune.Help} By default, deletions are planned only if the input is a single directory. "
+                + "With --prune, any input counts as the whole source. With --prune=false, no deletions are planned."
         );
         var output = CommonOptions.Output("text", "json", "yaml", "name", "markdown");
         var kubernetes = new KubernetesOptions();
@@ -115,7 +116,7 @@ internal static class PlanCommand
         };
         command.Aliases.Add("diff");
         paths.AddTo(command);
-        prune.AddTo(command);
+        command.Add(prune);
         servers.AddTo(command);
         portForward.AddTo(command);
         kubernetes.AddTo(command);
@@ -131,7 +132,7 @@ internal static class PlanCommand
                         parsed.GetValue(source),
                         parsed.GetValue(withKafka),
                         servers.Read(parsed),
-                        prune.Read(parsed),
+                        parsed.GetResult(prune) is { Implicit: false } ? parsed.GetValue(prune) : null,
                         kubernetes.Read(parsed, services),
                         parsed.GetRequiredValue(output)
                     )

@@ -113,5 +113,5 @@ internal sealed class ServiceOptions(string prefix, string server, CliServices s
         };
 
     private string? ReadVariable(string name) =>
-        services.Variable(VariableOf(prefix, name))?.TrimEnd('\r', '\n') is { Length: > 0 } value ? value : null;
+        services.Environment(VariableOf(prefix, name))?.TrimEnd('\r', '\n') is { Length: > 0 } value ? value : null;
 }

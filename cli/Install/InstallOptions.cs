@@ -5,6 +5,10 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Install;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Reconciler;
+using GitOpsKafka.Ui.Hosting;
+using GitOpsKafka.Webhook;
+using GitOpsKafka.Worker;
 
 namespace GitOpsKafka.Cli.Install;
 
@@ -101,8 +105,15 @@ internal sealed partial class InstallOptions
             settings.Add(KeyValuePair.Create(InstallConfig.BootstrapServersKey, servers));
         if (parsed.GetValue(_topic) is { } topic)
             settings.Add(KeyValuePair.Create("Bus__Topic", topic));
+        var keys = new ConfigurationKeys(
+            ReconcilerSwitches.Table,
+            WorkerSwitches.Table,
+            WebhookSwitches.Table,
+            ConsoleSwitches.Table
+        );
         return new InstallRequest(installNamespace, image, parsed.GetValue(_pullSecret), settings, secret)
         {
+            CheckKey = key => keys.Check(key, isOnlyForUs: true),
             AllowsDowngrade = parsed.GetValue(_allowDowngrade),
             HasArbitraryUserId = parsed.GetResult(_arbitraryUserId) is { Implicit: false }
                 ? parsed.GetValue(_arbitraryUserId)

@@ -94,15 +94,16 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
     }
 
     /// <summary>Returns the keys that are set but have no effect on any component.</summary>
-    internal static IEnumerable<IgnoredSetting> FindIgnoredSettings(WebApplication host) =>
-        ProcessEntry.FindIgnoredSettings(host, ReconcilerSwitches.Table, WorkerSwitches.Table, WebhookSwitches.Table);
+    /// <exception cref="OptionsValidationException">A key is unknown.</exception>
+    internal static IEnumerable<IgnoredSetting> CheckSettings(WebApplication host) =>
+        ProcessEntry.CheckSettings(host, ReconcilerSwitches.Table, WorkerSwitches.Table, WebhookSwitches.Table);
 
     private T OptionsOf<T>()
         where T : class => _host.Services.GetRequiredService<IOptions<T>>().Value;
 
     private async Task StartAsync(CancellationToken cancellationToken)
     {
-        foreach (var ignored in FindIgnoredSettings(_host))
+        foreach (var ignored in CheckSettings(_host))
             services.Console.Warn(ignored.ToString());
         await _host.Services.ValidateOptionsAsync(cancellationToken);
         // This process would connect to the real servers that the demo's resources name.

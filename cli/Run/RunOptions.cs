@@ -23,7 +23,8 @@ internal sealed class RunOptions
         ),
         SharedSwitches.Topic.WithNote("Defaults to $GITOPSKAFKA_TOPIC, or else gitopskafka.changes."),
         SharedSwitches.SpoolDirectory.WithNote("Defaults to a directory in the user's local data directory."),
-        // Here, --name is the old name of --source.
+        SharedSwitches.Prune.WithNote("Enabled by default; disable it with --prune=false."),
+        // Among the flags of several components, --name would not say what it names.
         WorkerSwitches.Table.All.Single(flag => flag.Name == "--name") with
         {
             Name = "--worker-name",
@@ -54,7 +55,6 @@ internal sealed class RunOptions
     private readonly Option<string?> _namespace = CommonOptions.Namespace(SharedSwitches.Namespace.Help);
     private readonly Option<bool> _allNamespaces = CommonOptions.AllNamespaces();
     private readonly ServerAddressOption _servers = new();
-    private readonly PruneOption _prune = new("Enabled by default; disable it with --prune=false.");
 
     private readonly Option<string[]> _set = new("--set")
     {
@@ -102,7 +102,6 @@ internal sealed class RunOptions
             command.Add(option);
         _servers.AddTo(command);
         PortForward.AddTo(command);
-        _prune.AddTo(command);
         _helm.AddTo(command);
     }
 
@@ -119,7 +118,6 @@ internal sealed class RunOptions
             (SharedSwitches.HelmValues.Setting, helm.Values),
             (SharedSwitches.HelmReleaseName.Setting, helm.ReleaseName),
             (SharedSwitches.HelmNamespace.Setting, helm.Namespace),
-            (SharedSwitches.Prune.Setting, _prune.Read(parsed)?.ToString()),
             (SharedSwitches.Namespace.Setting, parsed.GetValue(_allNamespaces) ? "" : parsed.GetValue(_namespace)),
         ];
         foreach (var (key, address) in _servers.Read(parsed))
@@ -139,7 +137,7 @@ internal sealed class RunOptions
             .Concat(OwnFlags)
             .GroupBy(flag => flag.Setting, (_, flags) => flags.Last(), StringComparer.Ordinal)
             .Where(flag =>
-                flag.Name is not ("--prune" or "--namespace")
+                flag.Name != "--namespace"
                 && !flag.Name.StartsWith("--helm-", StringComparison.Ordinal)
             );
 

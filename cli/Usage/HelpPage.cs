@@ -5,8 +5,8 @@ using GitOpsKafka.Adapters.Hosting;
 namespace GitOpsKafka.Cli.Usage;
 
 /// <summary>
-/// Formats the help of a command. The default help of System.CommandLine cannot hide an alias, and it does not wrap
-/// redirected output.
+/// Formats the help of a command. The default help of System.CommandLine has no examples or exit codes, and it does not
+/// wrap redirected output.
 /// </summary>
 internal static class HelpPage
 {
@@ -79,7 +79,7 @@ internal static class HelpPage
         from owner in CommandPath.SelfAndAncestors(command)
         from option in owner.Options
         where !option.Hidden && (option.Recursive || owner == command)
-        let names = string.Join(", ", HiddenOptions.VisibleNamesOf(option, owner))
+        let names = string.Join(", ", option.Aliases.Append(option.Name).OrderBy(name => name.Length))
         select ($"{names} {option.HelpName}".TrimEnd(), DescriptionOf(option));
 
     private static string DescriptionOf(Option option) =>

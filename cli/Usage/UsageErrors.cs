@@ -33,22 +33,20 @@ internal static class UsageErrors
         if (command is RootCommand && KubectlWrites.Contains(argument))
             return "; commit the change to Git, or use kubectl";
 
-        // An old spelling is shorter than its name, so a typo may be close only to the old one.
-        var names = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var option in CommandPath.SelfAndAncestors(command).SelectMany(ancestor => ancestor.Options))
-        {
-            foreach (var spelling in option.Aliases.Where(alias => alias.Length > 2).Prepend(option.Name))
-            {
-                if (!option.Hidden)
-                    names.TryAdd(spelling, option.Name);
-            }
-        }
+        var options = CommandPath
+            .SelfAndAncestors(command)
+            .SelectMany(ancestor => ancestor.Options)
+            .Where(option => !option.Hidden)
+            .ToList();
 
-        foreach (var name in command.Subcommands.SelectMany(subcommand => subcommand.Aliases.Prepend(subcommand.Name)))
-            names.TryAdd(name, name);
-        return WordSuggestion.FindClosest(argument, names.Keys) is { } closest
-            ? $"; did you mean {names[closest]}?"
-            : "";
+        // The closest name would have the opposite meaning.
+        if (options.Find(option => option is Option<bool> && argument == $"--no-{option.Name[2..]}") is { } negated)
+            return $"; did you mean {negated.Name}=false?";
+
+        var closest = IsOption(argument)
+            ? WordSuggestion.FindRelated(argument, options.ConvertAll(option => option.Name))
+            : WordSuggestion.FindClosest(argument, command.Subcommands.SelectMany(child => child.Aliases.Prepend(child.Name)));
+        return closest is null ? "" : $"; did you mean {closest}?";
     }
 
     /// <summary>

@@ -20,6 +20,21 @@ public static class WordSuggestion
                 .FirstOrDefault();
 
     /// <summary>
+    /// Returns the closest known flag or key. If there is none, returns one that the word abbreviates or extends, such
+    /// as <c>--repository</c> for <c>--repo</c>.
+    /// </summary>
+    public static string? FindRelated(string word, IReadOnlyCollection<string> known) =>
+        FindClosest(word, known)
+        ?? known.FirstOrDefault(name => IsPartOf(word, name))
+        ?? known.FirstOrDefault(name => IsPartOf(name, word))
+        ?? known.FirstOrDefault(name => word.Length > 6 && name.Length > word.Length && IsStartWithTypo(word, name));
+
+    private static bool IsPartOf(string part, string word) =>
+        part.TrimStart('-') is { Length: > 3 } letters && word.Contains(letters, StringComparison.OrdinalIgnoreCase);
+
+    private static bool IsStartWithTypo(string start, string word) => Distance(start, word[..(start.Length + 1)]) <= 1;
+
+    /// <summary>
     /// Returns the case-insensitive number of insertions, deletions, substitutions and transpositions of adjacent
     /// letters (optimal string alignment distance).
     /// </summary>

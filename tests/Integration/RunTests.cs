@@ -203,7 +203,7 @@ public sealed class RunTests
                 ["EventCluster__Namespace"] = "platform",
                 ["LeaderElection__Enabled"] = "true",
                 ["LeaderElection__Namespace"] = "platform",
-                ["Reconciler__Pause"] = "true",
+                ["RECONCILER_PAUSED"] = "true",
             },
         };
         await run.StartWithoutReadinessAsync(None);
@@ -211,7 +211,7 @@ public sealed class RunTests
         await WaitForAsync("leases", "gitopskafka-reconciler");
         await WaitForAsync("configmaps", "GIT-08");
         Assert.Equal("", await kubectl.GetAsync(None, "get", "kafkaclusters", "-n", "streaming", "-oname"));
-        Assert.Contains("warning: Reconciler:Pause is ignored", run.Log, StringComparison.Ordinal);
+        Assert.Contains("warning: RECONCILER_PAUSED is ignored", run.Log, StringComparison.Ordinal);
 
         // Nothing is planned until the repository has a valid commit.
         Assert.True(await run.StopAsync(None), run.Log);

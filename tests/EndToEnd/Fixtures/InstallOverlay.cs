@@ -13,9 +13,7 @@ internal static class InstallOverlay
         "statefulset/gitopskafka-reconciler",
     ];
 
-    /// <summary>
-    /// Applies an overlay that was written for the previous release, and waits until all pods run the image.
-    /// </summary>
+    /// <summary>Applies an overlay with the keys of the release, and waits until all pods run the image.</summary>
     /// <param name="source">The root of the release's files.</param>
     public static async Task ApplyAsync(EmptyCluster cluster, string source, string tag, string events)
     {
@@ -36,7 +34,7 @@ internal static class InstallOverlay
                   - Git__PollInterval=00:00:02
                   - Bus__BootstrapServers={{events}}
                   - Webhook__GracePeriod=00:00:01
-                  - Reconciler__Tick=00:00:03
+                  - Reconciler__{{(tag == "33c02610" ? "Tick" : "ResyncInterval")}}=00:00:03
 
             """
         );

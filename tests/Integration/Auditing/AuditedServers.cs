@@ -38,8 +38,8 @@ public sealed class AuditedServers : IAsyncLifetime
         Platform.ExtraArguments =
         [
             $"--Kafka:Bootstrap:KafkaCluster/{ClusterName}/{ClusterName}={_brokers.BootstrapServers}",
-            "--Worker:DependencyTimeout=00:00:10",
         ];
+        Platform.WorkerArguments = ["--Worker:DependencyTimeout=00:00:10"];
         await Platform.InitializeAsync();
         _console = new ConsoleProcess(Platform);
         await _console.StartAsync();

@@ -36,6 +36,9 @@ internal sealed class CrashEnvironment : IAsyncDisposable
     /// <summary>Additional arguments of the processes that are created from now on.</summary>
     public IReadOnlyList<string> ExtraArguments { get; set; } = [];
 
+    /// <summary>More arguments for the workers only, because the reconciler rejects their keys.</summary>
+    public IReadOnlyList<string> WorkerArguments { get; set; } = [];
+
     /// <summary>The newest commit that was pushed.</summary>
     public string Head { get; private set; } = "";
 
@@ -81,7 +84,7 @@ internal sealed class CrashEnvironment : IAsyncDisposable
     /// <summary>Creates a worker process without starting it.</summary>
     /// <param name="name">The worker's name in the audit log. Each name has its own spool.</param>
     public ProductProcess CreateWorker(string name = "worker", string? killAt = null) =>
-        CreateProcess("worker", name, killAt, "--name", name, "--group", Name);
+        CreateProcess("worker", name, killAt, ["--name", name, "--group", Name, .. WorkerArguments]);
 
     public async Task PushAsync(IReadOnlyDictionary<string, string?> files, string message) =>
         Head = await _workingCopy.CommitAndPushAsync(files, message, CancellationToken.None);

@@ -52,8 +52,8 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
         [
             $"--Kafka:Bootstrap:KafkaConnect/{environment.Name}/shop",
             connect.Url,
-            .. ShortTimeout,
         ];
+        environment.WorkerArguments = ShortTimeout;
         string[] names = ["first", "second"];
         var paths = names.Select(name => $"kafkaconnectors/{name}").ToArray();
         var kafka = servers.Kafka.Distribution;
@@ -97,8 +97,8 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
         [
             $"--Kafka:Bootstrap:KafkaCluster/{name}/shop",
             kafka.BootstrapServers,
-            .. settings,
         ];
+        environment.WorkerArguments = [.. settings];
         var processes = StartProcesses(environment);
         var files = new Dictionary<string, string?>
         {

@@ -41,6 +41,9 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
     /// <summary>Further arguments for the reconciler and the worker. Set them before the platform starts.</summary>
     public IReadOnlyList<string> ExtraArguments { get; set; } = [];
 
+    /// <summary>More arguments for the workers only, because the reconciler rejects their keys.</summary>
+    public IReadOnlyList<string> WorkerArguments { get; set; } = [];
+
     /// <summary>The number of real brokers. <see cref="Kafka"/> is the first.</summary>
     public int BrokerCount { get; init; } = 1;
 
@@ -159,7 +162,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
         new(
             "worker",
             _folder.CreateFolder(name),
-            [.. _sharedArguments, "--name", name, "--spool-directory", _folder.CreateFolder($"{name}-spool")]
+            [.. _sharedArguments, .. WorkerArguments, "--name", name, "--spool-directory", _folder.CreateFolder($"{name}-spool")]
         );
 
     internal Task SendHookAsync(ProductProcess reconciler) => reconciler.SendHookAsync(_hookSecret);
@@ -245,6 +248,7 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
             _folder.Path,
             [
                 .. _sharedArguments,
+                .. WorkerArguments,
                 "--spool-directory",
                 _folder.CreateFolder("worker-spool"),
                 "--Certificates:Interval",

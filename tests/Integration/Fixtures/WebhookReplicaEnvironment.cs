@@ -44,7 +44,7 @@ internal sealed class WebhookReplicaEnvironment : IAsyncDisposable
             port,
             _platform.Kubeconfig,
             niceness,
-            "--namespace",
+            "--install-namespace",
             _name,
             "--ca-secret",
             _name,

@@ -23,9 +23,8 @@ internal sealed class ReplayProcesses(
     public const string SourceName = "platform";
 
     /// <summary>The intervals that decide how soon the platform is at rest, shortened from up to two minutes.</summary>
-    private static readonly string[] Intervals =
+    private static readonly string[] WorkerIntervals =
     [
-        "--Reconciler:ResyncInterval=00:00:02",
         "--Worker:ScanInterval=00:00:02",
         "--Worker:DependencyTimeout=00:00:20",
         "--HealthChecks:Interval=00:00:02",
@@ -86,6 +85,7 @@ internal sealed class ReplayProcesses(
         await File.WriteAllBytesAsync(_folder.File("hook-secret"), _hookSecret);
         await AddProcessAsync(
             "reconciler",
+            "--Reconciler:ResyncInterval=00:00:02",
             $"--Git:Url={repository.GitUrl}",
             $"--Git:Name={SourceName}",
             $"--Git:CacheDirectory={_folder.CreateFolder("git-cache")}",
@@ -93,9 +93,7 @@ internal sealed class ReplayProcesses(
         );
         await AddProcessAsync(
             "worker",
-            "--Worker:Name=worker-0",
-            "--HealthChecks:MaxDiskUsage=1",
-            $"--Pump:GroupId={_name}"
+            ["--Worker:Name=worker-0", "--HealthChecks:MaxDiskUsage=1", $"--Pump:GroupId={_name}", .. WorkerIntervals]
         );
         await Task.WhenAll(_processes.Select(process => process.StartWithoutReadinessAsync(default)));
         _recorder = await EventTopicRecorder.StartAsync(eventBroker.BootstrapServers, _name);
@@ -116,7 +114,6 @@ internal sealed class ReplayProcesses(
             "--Bus:Partitions=1",
             $"--Bus:SpoolDirectory={_folder.CreateFolder($"{program}-spool")}",
             .. clusters.Select(cluster => $"--Kafka:Bootstrap:{cluster.Key}={cluster.Value}"),
-            .. Intervals,
         ];
         _processes.Add(new ProductProcess(program, _folder.Path, [.. shared, .. arguments]) { UsesDns = false });
     }

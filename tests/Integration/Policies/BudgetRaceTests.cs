@@ -102,6 +102,6 @@ public sealed class BudgetRaceTests(BudgetRaceTests.Servers platform, ITestOutpu
     public sealed class Servers : LivePlatform
     {
         public Servers()
-            : base(isModern: false) => ExtraArguments = ["--Worker:DependencyTimeout", "00:00:15"];
+            : base(isModern: false) => WorkerArguments = ["--Worker:DependencyTimeout", "00:00:15"];
     }
 }

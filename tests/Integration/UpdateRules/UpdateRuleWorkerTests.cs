@@ -15,7 +15,8 @@ public sealed class UpdateRuleWorkerTests(ITestOutputHelper output) : IAsyncLife
 
     private readonly OldServerPlatform _platform = new()
     {
-        ExtraArguments = ["--Worker:DependencyTimeout=00:00:05", .. UnreachableServers()],
+        ExtraArguments = [.. UnreachableServers()],
+        WorkerArguments = ["--Worker:DependencyTimeout=00:00:05"],
     };
 
     public Task InitializeAsync() => _platform.InitializeAsync();

@@ -190,7 +190,7 @@ public sealed class AuditDiscoveryTests : IDisposable
     {
         InstallExternal();
 
-        await RunAsync("audit", "list", "--bootstrap", "kafka:9092");
+        await RunAsync("audit", "list", "--bootstrap-servers", "kafka:9092");
 
         Assert.Equal(("kafka:9092", "gitopskafka.changes"), (_target!.Bootstrap, _target.Topic));
         Assert.Empty(_target.ClientProperties);

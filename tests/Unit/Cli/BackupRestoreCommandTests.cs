@@ -49,7 +49,7 @@ public sealed class BackupRestoreCommandTests : IDisposable
 
     [Theory]
     [InlineData("restore", 2, "no target cluster is specified; pass --bootstrap-servers")]
-    [InlineData("restore --bootstrap kafka", 2, "Cannot connect to Kafka")]
+    [InlineData("restore --bootstrap-servers kafka", 2, "Cannot connect to Kafka")]
     [InlineData("restore --kafka-config client.properties", 2, "--kafka-config client.properties: no such file")]
     [InlineData("restore --dry-run --rename orders", 2, "--rename orders: expected FROM=TO")]
     [InlineData("restore --dry-run --at-time yesterday", 2, "--at-time yesterday: expected a timestamp")]

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
@@ -15,39 +14,38 @@ public sealed class FlagSpellingTests : IDisposable
 
     public void Dispose() => _harness.Dispose();
 
-    [Fact]
-    public async Task Every_alias_sets_its_flag_and_is_hidden_from_help_and_completion()
+    [Theory]
+    [InlineData("audit list --bootstrap kafka:9092", "--bootstrap-servers")]
+    [InlineData("plan --no-prune", "--prune=false")]
+    [InlineData("run --no-prune", "--prune=false")]
+    [InlineData("run --repo .", "--repository")]
+    [InlineData("run --spool spool", "--spool-directory")]
+    [InlineData("validate --filename a.yaml", "--file")]
+    public async Task Unknown_flag_is_an_error_that_suggests_the_nearest_name(string line, string name)
     {
-        var root = CreateRoot();
-        HiddenOptions.AddAliases(root);
-        var aliases = Aliases.Flags.Where(flag => flag.Command.StartsWith("gitopskafka ", StringComparison.Ordinal));
+        var result = await _harness.RunAsync(line.Split(' '));
 
-        Assert.NotEmpty(aliases);
-        foreach (var (path, alias, name) in aliases)
-        {
-            var words = path.Split(' ')[1..];
-            var parsed = root.Parse([.. words, alias, "value"]);
-            var option = parsed.CommandResult.Command.Options.Single(candidate => candidate.Name == name);
-            var line = $"{string.Join(' ', words)} --";
-            var suggestions = (await _harness.RunAsync($"[suggest:{line.Length}]", line)).Output.Split('\n');
-            var help = (await _harness.RunAsync([.. words, "--help"])).Output;
-
-            Assert.Equal("value", Assert.Single(parsed.GetResult(option)!.Tokens).Value);
-            Assert.Contains(name, suggestions);
-            Assert.DoesNotContain(alias, suggestions);
-            Assert.DoesNotContain(alias, help.Split(' ', ',', '\n'));
-        }
+        Assert.Equal(2, result.Code);
+        Assert.Contains($"; did you mean {name}?", result.Error, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Old_flag_and_old_variable_select_the_audit_log()
+    public async Task Shortened_variable_is_an_error_and_that_of_a_Service_is_not()
     {
-        _harness.Environment.Clear();
-        Assert.Equal(2, (await _harness.RunAsync("audit", "list")).Code);
-        Assert.Equal(0, (await _harness.RunAsync("audit", "list", "--bootstrap", "kafka:9092")).Code);
-
-        _harness.Environment["GITOPSKAFKA_BOOTSTRAP"] = "kafka:9092";
+        _harness.Environment["GITOPSKAFKA_WEBHOOK_SERVICE_HOST"] = "10.0.0.1";
         Assert.Equal(0, (await _harness.RunAsync("audit", "list")).Code);
+
+        _harness.Environment.Clear();
+        _harness.Environment["GITOPSKAFKA_BOOTSTRAP"] = "kafka:9092";
+        Assert.Equal(
+            new CliResult(
+                2,
+                "",
+                "error: unknown environment variable GITOPSKAFKA_BOOTSTRAP; "
+                    + "did you mean GITOPSKAFKA_BOOTSTRAP_SERVERS?\n"
+            ),
+            await _harness.RunAsync("audit", "list")
+        );
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed class KubectlConventionTests : IDisposable
     [InlineData("diff -f topics/orders.yaml", "plan topics/orders.yaml")]
     [InlineData("diff -R -f topics -f apps", "plan topics apps")]
     [InlineData("diff -f -", "plan -")]
-    [InlineData("plan --prune=false", "plan --no-prune")]
+    [InlineData("diff --prune=false", "plan --prune=false")]
     public async Task Diff_with_kubectl_flags_equals_plan_and_exits_with_1(string line, string equivalent)
     {
         var result = await RunAsync(line);

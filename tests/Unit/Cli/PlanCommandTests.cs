@@ -103,7 +103,7 @@ public sealed class PlanCommandTests : IDisposable
             (await PlanAsync()).Output,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain("delete", (await PlanAsync("--no-prune")).Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("delete", (await PlanAsync("--prune=false")).Output, StringComparison.Ordinal);
 
         _harness.Kubernetes.Add(
             new World().Has(World.Topic("paid"), json =>

@@ -102,13 +102,6 @@ public sealed class PlanInputTests : IDisposable
     }
 
     [Fact]
-    public async Task Prune_and_no_prune_are_mutually_exclusive() =>
-        Assert.Equal(
-            new CliResult(2, "", "error: --prune and --no-prune cannot be used together\n"),
-            await _harness.RunAsync("plan", "--prune", "--no-prune")
-        );
-
-    [Fact]
     public async Task Plan_counts_skipped_documents_and_lists_them_when_verbose()
     {
         var result = await _harness.RunAsync("plan", ".", "-o", "json", "--verbose");

@@ -55,7 +55,7 @@ public sealed class RunSettingsTests : IDisposable
                 string.Join(':', key.Split(':').Take(2))
             );
             Assert.NotEmpty(read[table.Program]);
-            Assert.Empty(read[table.Program].Except(listed).Except(Aliases.Keys.Select(key => key.Alias)));
+            Assert.Empty(read[table.Program].Except(listed));
         });
     }
 
@@ -104,13 +104,13 @@ public sealed class RunSettingsTests : IDisposable
         });
 
     [Fact]
-    public async Task Sources_have_the_documented_precedence_and_old_names_work()
+    public async Task Sources_have_the_documented_precedence()
     {
         _cli.Write("appsettings.json", """{"Git": {"PollInterval": "2m", "Name": "json"}}""");
         _cli.Write("settings/Git__Path", "directory");
         _cli.Environment["Git__Name"] = "environment";
         _cli.Environment["Git__Branch"] = "environment";
-        _cli.Environment["Reconciler__Tick"] = "7s";
+        _cli.Environment["Reconciler__ResyncInterval"] = "7s";
         _cli.Environment["Kubernetes__Namespace"] = "shop";
         string[] keys = ["Git:PollInterval", "Git:Name", "Git:Branch", "Git:Path", "Reconciler:ResyncInterval"];
 
@@ -130,18 +130,44 @@ public sealed class RunSettingsTests : IDisposable
     }
 
     [Theory]
-    [InlineData("Git__SignerFile", "did you mean Git:SignersFile (Git__SignersFile)?")]
-    [InlineData("GIT_SIGNERS_FILE", "did you mean Git:SignersFile")]
+    [InlineData("Git__SignerFile", "Git:SignerFile; did you mean Git:SignersFile (Git__SignersFile)?")]
     [InlineData("Reconcilor__Paused", "did you mean Reconciler:Paused")]
-    [InlineData("Git__RequireSignedCommits", "has no such key")]
+    [InlineData("HealthChecks__VoterLag", "did you mean HealthChecks:MaxVoterLag")]
+    [InlineData("Git__RequireSignedCommits", "unknown configuration key Git:RequireSignedCommits; ")]
+    [InlineData("Reconciler__Tick", "Reconciler:Tick; see 'gitopskafka docs reference/configuration.md'")]
+    public async Task Unknown_key_is_an_error(string variable, string expected)
+    {
+        _cli.Environment[variable] = "hunter2";
+        await using var settings = Read("--repository=.");
+        await using var host = RunHost.Build(settings, isVerbose: false);
+
+        var error = Assert.Throws<OptionsValidationException>(() => RunHost.CheckSettings(host));
+
+        Assert.Contains(expected, error.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Processes_can_share_an_environment_with_all_their_keys()
+    {
+        SwitchTable[] tables = [.. Tables, WebhookSwitches.Table, ConsoleSwitches.Table, BackupSwitches.Table];
+        var shared = new ConfigurationBuilder()
+            .AddInMemoryCollection(new ConfigurationKeys(tables).Types.ToDictionary(key => key.Key, string? (_) => "1"))
+            .Build();
+
+        Assert.All(tables, table => Assert.Empty(new ConfigurationKeys(table).FindUnknown(shared)));
+    }
+
+    [Theory]
+    [InlineData("GIT_SIGNERS_FILE", "did you mean Git:SignersFile")]
     [InlineData("Git__SignersFile", "set spec.signers of each GitSource")]
     [InlineData("Reconciler__MaximumDeletes", "set spec.maximumDeletes of each GitSource")]
     [InlineData("AuditCheckpoints__Interval", "nothing is signed without EventCluster:Namespace")]
     [InlineData("RECONCILER__PAUSED", null)]
-    [InlineData("Reconciler__Tick", null)]
     [InlineData("Bus__Kafka__sasl.password", null)]
     [InlineData("Oidc__ClientId", null)]
     [InlineData("KUBERNETES_PORT", null)]
+    [InlineData("GITOPSKAFKA_WEBHOOK_PORT_443_TCP", null)]
     public async Task Key_without_an_effect_gets_a_warning(string variable, string? warning)
     {
         _cli.Environment[variable] = "hunter2";
@@ -149,7 +175,7 @@ public sealed class RunSettingsTests : IDisposable
         await using var settings = Read("--set", "Reconciler:GitSourcesOnly=true");
         await using var host = RunHost.Build(settings, isVerbose: false);
 
-        var warnings = string.Join('\n', RunHost.FindIgnoredSettings(host));
+        var warnings = string.Join('\n', RunHost.CheckSettings(host));
         Assert.True(warning is null ? warnings is "" : warnings.Contains(warning, StringComparison.Ordinal), warnings);
         Assert.DoesNotContain("hunter2", warnings, StringComparison.Ordinal);
     }
@@ -169,7 +195,7 @@ public sealed class RunSettingsTests : IDisposable
     }
 
     [Fact]
-    public void Key_of_another_process_gets_a_warning_only_on_the_command_line()
+    public void Key_of_another_process_is_an_error_only_on_the_command_line()
     {
         using var configuration = new ConfigurationManager();
         configuration.AddInMemoryCollection([new("Git:SignersFile", "keys")]);
@@ -178,9 +204,9 @@ public sealed class RunSettingsTests : IDisposable
             WorkerSwitches.Table
         );
 
-        var ignored = new ConfigurationKeys(WorkerSwitches.Table).FindUnknown(configuration);
+        var errors = new ConfigurationKeys(WorkerSwitches.Table).FindUnknown(configuration);
 
-        Assert.Equal("Reconciler:Paused", Assert.Single(ignored).Key);
+        Assert.StartsWith("unknown configuration key Reconciler:Paused;", Assert.Single(errors), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -106,20 +106,14 @@ internal static class ProcessInterface
         var program = switches.Program;
         return
         [
-            .. switches.Mappings.SelectMany(flag =>
-                SpellingsOf(flag.Value).Select(key => $"flag {program} {flag.Key} {key}")
-            ),
-            .. keys.Read.SelectMany(SpellingsOf).Select(key => $"key {program} {key}"),
+            .. switches.Mappings.Select(flag => $"flag {program} {flag.Key} {flag.Value}"),
+            .. keys.Read.Select(key => $"key {program} {key}"),
             .. from source in ((IEndpointRouteBuilder)application).DataSources
             from endpoint in source.Endpoints.OfType<RouteEndpoint>()
             from method in endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods ?? ["GET"]
             select $"route {program} {method} {endpoint.RoutePattern.RawText}",
         ];
     }
-
-    /// <summary>Returns a key and its aliases. <c>AliasTests</c> checks that each alias sets its key.</summary>
-    private static IEnumerable<string> SpellingsOf(string key) =>
-        Aliases.Keys.Where(alias => alias.Name == key).Select(alias => alias.Alias).Prepend(key);
 
     /// <summary>Services read their options and create their metrics when they are constructed.</summary>
     private static void CreateServices(IServiceCollection registered, IServiceProvider services)

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
 using GitOpsKafka.Cli;
-using GitOpsKafka.Cli.Usage;
 using GitOpsKafka.Platform.CrdSchemas;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Resources;
@@ -17,7 +16,6 @@ internal static class PublicInterface
     {
         var names = new SortedSet<string>(await ProcessInterface.ListAsync(), StringComparer.Ordinal);
         var root = RootCommandFactory.Create(LiveServices.Create());
-        HiddenOptions.AddAliases(root);
         names.UnionWith(Commands(root, "gitopskafka"));
         names.UnionWith(ResourceKinds.All.SelectMany(kind => Fields(KindSchema.Of(kind).Manifest, kind.Type.Kind)));
         names.UnionWith(RuleSet.All.Select(rule => $"rule {rule.Id}"));

@@ -33,6 +33,7 @@ public sealed class PublicInterfaceTests
         var missing = recorded
             .Except(LiftedBlocks)
             .Except(Removed)
+            .Where(line => !RenamedNames.HasUpgradeStep(line))
             .Except(await PublicInterface.ListAsync(), StringComparer.Ordinal)
             .ToList();
 

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Cli;
 using GitOpsKafka.Cli.Usage;
 using static GitOpsKafka.Tests.Unit.Docs.MarkdownPage;
@@ -19,19 +18,6 @@ internal static class CliPage
         );
         foreach (var command in commands)
             AddCommand(page, command);
-
-        page.Add("## Old names");
-        page.Add("These names still work, but the help does not show them.");
-        page.AddTable(
-            ["Command", "Old flag", "Current flag"],
-            Aliases
-                .Flags.Where(flag => commands.Exists(command => CommandPath.Of(command) == flag.Command))
-                .Select(flag => new[] { Code(flag.Command), Code(flag.Alias), Code(flag.Name) })
-        );
-        page.AddTable(
-            ["Old environment variable", "Current environment variable"],
-            Aliases.Variables.Select(variable => new[] { Code(variable.Alias), Code(variable.Name) })
-        );
         return page.ToString();
     }
 

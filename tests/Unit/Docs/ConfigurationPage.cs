@@ -40,11 +40,14 @@ internal static partial class ConfigurationPage
         4. As a file in the directory that `--settings-directory` names. The file has the name of the environment
            variable. Use this for secrets.
 
-        Durations have the form `30s`, `5m`, `1h30m` or `7d`. Sizes are numbers of bytes. Old names still work.
+        Durations have the form `30s`, `5m`, `1h30m`, `7d` or `01:30:00`. Sizes are numbers of bytes.
 
         `gitopskafka run` reads the keys of the reconciler, the worker and the webhook in the same ways, but takes a
         full name as `--set Git:PollInterval=30s` and a JSON file as `--settings-file`.
-        At startup, each program warns about a key that it does not know.
+
+        An unknown flag or key is an error: the program exits with 2 and suggests the nearest name. The processes can
+        share their environment, so a process skips the sections that it does not read, except on its command line. A
+        variable with single underscores, such as `GIT_BRANCH`, sets no key and causes at most a warning.
         """;
 
     /// <summary>The keys whose default depends on the machine. Their description explains the default.</summary>
@@ -66,7 +69,7 @@ internal static partial class ConfigurationPage
         foreach (var table in tables)
         {
             page.Add($"### {table.Program}");
-            page.AddTable(["Flag", "Old name", "Key", "Description"], table.All.Select(flag => FlagRow(table, flag)));
+            page.AddTable(["Flag", "Key", "Description"], table.All.Select(FlagRow));
         }
 
         page.Add("## Configuration keys");
@@ -81,7 +84,7 @@ internal static partial class ConfigurationPage
             page.Add($"### {keys.Key}");
             page.Add($"Read by {Code(programs)}.");
             page.AddTable(
-                ["Key", "Environment variable", "Old name", "Default", "Range", "Description"],
+                ["Key", "Environment variable", "Default", "Range", "Description"],
                 KeyRows(keys.Key, sections[keys.Key])
             );
         }
@@ -113,10 +116,9 @@ internal static partial class ConfigurationPage
             ["Worker"] = new WorkerOptions(),
         };
 
-    private static string[] FlagRow(SwitchTable table, Switch flag) =>
+    private static string[] FlagRow(Switch flag) =>
         [
             Code($"{flag.Name} {flag.ValueName}".TrimEnd()),
-            Code(Aliases.OfFlag(table.Program, flag.Name)),
             flag.Setting.Split(':') is [var section, _, ..]
                 ? $"[`{flag.Setting}`](#{section.ToLowerInvariant()})"
                 : Code(flag.Setting),
@@ -146,7 +148,6 @@ internal static partial class ConfigurationPage
             rows.Add([
                 Code(shownKey),
                 Code(shownKey.Replace(":", "__", StringComparison.Ordinal)),
-                Code(Aliases.Keys.Where(alias => alias.Name == key).Select(alias => alias.Alias)),
                 MachineDependent.Contains(key) ? "" : FormatDefault(value),
                 range,
                 description.Trim(),

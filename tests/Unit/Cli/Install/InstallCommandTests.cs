@@ -227,6 +227,7 @@ public sealed class InstallCommandTests : InstallTestBase
 
     [Theory]
     [InlineData("--set hunter2", "--set expects KEY=VALUE")]
+    [InlineData("--set Git:SignerFile=hunter2", "did you mean Git:SignersFile")]
     [InlineData("--set Bus:Kafka:sasl.password=hunter2", "pass it in --kafka-config instead")]
     [InlineData("--set Bus:Kafka:sasl.jaas.config=hunter2", "pass it in --kafka-config instead")]
     [InlineData("--set Git:Url=https://ada:hunter2@git.example.com/a.git --export", "without a password or token")]
