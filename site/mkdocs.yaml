@@ -37,7 +37,6 @@ hooks:
   - hooks/github_markdown.py
   - hooks/navigation.py
   - hooks/repository_links.py
-  - hooks/redirects.py
 
 not_in_nav: /repository/
 validation:

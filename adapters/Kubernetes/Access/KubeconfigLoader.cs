@@ -69,16 +69,8 @@ internal static class KubeconfigLoader
         return [Path.Combine(home, ".kube", "config")];
     }
 
-    // Names are case-sensitive in kubectl. Earlier releases ignored case, so that remains the fallback.
     private static T? Find<T>(IEnumerable<T?> entries, Func<T, string?> nameOf, string? name)
-        where T : class
-    {
-        var matches = entries
-            .OfType<T>()
-            .Where(entry => nameOf(entry)?.Equals(name, StringComparison.OrdinalIgnoreCase) == true)
-            .ToList();
-        return matches.Find(entry => nameOf(entry) == name) ?? matches.FirstOrDefault();
-    }
+        where T : class => name is null ? null : entries.OfType<T>().FirstOrDefault(entry => nameOf(entry) == name);
 
     /// <summary>The in-cluster configuration of KubernetesClient does not read its token again after a 401.</summary>
     private static ApiServerTarget? LoadInCluster(ClientEnvironment environment)

@@ -46,9 +46,7 @@ internal sealed class DemoClient(KubernetesHttpApi api) : IKafkaAdminProvider, I
         return new EventTopicTarget(
             json.GetProperty("bootstrapServers").GetString()!,
             json.GetProperty("topic").GetString()!,
-            // The demo of an earlier version has no password.
-            json.At("properties")?.Deserialize<Dictionary<string, string>>()
-                ?? []
+            json.GetProperty("properties").Deserialize<Dictionary<string, string>>()!
         );
     }
 

@@ -1,5 +1,4 @@
 using System.Net;
-using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.Resources;
@@ -9,19 +8,12 @@ namespace GitOpsKafka.Tests.Unit.Queries;
 
 public sealed class LiveStateReaderTests
 {
-    [Fact]
-    public async Task Kind_that_an_older_installation_lacks_has_no_resources()
-    {
-        var observed = await LiveStateReader.ObserveAsync(new ServerWithout(KafkaMirror.KindName), default);
-
-        Assert.Empty(observed.Objects[MirrorKind.Instance.Type]);
-    }
-
-    [Fact]
-    public Task Server_without_an_installation_is_an_error() =>
-        Assert.ThrowsAsync<KubernetesApiException>(() =>
-            LiveStateReader.ObserveAsync(new ServerWithout("GitSource"), default)
-        );
+    [Theory]
+    [InlineData("GitSource")]
+    [InlineData("KafkaMirror")]
+    [InlineData("KafkaOperation")]
+    public Task Kind_that_cannot_be_listed_is_an_error(string kind) =>
+        Assert.ThrowsAsync<KubernetesApiException>(() => LiveStateReader.ObserveAsync(new ServerWithout(kind), default));
 
     private sealed class ServerWithout(string kind)
         : DelegatingKubernetesApi(new SimulatedKubernetes(TimeProvider.System, new Random(1)))
