@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes.Access;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Cli.Usage;
@@ -47,13 +48,12 @@ internal static class CommandRunner
         }
         catch (Exception exception)
         {
-            services.Console.Note(
-                ErrorLine(
-                    parsed.GetValue<bool>(CommonOptions.VerboseName)
-                        ? exception.ToString()
-                        : FailureMessages.Describe(exception)
-                )
-            );
+            var lines = parsed.GetValue<bool>(CommonOptions.VerboseName)
+                ? [.. TerminalText.LinesOf(exception)]
+                : (exception as CommandException)?.Lines ?? [FailureMessages.Describe(exception)];
+            services.Console.NoteError(lines[0]);
+            foreach (var line in lines.Skip(1))
+                services.Console.Note(line);
             foreach (var line in KubeconfigLoader.IsMissing(exception) ? WithoutCluster : [])
                 services.Console.Note(line);
             return ExitCode.Error;
@@ -91,10 +91,8 @@ internal static class CommandRunner
     private static int ReportUsageErrors(IEnumerable<string> errors, Command command, CliConsole console)
     {
         foreach (var error in errors)
-            console.Note(ErrorLine(error));
+            console.NoteError(error);
         console.Note($"See '{CommandPath.AsTyped(command)} --help' for usage.");
         return ExitCode.Error;
     }
-
-    private static StyledLine ErrorLine(string text) => StyledLine.Of(("error: ", Tone.Error), (text, Tone.Plain));
 }

@@ -73,7 +73,8 @@ public static class ProcessEntry
         var keys = new ConfigurationKeys(tables);
         if (keys.FindUnknown((IConfigurationRoot)application.Configuration).ToList() is { Count: > 0 } unknown)
             throw new OptionsValidationException(Options.DefaultName, typeof(ConfigurationKeys), unknown);
-        return keys.FindLookalikes(application.Configuration).Concat(application.Services.GetServices<IgnoredSetting>());
+        return keys.FindLookalikes(application.Configuration)
+            .Concat(application.Services.GetServices<IgnoredSetting>());
     }
 
     /// <summary>Returns a line for each invalid option, or null if the exception has another cause.</summary>

@@ -11,12 +11,16 @@ public static class ProcessHost
     /// one of the node's inotify watches for every directory of the container and its volumes.
     /// </summary>
     /// <param name="environmentName">Null to read the name from the environment variables.</param>
-    public static WebApplicationBuilder CreateBuilder(string? environmentName = null) =>
-        WebApplication.CreateSlimBuilder(
+    public static WebApplicationBuilder CreateBuilder(string? environmentName = null)
+    {
+        var builder = WebApplication.CreateSlimBuilder(
             new WebApplicationOptions
             {
                 Args = ["--hostBuilder:reloadConfigOnChange=false"],
                 EnvironmentName = environmentName,
             }
         );
+        LogFormatter.AddTo(builder.Logging, isTerse: false);
+        return builder;
+    }
 }

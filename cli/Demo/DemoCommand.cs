@@ -120,8 +120,9 @@ internal static class DemoCommand
             following = timeline.FollowAsync(platform.AuditLog, stopFollowing.Token);
             var plan = new DemoPlan(services, platform.Git.Folder, timeline);
             await new DemoScenario(platform, timeline, plan.ShowAsync, cancellationToken).RunAsync();
+            console.Write(StyledLine.Empty);
             console.Write(
-                StyledLine.Of(($"\nAll steps succeeded in {timeline.Elapsed.TotalSeconds:0.0}s.", Tone.Success))
+                StyledLine.Of(($"All steps succeeded in {timeline.Elapsed.TotalSeconds:0.0}s.", Tone.Success))
             );
             if (serve is null)
                 timeline.Write(NextSteps);
@@ -149,17 +150,15 @@ internal static class DemoCommand
     )
     {
         using var registration = new LocalEventTopics(services).Register(platform.BusOptions);
-        services.Console.Write(
-            StyledLine.Plain(
-                $"""
+        services.Console.WriteLines(
+            $"""
 
-                The demo runs until you press Ctrl+C, and then deletes its resources. In another terminal, try:
-                  export GITOPSKAFKA_BOOTSTRAP_SERVERS={platform.BusOptions.BootstrapServers}
-                  gitopskafka get -n {platform.Manifests.Namespace}
-                  gitopskafka audit follow
-                Commit to {platform.Git.Folder} to see a change applied within seconds.
-                """
-            )
+            The demo runs until you press Ctrl+C, and then deletes its resources. In another terminal, try:
+              export GITOPSKAFKA_BOOTSTRAP_SERVERS={platform.BusOptions.BootstrapServers}
+              gitopskafka get -n {platform.Manifests.Namespace}
+              gitopskafka audit follow
+            Commit to {platform.Git.Folder} to see a change applied within seconds.
+            """
         );
         await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }

@@ -61,8 +61,9 @@ internal sealed class ServeHandler(CliServices services)
                 {instructions}
 
                 """;
-            services.Console.Write(StyledLine.Of(("\nOpen the console: ", Tone.Success), ($"{url}", Tone.Strong)));
-            services.Console.Write(StyledLine.Plain(commands));
+            services.Console.Write(StyledLine.Empty);
+            services.Console.Write(StyledLine.Of(("Open the console: ", Tone.Success), ($"{url}", Tone.Strong)));
+            services.Console.WriteLines(commands);
         };
 
     private static string Instructions(ShowcasePlatform platform) =>

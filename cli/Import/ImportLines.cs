@@ -65,12 +65,9 @@ internal static class ImportLines
     private static IEnumerable<string> Describe(NextStep step, int index) =>
         step.Command is null ? [$"{index + 1}. {step.Text}"] : [$"{index + 1}. {step.Text}", $"     {step.Command}"];
 
-    /// <summary>Escapes newlines, because CI systems execute some commands at the start of a line.</summary>
     private static List<StyledLine> Section(string heading, Tone tone, IEnumerable<string> entries)
     {
-        var lines = entries
-            .Select(entry => StyledLine.Plain("  " + entry.Replace("\n", "\\u000a", StringComparison.Ordinal)))
-            .ToList();
+        var lines = entries.Select(entry => StyledLine.Plain("  " + entry)).ToList();
         return lines.Count == 0 ? [] : [StyledLine.Empty, StyledLine.Of((heading, tone)), .. lines];
     }
 }

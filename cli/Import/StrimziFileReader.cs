@@ -42,7 +42,7 @@ internal sealed class StrimziFileReader(CliServices services, ReadSettings setti
 
         return _documents.Errors.Count == 0
             ? _documents
-            : throw new CommandException(string.Join('\n', _documents.Errors));
+            : throw new CommandException([.. _documents.Errors.Select(error => $"{error}")]);
     }
 
     /// <summary>A kustomization file or a <c>Chart.yaml</c> stands for its folder.</summary>

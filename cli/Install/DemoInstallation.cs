@@ -27,7 +27,7 @@ internal sealed class DemoInstallation(KubernetesAccess access, CliConsole conso
     {
         // The kubeconfig can outlive the demo.
         await access.Diagnostics.GetVersionAsync(cancellationToken);
-        console.Write(StyledLine.Plain(text));
+        console.WriteLines(text);
         return ExitCode.Success;
     }
 }

@@ -6,8 +6,8 @@ namespace GitOpsKafka.Cli.Output;
 
 /// <summary>
 /// Writes data to standard output and diagnostics to standard error. It uses color only on a terminal. It escapes
-/// terminal control characters, because the text comes from repositories and topics that other people can write to. Not
-/// thread-safe.
+/// line breaks and control characters, because the text comes from repositories and topics that other people can write
+/// to. Not thread-safe.
 /// </summary>
 internal sealed class CliConsole(
     TextWriter output,
@@ -45,8 +45,12 @@ internal sealed class CliConsole(
             Write(line);
     }
 
-    /// <summary>Writes machine-readable text without escaping it, and adds a final newline if it has none.</summary>
-    public void WriteData(string text) => output.Write(text.EndsWith('\n') ? text : text + "\n");
+    /// <summary>Writes the CLI's own text of several lines.</summary>
+    public void WriteLines(string text) => Write(text.Split('\n').Select(StyledLine.Plain));
+
+    /// <summary>Writes a document, such as JSON or YAML, and adds a final newline if it has none.</summary>
+    public void WriteData(string text) =>
+        output.Write(TerminalText.EscapeDocument(text.EndsWith('\n') ? text : text + "\n"));
 
     public void Note(StyledLine line) => Write(error, _error, line);
 
@@ -65,7 +69,7 @@ internal sealed class CliConsole(
         if (ansi is not null)
             ansi.Write(new ColoredLine(line));
         else
-            writer.Write(TerminalText.Escape(line.ToString()) + "\n");
+            writer.Write($"{line}\n");
     }
 
     private static IAnsiConsole CreateAnsiConsole(TextWriter writer) =>

@@ -30,7 +30,7 @@ internal static class MarkdownText
     /// <summary>Escapes line breaks and control characters, and truncates a long line.</summary>
     private static string ToLine(string text)
     {
-        var line = TerminalText.Escape(text).Replace("\n", "\\u000a", StringComparison.Ordinal);
+        var line = TerminalText.Escape(text);
         if (line.Length <= MaxLineLength)
             return line;
         return line[..(char.IsLowSurrogate(line[MaxLineLength]) ? MaxLineLength - 1 : MaxLineLength)] + "…";

@@ -16,9 +16,9 @@ internal static class ProblemLines
 
     public static StyledLine Of(Problem problem) =>
         StyledLine.Of(
-            ($"{EscapeNewlines(Location(problem))}: ", Tone.Strong),
+            ($"{Location(problem)}: ", Tone.Strong),
             ($"{problem.Severity}: ", problem.IsError ? Tone.Error : Tone.Warning),
-            (EscapeNewlines(problem.Text), Tone.Plain),
+            (problem.Text, Tone.Plain),
             ($" [{problem.Error.RuleId}]", Tone.Faint)
         );
 
@@ -28,15 +28,7 @@ internal static class ProblemLines
     public static IEnumerable<StyledLine> Skipped(IEnumerable<ManifestFile> files) =>
         from file in files
         from document in file.Skipped
-        select StyledLine.Of(
-            (EscapeNewlines($"{document.File}:{document.Line}: skipped: {document.Description}"), Tone.Faint)
-        );
-
-    /// <summary>
-    /// Escapes newlines. Field and file names are arbitrary text, and CI systems execute some commands at the start of
-    /// a line, such as <c>::add-mask::</c>.
-    /// </summary>
-    private static string EscapeNewlines(string text) => text.Replace("\n", "\\u000a", StringComparison.Ordinal);
+        select StyledLine.Of(($"{document.File}:{document.Line}: skipped: {document.Description}", Tone.Faint));
 
     private static string Location(Problem problem) =>
         problem.Error.Line == 0

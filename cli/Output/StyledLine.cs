@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Output;
 
@@ -17,7 +18,8 @@ internal sealed record StyledLine(ImmutableArray<StyledText> Parts)
         return new StyledLine(texts.DrainToImmutable());
     }
 
-    public override string ToString() => string.Concat(Parts.Select(part => part.Text));
+    /// <summary>Returns the text as it is printed: on one line, and without control characters.</summary>
+    public override string ToString() => TerminalText.Escape(string.Concat(Parts.Select(part => part.Text)));
 }
 
 internal sealed record StyledText(string Text, Tone Tone)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using GitOpsKafka.Adapters.Hosting;
 
 namespace GitOpsKafka.Cli.Report;
 
@@ -18,7 +19,7 @@ internal static partial class Csv
             null => "",
             double number => number.ToString("0.######", CultureInfo.InvariantCulture),
             int or long => Convert.ToString(cell, CultureInfo.InvariantCulture)!,
-            _ => Quote(cell.ToString()!),
+            _ => Quote(TerminalText.Escape(cell.ToString()!)),
         };
 
     /// <summary>

@@ -79,7 +79,7 @@ internal static class RunCommand
         catch (Exception invalid)
             when (ProcessEntry.DescribeInvalidSettings(invalid, ReconcilerSwitches.Table) is { } problems)
         {
-            throw new CommandException(problems, invalid);
+            throw new CommandException(problems.Split(Environment.NewLine), invalid);
         }
     }
 }

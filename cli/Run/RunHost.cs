@@ -18,7 +18,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Cli.Run;
@@ -169,14 +168,9 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
         var configuration = builder.Configuration;
         settings.AddTo(configuration);
         builder.WebHost.UseKestrelCore().UseUrls(settings.Urls);
-        builder
-            .Logging.AddConsole(console =>
-                (console.FormatterName, console.LogToStandardErrorThreshold) = (
-                    isVerbose ? ConsoleFormatterNames.Simple : TerseFormatter.Id,
-                    LogLevel.Trace
-                )
-            )
-            .AddConsoleFormatter<TerseFormatter, ConsoleFormatterOptions>()
+        LogFormatter
+            .AddTo(builder.Logging, isTerse: !isVerbose)
+            .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace)
             .SetMinimumLevel(LogLevel.Warning)
             .AddConfiguration(configuration.GetSection("Logging"))
             // The CLI prints a fatal error once, as its last line.

@@ -136,10 +136,7 @@ internal sealed class RunOptions
             .Table.All.Concat(WorkerSwitches.Table.All)
             .Concat(OwnFlags)
             .GroupBy(flag => flag.Setting, (_, flags) => flags.Last(), StringComparer.Ordinal)
-            .Where(flag =>
-                flag.Name != "--namespace"
-                && !flag.Name.StartsWith("--helm-", StringComparison.Ordinal)
-            );
+            .Where(flag => flag.Name != "--namespace" && !flag.Name.StartsWith("--helm-", StringComparison.Ordinal));
 
     private static Option OptionOf(Switch flag) =>
         flag.ValueName is null ? CommonOptions.Flag(flag.Name, flag.Help) : CommonOptions.Text(flag);

@@ -4,7 +4,6 @@ using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Cli.Audit;
 using GitOpsKafka.Cli.Observed;
-using GitOpsKafka.Cli.Run;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Queries.History;
 using GitOpsKafka.Standalone.Demo.Remote;
@@ -12,7 +11,6 @@ using GitOpsKafka.Standalone.Demo.Serving;
 using GitOpsKafka.Ui.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Console;
 
 namespace GitOpsKafka.Cli.Ui;
 
@@ -127,14 +125,10 @@ internal sealed class UiCommand(CliServices services)
     /// <summary>The pages report unavailable data sources, so the terminal gets only the errors by default.</summary>
     private static void AddLogging(IServiceCollection sources, bool isVerbose) =>
         sources.AddLogging(logging =>
-            logging
+            LogFormatter
+                .AddTo(logging, isTerse: true)
                 .SetMinimumLevel(isVerbose ? LogLevel.Warning : LogLevel.Error)
-                .AddConsoleFormatter<TerseFormatter, ConsoleFormatterOptions>()
-                .AddConsole(console =>
-                {
-                    console.FormatterName = TerseFormatter.Id;
-                    console.LogToStandardErrorThreshold = LogLevel.Trace;
-                })
+                .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace)
         );
 
     private static async Task<LoopbackConsole> StartAsync(

@@ -45,7 +45,10 @@ internal static class UsageErrors
 
         var closest = IsOption(argument)
             ? WordSuggestion.FindRelated(argument, options.ConvertAll(option => option.Name))
-            : WordSuggestion.FindClosest(argument, command.Subcommands.SelectMany(child => child.Aliases.Prepend(child.Name)));
+            : WordSuggestion.FindClosest(
+                argument,
+                command.Subcommands.SelectMany(child => child.Aliases.Prepend(child.Name))
+            );
         return closest is null ? "" : $"; did you mean {closest}?";
     }
 

@@ -85,7 +85,7 @@ internal static class StrimziConverter
             return repeated.ConvertAll(pair => pair.Copy);
 
         conflicts.Add("select one overlay or folder with --file, or list the others in .sourceignore");
-        throw new CommandException(string.Join('\n', conflicts));
+        throw new CommandException(conflicts);
     }
 
     private static void ConvertAll(Conversion conversion)

@@ -80,9 +80,7 @@ internal static class ManifestRenderer
     /// <summary>Escapes the characters that would end the comment, or that YAML forbids even in a comment.</summary>
     private static string FormatComment(string text)
     {
-        var escaped = TerminalText
-            .Escape(text)
-            .Replace("\n", "\n# ", StringComparison.Ordinal)
+        var escaped = string.Join("\n# ", text.Split('\n').Select(TerminalText.Escape))
             .Replace('\uFEFF', '?')
             .Replace('\uFFFE', '?')
             .Replace('\uFFFF', '?');

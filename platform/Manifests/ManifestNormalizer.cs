@@ -55,7 +55,12 @@ internal sealed partial class ManifestNormalizer(ManifestErrorList errors, Manif
         foreach (var entry in map.Entries)
         {
             if (entry.IsKeyRewritten)
-                errors.Add(entry.Position, YamlRules.Unquoted, $"kubectl reads this key as {entry.Key}; quote it", path);
+                errors.Add(
+                    entry.Position,
+                    YamlRules.Unquoted,
+                    $"kubectl reads this key as {entry.Key}; quote it",
+                    path
+                );
             var field = schema switch
             {
                 SchemaNode.Object fields => fields.Find(entry.Key)?.Node,

@@ -83,7 +83,11 @@ internal sealed class YamlComposer(YamlEventReader events, ManifestLimits limits
             if (parsed is Scalar { Value: "<<", Style: ScalarStyle.Plain, Tag.IsEmpty: true })
                 Merge(map, parsed, value);
             else if (map.LineOf(key.Text) is { } line)
-                events.Report(parsed, YamlRules.DuplicateKey, $"the key \"{key.RawText ?? key.Text}\" is already defined on line {line}");
+                events.Report(
+                    parsed,
+                    YamlRules.DuplicateKey,
+                    $"the key \"{key.RawText ?? key.Text}\" is already defined on line {line}"
+                );
             else
                 map.Add(entry);
         }

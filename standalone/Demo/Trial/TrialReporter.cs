@@ -1,4 +1,5 @@
 using GitOpsKafka.Adapters.Bus;
+using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Rules;
@@ -59,7 +60,7 @@ internal sealed class TrialReporter(TrialPlatform platform, IDemoTimeline timeli
     private (string Text, StatusLevel Level) Summarize()
     {
         if (platform.Source.Failure is { } failure)
-            return ($"The repository cannot be read: {failure}", StatusLevel.Error);
+            return ($"The repository cannot be read: {TerminalText.Escape($"{failure}")}", StatusLevel.Error);
         if (platform.Source.Active is not { } revision)
             return ("Nothing is applied until a commit is valid. Run 'gitopskafka validate'.", StatusLevel.Error);
         if (revision.Resources.IsEmpty)
@@ -72,7 +73,10 @@ internal sealed class TrialReporter(TrialPlatform platform, IDemoTimeline timeli
         if (problems.Count == 0)
             return ($"Everything is Ready in the simulation: {total}.", StatusLevel.Success);
         var title = $"Not Ready or blocked: {problems.Count} of {total}. Run 'gitopskafka status -A' for details.";
-        return (string.Join("\n  ", problems.Take(MaxListed).Prepend(title)), StatusLevel.Warning);
+        return (
+            string.Join("\n  ", problems.Take(MaxListed).Select(TerminalText.Escape).Prepend(title)),
+            StatusLevel.Warning
+        );
     }
 
     private string? FindProblem(ObjectKey key)

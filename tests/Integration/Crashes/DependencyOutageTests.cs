@@ -48,11 +48,7 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
             servers,
             restartsProcesses ? "connect-restart" : "connect-outage"
         );
-        environment.ExtraArguments =
-        [
-            $"--Kafka:Bootstrap:KafkaConnect/{environment.Name}/shop",
-            connect.Url,
-        ];
+        environment.ExtraArguments = [$"--Kafka:Bootstrap:KafkaConnect/{environment.Name}/shop", connect.Url];
         environment.WorkerArguments = ShortTimeout;
         string[] names = ["first", "second"];
         var paths = names.Select(name => $"kafkaconnectors/{name}").ToArray();
@@ -93,11 +89,7 @@ public sealed class DependencyOutageTests(CrashServers servers, ITestOutputHelpe
         Skip.If(servers.SkipReason is not null, servers.SkipReason);
         await using var kafka = await KafkaBroker.StartNewAsync(default);
         await using var environment = await CrashEnvironment.BuildAsync(servers, name);
-        environment.ExtraArguments =
-        [
-            $"--Kafka:Bootstrap:KafkaCluster/{name}/shop",
-            kafka.BootstrapServers,
-        ];
+        environment.ExtraArguments = [$"--Kafka:Bootstrap:KafkaCluster/{name}/shop", kafka.BootstrapServers];
         environment.WorkerArguments = [.. settings];
         var processes = StartProcesses(environment);
         var files = new Dictionary<string, string?>

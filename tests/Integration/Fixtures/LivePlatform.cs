@@ -162,7 +162,14 @@ public abstract class LivePlatform(bool isModern) : IAsyncLifetime
         new(
             "worker",
             _folder.CreateFolder(name),
-            [.. _sharedArguments, .. WorkerArguments, "--name", name, "--spool-directory", _folder.CreateFolder($"{name}-spool")]
+            [
+                .. _sharedArguments,
+                .. WorkerArguments,
+                "--name",
+                name,
+                "--spool-directory",
+                _folder.CreateFolder($"{name}-spool"),
+            ]
         );
 
     internal Task SendHookAsync(ProductProcess reconciler) => reconciler.SendHookAsync(_hookSecret);

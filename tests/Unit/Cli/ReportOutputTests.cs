@@ -129,7 +129,7 @@ public sealed class ReportOutputTests
     [Theory]
     [InlineData("=1+1", "\"'=1+1\"")]
     [InlineData("-2+3", "\"'-2+3\"")]
-    [InlineData("\t@x", "\"'\t@x\"")]
+    [InlineData("\t@x", "\"'\\u0009@x\"")]
     [InlineData("1e5", "\"'1e5\"")]
     [InlineData("mar-1", "\"'mar-1\"")]
     [InlineData("TRUE", "\"'TRUE\"")]

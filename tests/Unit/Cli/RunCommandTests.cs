@@ -6,8 +6,6 @@ using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Tests.Unit.Adapters.Bus;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
@@ -105,23 +103,5 @@ public sealed class RunCommandTests : IDisposable
         var result = await _harness.RunAsync(["run", "--repository", ".", "--spool-directory", "spool", .. args]);
 
         Assert.Equal((2, $"error: {error}\n"), (result.Code, result.Error));
-    }
-
-    [Fact]
-    public void Failures_are_logged_on_one_line_without_a_stack_trace()
-    {
-        using var text = new StringWriter();
-        var entry = new LogEntry<string>(
-            LogLevel.Warning,
-            "Any",
-            default,
-            "The watch failed",
-            new IOException("no answer\nfrom anybody"),
-            (state, _) => state
-        );
-
-        new TerseFormatter().Write(entry, scopeProvider: null, text);
-
-        Assert.Equal("warning: The watch failed: no answer\n", text.ToString());
     }
 }

@@ -206,7 +206,11 @@ public sealed class RunSettingsTests : IDisposable
 
         var errors = new ConfigurationKeys(WorkerSwitches.Table).FindUnknown(configuration);
 
-        Assert.StartsWith("unknown configuration key Reconciler:Paused;", Assert.Single(errors), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "unknown configuration key Reconciler:Paused;",
+            Assert.Single(errors),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]

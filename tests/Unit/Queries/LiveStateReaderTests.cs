@@ -13,7 +13,9 @@ public sealed class LiveStateReaderTests
     [InlineData("KafkaMirror")]
     [InlineData("KafkaOperation")]
     public Task Kind_that_cannot_be_listed_is_an_error(string kind) =>
-        Assert.ThrowsAsync<KubernetesApiException>(() => LiveStateReader.ObserveAsync(new ServerWithout(kind), default));
+        Assert.ThrowsAsync<KubernetesApiException>(() =>
+            LiveStateReader.ObserveAsync(new ServerWithout(kind), default)
+        );
 
     private sealed class ServerWithout(string kind)
         : DelegatingKubernetesApi(new SimulatedKubernetes(TimeProvider.System, new Random(1)))
