@@ -18,7 +18,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
 
 namespace GitOpsKafka.Cli.Run;
@@ -94,15 +93,16 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
     }
 
     /// <summary>Returns the keys that are set but have no effect on any component.</summary>
-    internal static IEnumerable<IgnoredSetting> FindIgnoredSettings(WebApplication host) =>
-        ProcessEntry.FindIgnoredSettings(host, ReconcilerSwitches.Table, WorkerSwitches.Table, WebhookSwitches.Table);
+    /// <exception cref="OptionsValidationException">A key is unknown.</exception>
+    internal static IEnumerable<IgnoredSetting> CheckSettings(WebApplication host) =>
+        ProcessEntry.CheckSettings(host, ReconcilerSwitches.Table, WorkerSwitches.Table, WebhookSwitches.Table);
 
     private T OptionsOf<T>()
         where T : class => _host.Services.GetRequiredService<IOptions<T>>().Value;
 
     private async Task StartAsync(CancellationToken cancellationToken)
     {
-        foreach (var ignored in FindIgnoredSettings(_host))
+        foreach (var ignored in CheckSettings(_host))
             services.Console.Warn(ignored.ToString());
         await _host.Services.ValidateOptionsAsync(cancellationToken);
         // This process would connect to the real servers that the demo's resources name.
@@ -168,14 +168,9 @@ internal sealed class RunHost(RunSettings settings, CliServices services, bool i
         var configuration = builder.Configuration;
         settings.AddTo(configuration);
         builder.WebHost.UseKestrelCore().UseUrls(settings.Urls);
-        builder
-            .Logging.AddConsole(console =>
-                (console.FormatterName, console.LogToStandardErrorThreshold) = (
-                    isVerbose ? ConsoleFormatterNames.Simple : TerseFormatter.Id,
-                    LogLevel.Trace
-                )
-            )
-            .AddConsoleFormatter<TerseFormatter, ConsoleFormatterOptions>()
+        LogFormatter
+            .AddTo(builder.Logging, isTerse: !isVerbose)
+            .AddConsole(console => console.LogToStandardErrorThreshold = LogLevel.Trace)
             .SetMinimumLevel(LogLevel.Warning)
             .AddConfiguration(configuration.GetSection("Logging"))
             // The CLI prints a fatal error once, as its last line.
