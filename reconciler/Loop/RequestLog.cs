@@ -35,6 +35,9 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     /// <summary>The ID of the last blocked change or ended block that was published for each resource.</summary>
     private readonly Dictionary<ResourceKey, string> _lastBlockEvents = [];
 
+    /// <summary>The last request of each resource, if its ID is the same for every commit.</summary>
+    private readonly Dictionary<ResourceKey, string> _lastFixedIds = [];
+
     /// <summary>The approval that was last published for each resource of the plan.</summary>
     private readonly Dictionary<ResourceKey, GrantedApproval> _approvals = [];
 
@@ -57,6 +60,7 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
     {
         _requested.Clear();
         _lastBlockEvents.Clear();
+        _lastFixedIds.Clear();
     }
 
     /// <summary>Returns whether a change has gained or lost an approval, or needs a deadline that no worker knows of.</summary>
@@ -123,6 +127,8 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
                 ReplaceBlockEvent(change.Key, change.Id);
             else if (_lastBlockEvents.GetValueOrDefault(change.Key) == change.Id)
                 _lastBlockEvents.Remove(change.Key);
+            if (change.Blocked is null)
+                ReplaceRequest(change);
             var count = _requested.GetValueOrDefault(change.Id).Count + 1;
             _requested[change.Id] = new Request(now, change.Blocked?.Code, count, change.Delay);
             if (change.Approval is null)
@@ -147,6 +153,24 @@ internal sealed class RequestLog(TimeProvider time, TimeSpan repeatAfter, Depend
             if (!_requested.ContainsKey(id))
                 _lastBlockEvents.Remove(key);
         }
+
+        foreach (var (key, id) in _lastFixedIds)
+        {
+            if (!_requested.ContainsKey(id))
+                _lastFixedIds.Remove(key);
+        }
+    }
+
+    /// <summary>
+    /// A request supersedes the earlier one of its resource. A finalization returns with the same ID afterward, so it
+    /// must not look like a request that a worker still has.
+    /// </summary>
+    private void ReplaceRequest(Change change)
+    {
+        if (_lastFixedIds.Remove(change.Key, out var previous) && previous != change.Id)
+            _requested.Remove(previous);
+        if (change.HasFixedId)
+            _lastFixedIds[change.Key] = change.Id;
     }
 
     /// <summary>

@@ -74,6 +74,19 @@ public sealed class SuspendedUpgradeTests
             Assert.Equal(isReverted ? 0 : 1, cluster.Platform.Writes.Count(write => write.Detail == "raise-features"));
         });
 
+    [Fact]
+    public void Commit_that_removes_the_soak_finalizes_the_upgrade_within_seconds() =>
+        OperatedCluster.Run(SpecOf("4.2.1"), async cluster =>
+        {
+            await cluster.PushAsync(SpecOf("4.3.1"));
+            await cluster.WaitUntilAsync(() => cluster.Status.Contains("the soak time to end"));
+
+            await cluster.PushAsync(SpecOf("4.3.1").Replace("soak: 15m", "finalize: Auto", StringComparison.Ordinal));
+            await cluster.Platform.WaitAsync(TimeSpan.FromSeconds(30));
+
+            Assert.Contains(cluster.Platform.Writes, write => write.Detail == "raise-features");
+        });
+
     /// <summary>Only one release has ZooKeeper, so an edited status stands in for the upgrade.</summary>
     [Theory]
     [InlineData("true", "3.9.2")]
