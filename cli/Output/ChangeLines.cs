@@ -81,8 +81,17 @@ internal static class ChangeLines
             );
         if (cause.IsHandApplied)
             yield break;
+        var merged = cause.Commit.Merged;
+        if (merged is not null)
+        {
+            yield return Field("cause", $"commit {merged.Sha}");
+            yield return Field("", $"by {merged.Author}");
+            yield return Field("", "  " + EventText.FirstLine(merged.Message));
+        }
+
+        var label = merged is null ? "cause" : "merge";
         yield return Field(
-            isFromCommit ? "cause" : "",
+            isFromCommit ? label : "",
             $"commit {cause.Commit.Sha} on {cause.Commit.Branch} of {cause.Commit.Repository}"
         );
         if (cause.Commit.Author.Length == 0)

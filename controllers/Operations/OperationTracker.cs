@@ -287,7 +287,7 @@ internal sealed class OperationTracker(
             Cause = cause.Kind,
             Commit = cause.IsCausedByCommit ? cause.Commit.Sha : null,
             RequestedBy = cause.IsCausedByCommit
-                ? cause.Commit.Author
+                ? cause.Commit.DescribeAuthors()
                 : cause.Reason ?? string.Join(", ", cause.Managers),
             Remembered = request.IsRemembered,
         };

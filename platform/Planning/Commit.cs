@@ -34,7 +34,24 @@ public sealed record Commit(
     [JsonIgnore]
     public string SourceLabel => MetadataKeys.SourceLabelOf(Source);
 
+    /// <summary>
+    /// For a merge that caused a change, the commit of the merged branch that changed the resource. The author of the
+    /// merge is the person who merged it. Absent for other commits, and if that commit is unknown.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MergedCommit? Merged { get; init; }
+
+    /// <summary>
+    /// For a commit that caused a change, the number of newer commits that arrived together with it. Absent if it is 0
+    /// or unknown.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int NewerCommits { get; init; }
+
     public string ShortSha => Sha.Length > 8 ? Sha[..8] : Sha;
+
+    /// <summary>Returns the author, followed by the person who merged the commit if there is one.</summary>
+    public string DescribeAuthors() => Merged is null ? Author : $"{Merged.Author}, merged by {Author}";
 
     /// <summary>Returns a commit of the same branch whose author, message and time are unknown.</summary>
     public Commit WithOnlySha(string sha) => new(Source, Repository, Branch, sha, "", "", "", default, Sequence);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Planning;
 
@@ -10,6 +11,37 @@ namespace GitOpsKafka.Platform.Planning;
 /// </param>
 public sealed record PastCommit(Commit Commit, ImmutableHashSet<string> ChangedPaths)
 {
+    /// <summary>The changed files whose resources were compared with the parent commit.</summary>
+    public ImmutableHashSet<string> ComparedFiles { get; init; } = [];
+
+    /// <summary>The resources that differ in <see cref="ComparedFiles"/>, each with its file.</summary>
+    public ImmutableDictionary<ResourceKey, string> Edits { get; init; } = [];
+
+    /// <summary>For a merge, the last commits of the merged branch, newest first.</summary>
+    public ImmutableArray<PastCommit> Merged { get; init; } = [];
+
+    /// <summary>Returns whether the commit changed a plain manifest, or its file if that was not compared.</summary>
+    public bool MayEdit(ResourceKey key, string file) =>
+        Edits.ContainsKey(key) || (ChangesFile(file) && !ComparedFiles.Contains(file));
+
+    /// <summary>Returns whether the commit changed what a folder renders for a resource, or may have.</summary>
+    public bool MayEditRendered(ResourceKey key, string folder)
+    {
+        if (!ChangesFolder(folder))
+            return false;
+        if (folder.Length > 0 && ChangesFile(folder))
+            return true;
+        // A kustomization can change the namespace, and can add a prefix and a suffix to the name.
+        return ChangedPaths.Any(path => IsInFolder(path) && !path.EndsWith('/') && !ComparedFiles.Contains(path))
+            || Edits.Any(edit =>
+                edit.Key.Kind == key.Kind
+                && key.Name.Contains(edit.Key.Name, StringComparison.Ordinal)
+                && IsInFolder(edit.Value)
+            );
+
+        bool IsInFolder(string path) => folder.Length == 0 || path.StartsWith($"{folder}/", StringComparison.Ordinal);
+    }
+
     /// <summary>Returns whether the commit changed a file.</summary>
     public bool ChangesFile(string path)
     {

@@ -22,9 +22,7 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
         MatchesResource(change.History.Resource)
         && MatchesAuthor(change.Cause)
         && (MatchesField(change.Deltas) || SetsField(change.History.Outcome?.Data))
-        && MatchesCommit(
-            change.Cause is { IsHandApplied: false, IsCommitUnknown: false } cause ? cause.Commit.Sha : null
-        );
+        && MatchesCommit(change.Cause is { IsHandApplied: false, IsCommitUnknown: false } cause ? cause.Commit : null);
 
     public bool Matches(AuditLogEntry entry) =>
         MatchesResource(entry.Envelope.Subject)
@@ -33,7 +31,7 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
             MatchesField((entry.Envelope.Data as PlatformEvent.ChangeRequested)?.Deltas ?? [])
             || SetsField(entry.Envelope.Data)
         )
-        && MatchesCommit(EventText.CommitOf(entry.Envelope.Data)?.Sha);
+        && MatchesCommit(EventText.CommitOf(entry.Envelope.Data));
 
     /// <summary>A rejection has changed no field, so it never matches <see cref="Field"/>.</summary>
     public bool Matches(RejectionSummary rejection) =>
@@ -54,7 +52,9 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
         IEnumerable<string?> authors = cause switch
         {
             null => [],
-            { Kind: "commit", IsHandApplied: false } => cause.IsCausedByCommit ? [cause.Commit.Author] : [],
+            { Kind: "commit", IsHandApplied: false } => cause.IsCausedByCommit
+                ? [cause.Commit.Author, cause.Commit.Merged?.Author ?? ""]
+                : [],
             _ => cause.Managers,
         };
         return authors.Any(author => author?.Contains(Author, StringComparison.OrdinalIgnoreCase) == true);
@@ -71,6 +71,8 @@ public sealed record AuditLogFilter(DateTimeOffset? Since, ResourceKey? Resource
             .Any(word =>
                 word.Split('=') is [var key, _, ..] && key.Contains(Field!, StringComparison.OrdinalIgnoreCase)
             );
+
+    private bool MatchesCommit(Commit? commit) => MatchesCommit(commit?.Sha) || MatchesCommit(commit?.Merged?.Sha);
 
     private bool MatchesCommit(string? sha) =>
         Commit is null || sha?.StartsWith(Commit, StringComparison.OrdinalIgnoreCase) == true;

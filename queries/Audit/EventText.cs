@@ -160,10 +160,13 @@ public static class EventText
             _ => "by a newer commit",
         };
 
-    /// <summary>Returns the name of the commit's author, without the email address.</summary>
-    public static string Author(Commit commit) => NameOf(commit.Author);
+    /// <summary>Returns the names of the author and of the person who merged the commit, without addresses.</summary>
+    public static string Author(Commit commit) =>
+        commit.Merged is { } merged
+            ? $"{NameOf(merged.Author)}, merged by {NameOf(commit.Author)}"
+            : NameOf(commit.Author);
 
-    /// <inheritdoc cref="Author"/>
+    /// <summary>Returns the name of an author, without the email address.</summary>
     public static string NameOf(string author) => author.Length == 0 ? "unknown" : author.Split('<', 2)[0].Trim();
 
     public static string FirstLine(string message) => message.Split('\n', 2)[0].TrimEnd('\r');
@@ -212,6 +215,8 @@ public static class EventText
             "automatic" => $"an automatic request ({cause.Reason})",
             "kubectl" => $"a manual change by {Managers(cause.Managers)}",
             _ when cause.IsCommitUnknown => "an earlier commit",
+            _ when cause.Commit.Merged is { } merged =>
+                $"commit {ShortId(merged.Sha)} by {Author(cause.Commit)} in {cause.Commit.ShortSha}",
             _ => $"commit {cause.Commit.ShortSha} by {Author(cause.Commit)}",
         };
 

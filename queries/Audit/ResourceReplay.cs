@@ -153,7 +153,7 @@ internal sealed class ResourceReplay(ResourceKey key, DateTimeOffset at)
     private static string? AuthorOf(CauseData cause) =>
         cause switch
         {
-            { IsCausedByCommit: true, Commit.Author.Length: > 0 } => cause.Commit.Author,
+            { IsCausedByCommit: true, Commit.Author.Length: > 0 } => cause.Commit.DescribeAuthors(),
             { Kind: "kubectl", Managers.IsDefaultOrEmpty: false } => string.Join(", ", cause.Managers),
             _ => null,
         };

@@ -225,7 +225,13 @@ internal sealed class CommitReader<TFile>(
     )
     {
         var ignored = _ignored.Scan(content.Ignored, content.Renders, content.Files.SelectMany(reading.Hidden));
-        var commits = _history.Read(repository, commit, past => Describe(past, revision.Commit.Branch, number: 0));
+        var edits = new EditReader(repository, folder.Path, options);
+        var commits = _history.Read(
+            repository,
+            commit,
+            past => Describe(past, revision.Commit.Branch, number: 0),
+            edits
+        );
         var history = new SourceHistory(repository, commits, folder.Root, [folder.Path])
         {
             Verify = past => Signers?.Verify(repository, past) != false,

@@ -14,15 +14,26 @@ internal sealed class HistoryReader
 {
     public const int MaxCommits = 100;
 
+    /// <summary>The number of commits of a merged branch that are searched for the author of an edit.</summary>
+    private const int MaxMergedCommits = 50;
+
     private ImmutableArray<PastCommit> _last = [];
 
+    /// <param name="edits">Reads the resources that each commit changed. Null omits them.</param>
     /// <returns>
     /// The commits, newest first. The list ends early at a commit that is too large to compare or cannot be read.
     /// </returns>
-    public ImmutableArray<PastCommit> Read(Repository repository, Commit tip, Func<Commit, FollowedCommit> describe)
+    public ImmutableArray<PastCommit> Read(
+        Repository repository,
+        Commit tip,
+        Func<Commit, FollowedCommit> describe,
+        EditReader? edits = null
+    )
     {
         var history = new List<PastCommit>();
         var trees = new TreeComparer(repository);
+        // A merged branch must not use up the limits of the history, which also shows that a resource was removed.
+        var mergedTrees = new TreeComparer(repository);
         try
         {
             for (
@@ -40,7 +51,7 @@ internal sealed class HistoryReader
 
                 if (trees.FindChangedPaths(commit) is not { } paths)
                     break;
-                history.Add(new PastCommit(describe(commit), paths));
+                history.Add(WithEdits(new PastCommit(describe(commit), paths), commit));
             }
         }
         catch (Exception unreadable) when (unreadable is LibGit2SharpException or ArgumentException)
@@ -49,6 +60,42 @@ internal sealed class HistoryReader
         }
 
         return _last = [.. history];
+
+        PastCommit WithEdits(PastCommit past, Commit commit)
+        {
+            if (edits?.IsRelevant(past) != true)
+                return past;
+            try
+            {
+                var own = edits.AddEdits(past, commit);
+                var merged =
+                    from side in ListMerged(repository, commit)
+                    let paths = mergedTrees.FindChangedPaths(side)
+                    where paths is not null
+                    select edits.AddEdits(new PastCommit(describe(side), paths), side);
+                return own with { Merged = [.. merged] };
+            }
+            catch (Exception unreadable) when (unreadable is LibGit2SharpException or ArgumentException)
+            {
+                // A partial or shallow copy lacks some objects. The changed paths then decide who is named.
+                return past;
+            }
+        }
+    }
+
+    /// <summary>Returns the commits that a merge added to the branch, newest first, without other merges.</summary>
+    private static IEnumerable<Commit> ListMerged(Repository repository, Commit merge)
+    {
+        var parents = merge.Parents.ToList();
+        if (parents.Count < 2)
+            return [];
+        var filter = new CommitFilter
+        {
+            IncludeReachableFrom = parents[1..],
+            ExcludeReachableFrom = parents[0],
+            SortBy = CommitSortStrategies.Topological | CommitSortStrategies.Time,
+        };
+        return repository.Commits.QueryBy(filter).Take(MaxMergedCommits).Where(commit => commit.Parents.Count() == 1);
     }
 
     /// <summary>

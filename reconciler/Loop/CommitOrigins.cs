@@ -74,9 +74,13 @@ internal sealed class CommitOrigins
         var unapplied = NewerThan(isOwned ? live!.Annotation(MetadataKeys.Commit) : null, first);
         if (change.Desired is { } desired && FindLastEdit(desired, unapplied) is { } edit)
             return edit;
+        if (change.Desired is null && unapplied.FirstOrDefault(RemovesResource) is { } removal)
+            return WithMerged(removal, RemovesResource);
 
         // A reported block shows that the change is older than this process, and maybe than its first commit.
         return live is not null && ReportedBlock.Of(live) is not null ? null : first.Commit;
+
+        bool RemovesResource(PastCommit past) => past.Edits.ContainsKey(change.Key);
     }
 
     /// <summary>Returns the commit that last changed a manifest according to Git, or null if it is unknown.</summary>
@@ -87,7 +91,7 @@ internal sealed class CommitOrigins
     public static string DescribeAuthor(DesiredResource desired, Revision revision)
     {
         var commit = FindLastEdit(desired, revision.History) ?? revision.Commit;
-        return $"{commit.Author} in commit {commit.ShortSha}";
+        return $"{commit.DescribeAuthors()} in commit {commit.ShortSha}";
     }
 
     /// <summary>Returns whether the file of a manifest has had two edits since the resource was applied.</summary>
@@ -108,7 +112,11 @@ internal sealed class CommitOrigins
     /// <summary>The resources of one commit share an instance, because there can be thousands of them.</summary>
     private void Record(ResourceKey key, Commit? edit, Revision revision)
     {
-        var commit = (edit ?? revision.Commit) with { Sequence = revision.Commit.Sequence };
+        var commit = (edit ?? revision.Commit) with
+        {
+            Sequence = revision.Commit.Sequence,
+            NewerCommits = edit is null ? 0 : NewerThan(edit.Sha, revision).Count(),
+        };
         _changed[key] = _lastRecorded = commit == _lastRecorded ? _lastRecorded : commit;
     }
 
@@ -146,15 +154,30 @@ internal sealed class CommitOrigins
         desired.Location[..Math.Max(0, desired.Location.LastIndexOf(':'))];
 
     /// <summary>
-    /// Returns the first of the commits that changed the file of a manifest, or the folder from which it is rendered.
+    /// Returns the first of the commits that changed a manifest. If no comparison shows one, it returns the first that
+    /// changed its file, or the folder from which it is rendered.
     /// </summary>
     private static Commit? FindLastEdit(DesiredResource desired, IEnumerable<PastCommit> commits)
     {
         var file = FileOf(desired);
         var slash = file.LastIndexOf('/');
-        if (!RenderMarker.IsMarkerName(file[(slash + 1)..]))
-            return commits.FirstOrDefault(past => past.ChangesFile(file))?.Commit;
         var folder = file[..Math.Max(0, slash)];
-        return commits.FirstOrDefault(past => past.ChangesFolder(folder))?.Commit;
+        var isRendered = RenderMarker.IsMarkerName(file[(slash + 1)..]);
+        var history = commits.ToList();
+        if (history.Find(MayEdit) is { } edit)
+            return WithMerged(edit, MayEdit);
+        return history.Find(past => isRendered ? past.ChangesFolder(folder) : past.ChangesFile(file))?.Commit;
+
+        bool MayEdit(PastCommit past) =>
+            isRendered ? past.MayEditRendered(desired.Key, folder) : past.MayEdit(desired.Key, file);
     }
+
+    /// <summary>Returns a commit, and for a merge also the merged commit that made the edit.</summary>
+    private static Commit WithMerged(PastCommit past, Func<PastCommit, bool> isEdit) =>
+        past.Merged.FirstOrDefault(isEdit)?.Commit is { } edit
+            ? past.Commit with
+            {
+                Merged = new MergedCommit(edit.Sha, edit.Author, edit.Message),
+            }
+            : past.Commit;
 }

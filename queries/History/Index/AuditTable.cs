@@ -119,7 +119,11 @@ internal sealed class AuditTable
                         Shas[commitNumber]!,
                         Persons[commit.Author]!,
                         commit.Subject
-                    ),
+                    )
+                    {
+                        Sequence = commit.Sequence,
+                        NewerCommits = commit.NewerCommits,
+                    },
         };
     }
 
@@ -177,6 +181,8 @@ internal sealed class AuditTable
             Subject = commit.Subject,
             Source = source,
             Author = Persons.Intern(commit.Author),
+            Sequence = commit.Sequence,
+            NewerCommits = commit.NewerCommits,
         };
         return Commits.Add(row);
     }

@@ -7,6 +7,12 @@ internal struct CommitRow
     public int Source;
     public int Author;
 
+    /// <inheritdoc cref="CommitFacts.Sequence"/>
+    public long Sequence;
+
+    /// <inheritdoc cref="CommitFacts.NewerCommits"/>
+    public int NewerCommits;
+
     /// <summary>The earliest event that names the commit.</summary>
     public int First;
 

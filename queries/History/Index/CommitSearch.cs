@@ -36,14 +36,9 @@ internal sealed class CommitSearch(AuditStore store, Viewer viewer)
 
         var page = new List<CommitTally>();
         var total = 0;
-        // The numbers of the commits are in the order of arrival, which depends on the partitions.
-        for (var i = _table.EventsByTime.Count - 1; i >= 0; i--)
+        foreach (var number in ListNewestFirst())
         {
-            var eventNumber = _table.EventsByTime[i];
-            var number = _table.Events[eventNumber].Commit;
             ref var commit = ref _table.Commits[number];
-            if (commit.First != eventNumber)
-                continue;
             if ((states[number] == 0 && !resources[commit.Source]) || shas?[number] == false)
                 continue;
             if (filter.Source is not null && !sources[commit.Source])
@@ -59,6 +54,43 @@ internal sealed class CommitSearch(AuditStore store, Viewer viewer)
 
         Count(page, resources);
         return (page, total);
+    }
+
+    /// <summary>
+    /// Returns the numbers of the commits by the time of their first event, because the order of arrival depends on the
+    /// partitions. The events of one push are in the order of the plan, so its commits get the order that Git has.
+    /// </summary>
+    private List<int> ListNewestFirst()
+    {
+        var numbers = new List<int>();
+        for (var i = _table.EventsByTime.Count - 1; i >= 0; i--)
+        {
+            var number = _table.Events[_table.EventsByTime[i]].Commit;
+            if (_table.Commits[number].First == _table.EventsByTime[i])
+                numbers.Add(number);
+        }
+
+        var earlier = numbers.Where(number => _table.Commits[number].NewerCommits > 0).ToLookup(PushOf);
+        if (earlier.Count == 0)
+            return numbers;
+        var heads = numbers.Where(number => _table.Commits[number].NewerCommits == 0).Select(PushOf).ToHashSet();
+        var ordered = new List<int>();
+        var listed = new HashSet<(int, long)>();
+        foreach (var number in numbers)
+        {
+            var push = PushOf(number);
+            var isHead = _table.Commits[number].NewerCommits == 0;
+            if (isHead)
+                ordered.Add(number);
+            // The index may have dropped the events of the head.
+            if ((isHead || !heads.Contains(push)) && listed.Add(push))
+                ordered.AddRange(earlier[push].OrderBy(other => _table.Commits[other].NewerCommits));
+        }
+
+        return ordered;
+
+        (int Source, long Sequence) PushOf(int commit) =>
+            (_table.Commits[commit].Source, _table.Commits[commit].Sequence);
     }
 
     /// <summary>Returns for each commit one bit for each state that one of its changes has.</summary>

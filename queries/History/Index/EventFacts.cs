@@ -36,7 +36,14 @@ internal enum EventRole : byte
 }
 
 /// <summary>The searchable fields of a commit. Immutable.</summary>
-internal sealed record CommitFacts(ResourceKey Source, string Sha, string Author, string Subject);
+internal sealed record CommitFacts(ResourceKey Source, string Sha, string Author, string Subject)
+{
+    /// <summary>The sequence number of the revision, which the commits of one push share.</summary>
+    public long Sequence { get; init; }
+
+    /// <summary>The number of newer commits in the same push.</summary>
+    public int NewerCommits { get; init; }
+}
 
 /// <summary>The searchable fields of a change, which its request or its block provides. Immutable.</summary>
 /// <param name="Cause"><c>commit</c>, <c>kubectl</c>, <c>drift</c> or <c>automatic</c>.</param>
@@ -167,11 +174,18 @@ internal sealed record EventFacts(ulong Id, DateTimeOffset Time, string Type, Re
     private EventFacts CausedBy(Commit commit)
     {
         var author = Truncate(commit.Author);
+        // A page omits the last angle brackets, and a search also finds the addresses in them.
+        var addresses = commit.DescribeAuthors().Replace('<', '(').Replace('>', ')');
+        var person = commit.Merged is null ? author : Truncate($"{EventText.Author(commit)} <{addresses}>");
         var subject = Truncate(EventText.FirstLine(commit.Message));
         return this with
         {
-            Person = author.Length == 0 ? null : author,
-            Commit = new CommitFacts(commit.Source, Truncate(commit.Sha), author, subject),
+            Person = person.Length == 0 ? null : person,
+            Commit = new CommitFacts(commit.Source, Truncate(commit.Sha), author, subject)
+            {
+                Sequence = commit.Sequence,
+                NewerCommits = commit.NewerCommits,
+            },
         };
     }
 

@@ -38,7 +38,13 @@ internal sealed record IndexEntry(int Partition, long Offset, string? Producer, 
                 ClientImpact = reader.ReadInt32(),
                 ChangeId = Text(),
                 Person = Text(),
-                Commit = Key() is { } source ? new CommitFacts(source, Text()!, Text()!, Text()!) : null,
+                Commit = Key() is { } source
+                    ? new CommitFacts(source, Text()!, Text()!, Text()!)
+                    {
+                        Sequence = reader.ReadInt64(),
+                        NewerCommits = reader.ReadInt32(),
+                    }
+                    : null,
                 Origin = reader.ReadBoolean() ? Origin() : null,
                 Creations = reader.ReadBoolean() ? Texts(reader.ReadInt32()) : null,
             };
@@ -72,7 +78,12 @@ internal sealed record IndexEntry(int Partition, long Offset, string? Producer, 
         Text(Facts.ChangeId, Facts.Person);
         Key(Facts.Commit?.Source);
         if (Facts.Commit is { } commit)
+        {
             Text(commit.Sha, commit.Author, commit.Subject);
+            writer.Write(commit.Sequence);
+            writer.Write(commit.NewerCommits);
+        }
+
         writer.Write(Facts.Origin is not null);
         if (Facts.Origin is { } origin)
         {

@@ -78,5 +78,12 @@ internal static class RedactedEvent
                 ["author"] = commit.Author,
                 ["message"] = commit.Message,
             };
+        if (cause is { IsCausedByCommit: true, Commit.Merged: { } merged })
+            parent["commit"]!["merged"] = new JsonObject
+            {
+                ["sha"] = merged.Sha,
+                ["author"] = merged.Author,
+                ["message"] = merged.Message,
+            };
     }
 }

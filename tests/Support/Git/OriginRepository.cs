@@ -36,6 +36,30 @@ internal sealed class OriginRepository : IDisposable
     public string CommitSubmodule(string branch, string path) =>
         Commit(branch, tree => tree.AddGitLink(path, new ObjectId(new string('a', 40))));
 
+    /// <summary>Starts a branch at the tip of another one.</summary>
+    public void Fork(string branch, string from) =>
+        _repository.Refs.Add("refs/heads/" + branch, _repository.Branches[from].Tip.Id);
+
+    /// <summary>Merges a branch that has no conflicts.</summary>
+    /// <returns>The SHA of the merge commit.</returns>
+    public string Merge(string branch, string other)
+    {
+        var ours = _repository.Branches[branch].Tip;
+        var theirs = _repository.Branches[other].Tip;
+        var tree = _repository.ObjectDatabase.MergeCommits(ours, theirs, new MergeTreeOptions()).Tree;
+        var person = new Signature(Author, "ada@example.com", theirs.Committer.When.AddHours(1));
+        var merge = _repository.ObjectDatabase.CreateCommit(
+            person,
+            person,
+            $"Merge {other}",
+            tree,
+            [ours, theirs],
+            false
+        );
+        Reset(branch, merge.Sha);
+        return merge.Sha;
+    }
+
     /// <summary>Deletes the branch, so that the next commit to it starts a new history.</summary>
     public void DeleteBranch(string branch) => _repository.Refs.Remove("refs/heads/" + branch);
 

@@ -316,7 +316,7 @@ public sealed class AuditCacheTests : IDisposable
             ChangeId = "c1",
             Origin = origin,
             Person = "Åsa",
-            Commit = new CommitFacts(Source, "4f2a", "Ada", "Grow orders"),
+            Commit = new CommitFacts(Source, "4f2a", "Ada", "Grow orders") { Sequence = 7, NewerCommits = 2 },
             ClientImpact = 7,
             Creations = [$"{Invoices}", null!],
         };

@@ -148,6 +148,26 @@ public sealed class AuditIndexTests : IDisposable
     }
 
     [Fact]
+    public void Commits_of_one_push_are_listed_in_the_order_of_Git()
+    {
+        var head = _log.Observe("Third");
+        _log.Apply(RequestOf(CommitOf("Second") with { Sequence = head.Sequence, NewerCommits = 1 }, Orders));
+        _log.Apply(RequestOf(CommitOf("First") with { Sequence = head.Sequence, NewerCommits = 2 }, Invoices));
+
+        Assert.Equal(["Third", "Second", "First"], Commits(All).Select(commit => commit.Subject));
+    }
+
+    [Fact]
+    public void Merged_change_names_its_author_and_the_merger()
+    {
+        var edit = new MergedCommit(Hash("Grow"), "Bob <bob@example.org>", "Grow");
+        _log.Apply(RequestOf(CommitOf("Merge") with { Merged = edit }, Orders));
+
+        var change = Assert.Single(_index.Changes(All, new ChangeFilter(), 0, 10).Items);
+        Assert.Equal("Bob, merged by Ada Lovelace", change.Person);
+    }
+
+    [Fact]
     public void Change_that_recurs_under_its_id_is_listed_as_new()
     {
         var recurring = RequestOf(CommitOf("Grow orders"), Orders);
