@@ -34,6 +34,13 @@ public sealed class ServerApiException(bool isRejection, string message, Excepti
     /// </summary>
     public string? Reason { get; init; }
 
+    /// <summary>The operation that Kafka has failed, such as <c>create topic orders</c>; null if unknown.</summary>
+    public string? Operation
+    {
+        get => field ?? (InnerException as ServerApiException)?.Operation;
+        init;
+    }
+
     /// <summary>Why no connection could be used, or null if the server responded to the request.</summary>
     public ConnectionFailure? ConnectionFailure
     {

@@ -65,7 +65,11 @@ internal static class KafkaErrors
     /// <summary>Converts a Kafka error to an exception.</summary>
     /// <param name="operation">The operation that failed, such as <c>create topic orders</c>.</param>
     public static ServerApiException ToException(string operation, Error error, Exception? inner = null) =>
-        new(IsRejection(error.Code), Describe(operation, error.Code, error.Reason), inner) { Code = (int)error.Code };
+        new(IsRejection(error.Code), Describe(operation, error.Code, error.Reason), inner)
+        {
+            Code = (int)error.Code,
+            Operation = operation,
+        };
 
     /// <summary>Throws if an error code in a response is not 0.</summary>
     /// <param name="code">The error code from the response.</param>

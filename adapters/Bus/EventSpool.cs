@@ -177,7 +177,10 @@ internal sealed class EventSpool : IDisposable
             throw new SpoolException(
                 $"the spool is full: {PendingCount} unconfirmed events use {_state.PendingBytes} of "
                     + $"{_maxPendingBytes} bytes; restore the connection to Kafka"
-            );
+            )
+            {
+                IsFull = true,
+            };
         var records = Array.ConvertAll(events, pending => (SpoolRecord)new SpoolRecord.Appended(pending));
         _file.Append(records);
         _state = records.Aggregate(_state, (state, record) => state.With(record));

@@ -193,15 +193,15 @@ internal sealed class AuditLogOptions
     /// <returns>
     /// The worker's StatefulSet, or else the embedded event topic of <c>run</c>. Both are null for the demo.
     /// </returns>
-    private static async Task<(KubeObject? Worker, EventTopicTarget? RunTopic)> FindWorkerAsync(
+    private async Task<(KubeObject? Worker, EventTopicTarget? RunTopic)> FindWorkerAsync(
         Lazy<KubernetesAccess> kubernetes,
         LocalEventTopics localTopics,
         string? @namespace,
         CancellationToken cancellationToken
     )
     {
-        const string Unspecified =
-            $"no audit log is specified; pass --bootstrap-servers or --file, or set {BootstrapVariable}";
+        var flags = _file.Parents.Any() ? "--bootstrap-servers or --file" : "--bootstrap-servers";
+        var unspecified = $"no audit log is specified; pass {flags}, or set {BootstrapVariable}";
         try
         {
             if (DemoClient.Find(kubernetes.Value.Api) is not null)
@@ -215,12 +215,12 @@ internal sealed class AuditLogOptions
         catch (Exception failure) when (failure is KubeConfigException or YamlException or KubernetesApiException)
         {
             throw new CommandException(
-                $"{Unspecified}. The search for an installation failed: {FailureMessages.Describe(failure)}",
+                $"{unspecified}. The search for an installation failed: {FailureMessages.Describe(failure)}",
                 failure
             );
         }
 
         var place = @namespace is null ? "this Kubernetes cluster" : $"the namespace {@namespace}";
-        throw new CommandException($"{Unspecified}. GitOpsKafka is not installed in {place}");
+        throw new CommandException($"{unspecified}. GitOpsKafka is not installed in {place}");
     }
 }

@@ -24,12 +24,8 @@ internal static class DemoEventText
             PlatformEvent.ChangeRequested change =>
                 $"{PlanPrinter.OperationName(change.Operation)} because of {EventText.DescribeCause(change.Cause)}",
             PlatformEvent.ChangeStarted change => $"by worker {change.Worker}, attempt {change.Attempt}",
-            PlatformEvent.ChangeProgressed progress => (
-                progress with
-                {
-                    Step = progress.Step.Split(" because of ")[0],
-                }
-            ).Describe(),
+            PlatformEvent.ChangeProgressed { RestartedPod: { } pod } progress =>
+                $"restart {pod} ({progress.Done} of {progress.Total})",
             PlatformEvent.ChangeApplied change =>
                 $"in {Durations.Format(TimeSpan.FromMilliseconds(change.DurationMs))}",
             _ => EventText.Describe(data),

@@ -38,7 +38,7 @@ internal sealed class LivePlanner(CliServices services)
             unknown.Add,
             cancellationToken
         );
-        plan = IgnoredManifest.AddReportedBlocks(ExternalPreview.Refine(plan, revision, observed), revision, observed);
+        plan = IgnoredManifest.AddReportedBlocks(ExternalPreview.Refine(plan, revision, observed), observed);
         var writes = new WritePreview(kubernetes.Api, notes.Add);
         previews = await writes.AddToAsync(previews, plan, observed, cancellationToken);
         var preview = PreviewedPlan.Of(plan, revision, observed, unknown, previews);

@@ -51,8 +51,7 @@ internal sealed class DiscoveredAuditLog(
         }
         catch (Exception failure) when (failure is not OperationCanceledException)
         {
-            // This command has no --file.
-            var reason = FailureMessages.Describe(failure).Replace(" or --file", "", StringComparison.Ordinal);
+            var reason = FailureMessages.Describe(failure);
             WarnOnce($"the console cannot show the audit log: {reason}");
             throw new AuditLogException(AuditLogFailure.TopicUnreadable, reason, failure);
         }

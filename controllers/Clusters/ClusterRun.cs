@@ -35,8 +35,7 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// <summary>Identifies the restarts for which the certificates were last reconciled.</summary>
     public string? PreparedRestarts { get; set; }
 
-    /// <summary>The highest number of nodes that this run has seen in its rolling restart.</summary>
-    public int RestartTotal { get; set; }
+    public RestartCount Restarts { get; } = new();
 
     /// <summary>
     /// The UIDs of the pods whose restart was reported, so that a repeated decision is not reported twice.

@@ -190,16 +190,16 @@ internal sealed class WriteGate(
     {
         await caches.WaitForSyncAsync(cancellationToken);
         var hasStatus = UpdateConfirmation.IsSupportedBy(run.Request.Cause.ActiveCommit.Source, Observe());
-        var step = UpdateConfirmation.StepAt(time.GetUtcNow(), needsEvent: !hasStatus);
+        var request = new ConfirmationRequest { RequestedAt = time.GetUtcNow(), NeedsEvent = !hasStatus };
         var token = run is ChangeRun update
-            ? UpdateConfirmation.TokenOf(update.Desired, step)
-            : UpdateConfirmation.TokenOfDeletion(run.Request.Resource, step);
+            ? UpdateConfirmation.TokenOf(update.Desired, request)
+            : UpdateConfirmation.TokenOfDeletion(run.Request.Resource, request);
         inbox.Await(token);
         try
         {
             return await ReportStepAsync(
                 run,
-                step,
+                UpdateConfirmation.WorkFor(request),
                 () => AwaitConfirmationAsync(run, effect, token, cancellationToken),
                 cancellationToken
             );
@@ -213,24 +213,24 @@ internal sealed class WriteGate(
     /// <summary>Shows a step in the status of the resource during a wait.</summary>
     private async Task<string?> ReportStepAsync(
         Run run,
-        string step,
+        Work work,
         Func<Task<string?>> wait,
         CancellationToken cancellationToken
     )
     {
         if (Dependencies.IsAppliedInParent(run.Request.Resource.Kind))
         {
+            var health = work.ToProgress();
             // Another attempt is no progress, which would keep "reconcile --wait" from reporting the failure.
-            Health health = run is DeleteRun { ServerFailure: { } reason }
-                ? new Health.Retrying(reason, step)
-                : new Health.Progressing("Progressing", step);
+            if (run is DeleteRun { ServerFailure: { } reason })
+                health = new Health.Retrying(reason, health.Message) { Details = health.Details };
             await run.Controller!.ReportAsync(run, health, cancellationToken);
             return await wait();
         }
 
         // A loop writes the status of a cluster. Its controller would reword the step, or skip it after a recent one.
         var previous = workTracker.Get(run.Request.Resource);
-        workTracker.Set(run.Request.Resource, new Work(step));
+        workTracker.Set(run.Request.Resource, work);
         try
         {
             return await wait();

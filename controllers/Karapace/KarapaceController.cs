@@ -50,7 +50,10 @@ internal sealed class KarapaceController<T>(
     public override Task ReportAsync(Run run, Health health, CancellationToken cancellationToken)
     {
         if (workTracker.Get(run.Request.Resource)?.Step != health.Message)
-            workTracker.Set(run.Request.Resource, new Work(health.Message));
+            workTracker.Set(
+                run.Request.Resource,
+                new Work(health.Message) { Confirmation = health.Details?.Confirmation }
+            );
         return Task.CompletedTask;
     }
 

@@ -90,7 +90,8 @@ internal sealed class OutcomeReporter(
     )
     {
         workTracker.Set(request.Resource, new Work(text));
-        StepTrace.AddProgress(text);
+        if (progress is [PlatformEvent.ChangeProgressed first, ..])
+            StepTrace.AddProgress(first);
         await publisher.PublishAsync(progress, cancellationToken);
         await events.RecordAsync(live, "Progressing", text, isWarning: false, cancellationToken);
     }

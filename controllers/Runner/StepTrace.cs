@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using GitOpsKafka.Adapters.Tracing;
+using GitOpsKafka.Platform.Events;
 
 namespace GitOpsKafka.Controllers.Runner;
 
@@ -11,8 +12,6 @@ internal sealed class StepTrace : IDisposable
 {
     private const string StepName = "step";
 
-    private static readonly string[] Separators = [": ", " because "];
-
     private Wait? _wait;
 
     /// <summary>Adds a name to the span of the running step.</summary>
@@ -23,10 +22,11 @@ internal sealed class StepTrace : IDisposable
             span.DisplayName = $"{StepName} {step.GetType().Name.Replace("Step", "", StringComparison.Ordinal)}";
     }
 
-    /// <summary>Adds progress to the span of the running step.</summary>
-    /// <param name="text">Only the action is kept. Its reason and details can quote configuration values.</param>
-    public static void AddProgress(string text) =>
-        Spans.AddEvent(text.Split(Separators, 2, StringSplitOptions.None)[0]);
+    /// <summary>
+    /// Adds progress to the span of the running step. It omits the text, which can quote configuration values.
+    /// </summary>
+    public static void AddProgress(PlatformEvent.ChangeProgressed progress) =>
+        Spans.AddEvent(progress.RestartedPod is { } pod ? $"restart {pod}" : $"{progress.Done} of {progress.Total}");
 
     /// <summary>Takes one step in its own span.</summary>
     public async Task<StepResult> RunAsync(Func<Task<StepResult>> takeStep)

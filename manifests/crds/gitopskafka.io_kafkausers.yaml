@@ -367,6 +367,68 @@ spec:
                 items:
                   type: object
                   properties:
+                    details:
+                      description: Facts of the message that GitOpsKafka reads itself. They may change in any release.
+                      type: object
+                      properties:
+                        block:
+                          description: What blocks the change.
+                          type: object
+                          properties:
+                            declaredFields:
+                              description: In the mode Observe, the fields that differ because of a commit. The others are drift.
+                              type: array
+                              items:
+                                type: string
+                              x-kubernetes-list-type: atomic
+                            file:
+                              description: The ignored file that may describe the resource.
+                              type: string
+                            namesDeadline:
+                              description: True if the message gives the end of a deletion delay that keeps running.
+                              type: boolean
+                            otherSource:
+                              description: The source of that file, unless it is the source of the resource.
+                              type: string
+                        confirmation:
+                          description: The request of a worker that the reconciler confirms an irreversible change.
+                          type: object
+                          properties:
+                            needsEvent:
+                              description: True if the source has no status, so that the reconciler must respond with an event.
+                              type: boolean
+                            requestedAt:
+                              description: Time of the request, which only identifies it.
+                              type: string
+                              format: date-time
+                        holder:
+                          description: The resource that holds the change, as kind/namespace/name.
+                          type: string
+                        lastKnownMessage:
+                          description: The message before the server became unreachable.
+                          type: string
+                        lastKnownReason:
+                          description: The reason before the server became unreachable.
+                          type: string
+                        pods:
+                          description: Why pods of the resource do not run.
+                          type: object
+                          properties:
+                            cause:
+                              description: The problems of the pods.
+                              type: string
+                            nextStep:
+                              description: The remedy for the first problem.
+                              type: string
+                            summary:
+                              description: The message without the cause and the next step.
+                              type: string
+                        step:
+                          description: The step of a change that waits.
+                          type: string
+                        waitingFor:
+                          description: What the step waits for.
+                          type: string
                     lastTransitionTime:
                       description: Time when the condition last changed from one status to another.
                       type: string

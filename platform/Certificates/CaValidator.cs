@@ -16,25 +16,30 @@ internal static class CaValidator
     public static IEnumerable<CertificateProblem> Validate(
         ImmutableArray<Certificate> certificates,
         PrivateKeyPem? key,
-        DateTimeOffset now
+        DateTimeOffset now,
+        string fileName
     ) =>
         certificates is [var certificate, ..]
-            ? CheckKey(certificate, key).Concat(CheckCertificate(certificate, now))
+            ? CheckKey(certificate, key, fileName).Concat(CheckCertificate(certificate, now))
             : [];
 
-    private static IEnumerable<CertificateProblem> CheckKey(Certificate certificate, PrivateKeyPem? key)
+    private static IEnumerable<CertificateProblem> CheckKey(
+        Certificate certificate,
+        PrivateKeyPem? key,
+        string fileName
+    )
     {
         using var signingKey = key is null ? null : SigningKey.TryRead(key);
         if (signingKey is null)
             yield return new(
                 "CERT-002",
-                "ca.key has no readable private key: provide an unencrypted ECDSA or RSA key in PEM format "
+                $"{fileName}.key has no readable private key: provide an unencrypted ECDSA or RSA key in PEM format "
                     + "(PKCS#8, PKCS#1 or SEC1)"
             );
         else if (signingKey.PublicKey != certificate.PublicKey)
             yield return new(
                 "CERT-003",
-                $"ca.key does not match the first certificate in ca.crt ({certificate.Subject}): "
+                $"{fileName}.key does not match the first certificate in {fileName}.crt ({certificate.Subject}): "
                     + "provide the key of that certificate, or put the matching certificate first"
             );
         else if (signingKey.IsTooShort)

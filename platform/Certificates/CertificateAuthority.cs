@@ -55,7 +55,13 @@ public sealed class CertificateAuthority
     /// <param name="key">
     /// An unencrypted PEM key in PKCS#8, PKCS#1 or SEC1 format: ECDSA, or RSA with at least 2048 bits.
     /// </param>
-    public static CaReadResult Read(string? certificates, PrivateKeyPem? key, DateTimeOffset now)
+    /// <param name="fileName">The name of both files without the extension, for the messages.</param>
+    public static CaReadResult Read(
+        string? certificates,
+        PrivateKeyPem? key,
+        DateTimeOffset now,
+        string fileName = "ca"
+    )
     {
         var (parsed, problems) = (ImmutableArray<Certificate>.Empty, ImmutableArray<CertificateProblem>.Empty);
         try
@@ -68,7 +74,7 @@ public sealed class CertificateAuthority
             [
                 new CertificateProblem(
                     "CERT-001",
-                    "ca.crt contains a PEM block that is not a valid certificate: "
+                    $"{fileName}.crt contains a PEM block that is not a valid certificate: "
                         + "provide the certificates in PEM format"
                 ),
             ];
@@ -78,8 +84,8 @@ public sealed class CertificateAuthority
         [
             .. problems,
             .. parsed.IsEmpty && problems.IsEmpty
-                ? [new CertificateProblem("CERT-001", "ca.crt contains no certificate in PEM format")]
-                : CaValidator.Validate(parsed, key, now),
+                ? [new CertificateProblem("CERT-001", $"{fileName}.crt contains no certificate in PEM format")]
+                : CaValidator.Validate(parsed, key, now, fileName),
         ];
         return problems.IsEmpty
             ? new CaReadResult.Usable(new CertificateAuthority(parsed, key!))

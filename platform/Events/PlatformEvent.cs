@@ -327,6 +327,10 @@ public abstract record PlatformEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public PauseData? Pause { get; init; }
 
+        /// <summary>The pod that this step of a rolling restart deletes. Null in all other events.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? RestartedPod { get; init; }
+
         public override string EventType => TypeName;
 
         public override ResourceKey About => Resource;
@@ -343,9 +347,8 @@ public abstract record PlatformEvent
                 (_, { } copying) => $"{ChangeId}/progressed/{Done}/{copying.BytesLeft}",
                 _ when Pause is { } pause =>
                     $"{ChangeId}/{(pause.Until is null ? "paused" : "resumed")}/{pause.Since.ToUnixTimeMilliseconds()}",
-                // A change can have several steps that count nothing.
-                _ when Done == 0 => $"{ChangeId}/progressed/0/{Step.Split(' ')[0]}",
-                _ => $"{ChangeId}/progressed/{Done}",
+                // Several steps can have the same count, such as a restart and the start of the next phase.
+                _ => $"{ChangeId}/progressed/{Done}/{Planner.Hash([Step])[..8]}",
             };
 
         /// <summary>

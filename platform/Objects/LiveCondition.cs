@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Objects;
 
@@ -12,6 +13,9 @@ public readonly struct LiveCondition(JsonElement json)
     public string Reason => Text("reason");
 
     public string Message => Text("message");
+
+    public ConditionDetails? Details =>
+        json.At(ConditionDetails.Field)?.Deserialize<ConditionDetails>(ResourceJson.Options);
 
     /// <summary>The last transition time as it is written, which identifies one occurrence of the condition.</summary>
     public string SinceText => Text("lastTransitionTime");

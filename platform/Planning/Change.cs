@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Resources;
 
@@ -54,6 +55,9 @@ public sealed record Change(
     /// <summary>The step that the status reports for work in progress; null if there is none.</summary>
     public string? Step { get; init; }
 
+    /// <summary>The confirmation that the work in progress waits for; null if there is none.</summary>
+    public ConfirmationRequest? Confirmation { get; init; }
+
     /// <summary>
     /// Whether the change is blocked and the status of the live resource does not report the reason yet.
     /// </summary>
@@ -107,4 +111,9 @@ public enum ChangeOperation
 /// One word in CamelCase, such as DeletionProtected, TooManyDeletes, EmptyRevision or Paused.
 /// </param>
 /// <param name="Explanation">One sentence that says what to do.</param>
-public sealed record BlockReason(string Code, string Explanation);
+public sealed record BlockReason(string Code, string Explanation)
+{
+    /// <summary>The facts of the explanation that a later plan needs. Absent for most reasons.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BlockDetails? Details { get; init; }
+}

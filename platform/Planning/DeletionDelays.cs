@@ -28,8 +28,6 @@ public static class DeletionDelays
     /// <summary>The value of the field in the manifests that GitOpsKafka writes for users.</summary>
     public const string Recommended = "24h";
 
-    private const string RunningPrefix = "the deletion delay still ";
-
     /// <summary>
     /// A worker reports the block after it has recorded the deadline, which may be only seconds away.
     /// </summary>
@@ -116,11 +114,14 @@ public static class DeletionDelays
     /// <summary>Returns the block with the deadline of a resource whose delay has started.</summary>
     public static BlockReason WithDeadline(BlockReason block, KubeObject live)
     {
-        if (IsMentionedIn(block))
+        if (block.Code is Reason or Due || block.Details?.NamesDeadline == true)
             return block;
-        var delay =
-            RunningPrefix + (DeadlineOf(live) is { } deadline ? $"ends at {Format(deadline)}" : "has no valid end");
-        return block with { Explanation = $"{delay}; {block.Explanation}" };
+        var end = DeadlineOf(live) is { } deadline ? $"ends at {Format(deadline)}" : "has no valid end";
+        return block with
+        {
+            Explanation = $"the deletion delay still {end}; {block.Explanation}",
+            Details = (block.Details ?? new BlockDetails()) with { NamesDeadline = true },
+        };
     }
 
     /// <summary>Returns the block of a deletion that is still delayed, or the deletion unchanged.</summary>
@@ -280,9 +281,6 @@ public static class DeletionDelays
     /// <summary>Returns whether the new version of a server has a shorter delay, or no longer has one.</summary>
     internal static bool IsShortened(KubeObject previous, KubeObject desired) =>
         LengthOf(TextOf(desired)) < LengthOf(TextOf(previous));
-
-    internal static bool IsMentionedIn(BlockReason block) =>
-        block.Code is Reason or Due || block.Explanation.StartsWith(RunningPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns whether a deletion would proceed by itself, and has no deadline of its own.</summary>
     private static bool CanBeHeld(Change deletion, ObservedState observed) =>

@@ -17,14 +17,15 @@ public sealed record Hold(ResourceKey Holder, string Message)
     /// <summary>The reason of the conditions of a held resource. No worker is active for such a resource.</summary>
     public const string WaitingForRestore = nameof(WaitingForRestore);
 
-    public Health ToHealth() => new Health.Retrying(WaitingForRestore, Message) { Holder = Holder };
+    public Health ToHealth() =>
+        new Health.Retrying(WaitingForRestore, Message) { Details = new() { Holder = $"{Holder}" } };
 
     /// <summary>Returns the resource that the reported hold names, or null if the status reports no hold.</summary>
     public static ResourceKey? HolderOf(KubeObject live) =>
-        ReportedBy(live)
-            ?.Split(' ')
-            .Select(word => ResourceKey.TryParse(word, out var key) ? key : null)
-            .FirstOrDefault(key => key is not null && ResourceKinds.Find(key.Kind) is not null);
+        live.FindTrueCondition("Reconciling")?.Details?.Holder is { } holder
+        && ResourceKey.TryParse(holder, out var key)
+            ? key
+            : null;
 
     /// <summary>Returns the message of the hold that the status reports, or null if it reports none.</summary>
     public static string? ReportedBy(KubeObject? live) =>

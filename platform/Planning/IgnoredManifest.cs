@@ -36,7 +36,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
     /// Adds the blocks that files of other sources cause to a plan that has not read those sources. Only the status
     /// shows them, after the reconciler has planned the deletion.
     /// </summary>
-    public static Plan AddReportedBlocks(Plan plan, Revision revision, ObservedState observed)
+    public static Plan AddReportedBlocks(Plan plan, ObservedState observed)
     {
         return plan with { Changes = [.. plan.Changes.Select(AddBlock)] };
 
@@ -44,8 +44,7 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
             change.Operation == ChangeOperation.Delete
             && (change.Blocked is null or { Code: NeededApproval.Code } || change.IsScheduled)
             && observed.Find(ResourceKinds.ObjectOf(change.Key)) is { } live
-            && ReportedBlock.Of(live)?.Reason is { Code: Code } block
-            && block.Explanation.Contains($"in {revision.Commit.Source.Kind}/", StringComparison.Ordinal)
+            && ReportedBlock.Of(live)?.Reason is { Code: Code, Details.OtherSource: not null } block
                 ? change with
                 {
                     Blocked = block,
@@ -76,12 +75,12 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
         {
             var live = observed.Find(ResourceKinds.ObjectOf(key))!;
             if (Find(own, live) is { } found)
-                blocks[key] = new BlockReason(Code, found.Explain());
+                blocks[key] = found.ToBlock(otherSource: null);
             foreach (var (source, manifests) in others)
             {
                 var isInScope = OtherSources.IsInScope(key, source, observed.Others.ReconcilerNamespace);
                 if (isInScope && Find(manifests, live) is { } moved)
-                    blocks.TryAdd(key, new BlockReason(Code, $"in {source}, {moved.Explain()}"));
+                    blocks.TryAdd(key, moved.ToBlock(source));
             }
         }
 
@@ -124,6 +123,12 @@ public sealed record IgnoredManifest(string File, string? Kind, string? Namespac
         return bounds.Any(prefix => $"/{name}".Contains(prefix + Name, StringComparison.Ordinal))
             && bounds.Any(suffix => $"{name}/".Contains(Name + suffix, StringComparison.Ordinal));
     }
+
+    private BlockReason ToBlock(ResourceKey? otherSource) =>
+        new(Code, otherSource is null ? Explain() : $"in {otherSource}, {Explain()}")
+        {
+            Details = new BlockDetails { File = Evidence?.Path ?? File, OtherSource = otherSource?.ToString() },
+        };
 
     private string Explain()
     {

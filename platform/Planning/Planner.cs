@@ -222,7 +222,14 @@ public static class Planner
                 change = change with { Operation = ChangeOperation.Update, Cause = difference.DesiredStateCause };
         }
 
-        return change is null ? null : change with { IsInProgress = true, Step = ReconcileProgress.CurrentStep(live) };
+        if (change is null)
+            return null;
+        return change with
+        {
+            IsInProgress = true,
+            Step = ReconcileProgress.CurrentStep(live),
+            Confirmation = UpdateConfirmation.RequestOf(live),
+        };
     }
 
     private static Change WithRetryState(Change change, ObservedState observed)

@@ -1,3 +1,5 @@
+using GitOpsKafka.Platform.Resources;
+
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>What the statuses show of the unfinished work of one resource. Immutable.</summary>
@@ -9,6 +11,9 @@ public sealed record ProgressSign(string? Step, string Fingerprint)
 
     /// <summary>Whether a worker or a job is active. One of its steps, such as a log recovery, can take long.</summary>
     public bool IsLongRunning { get; init; }
+
+    /// <summary>Why pods of the resource do not run; null if the status names no cause.</summary>
+    public PodFailure? Pods { get; init; }
 
     /// <inheritdoc cref="Kinds.KindDefinition.AllowedWaitOf"/>
     public TimeSpan? AllowedWait { get; init; } = TimeSpan.Zero;

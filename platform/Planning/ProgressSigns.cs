@@ -34,12 +34,13 @@ public sealed class ProgressSigns(ObservedState observed)
             return ProgressSign.None;
 
         var step = ReconcileProgress.CurrentStep(live) ?? "";
+        var sign = new ProgressSign(step, step) { Pods = reconciling.Details?.Pods };
         // A job reports its progress in the fields of the status, and keeps its message.
         if (reconciling.Reason == ReconcileProgress.JobRunning)
-            return new ProgressSign(step, live.ResourceVersion) { IsLongRunning = true };
+            return sign with { Fingerprint = live.ResourceVersion, IsLongRunning = true };
         if (!ReconcileProgress.IsReconciling(live) || live.IsCondition("Ready", "False"))
-            return new ProgressSign(step, step);
-        return new ProgressSign(step, step)
+            return sign;
+        return sign with
         {
             IsLongRunning = true,
             AllowedWait = ResourceKinds.Get(live.Key.Type.Kind).AllowedWaitOf(live),

@@ -35,9 +35,8 @@ public sealed record RemovalEvidence(
         var keepsBlock =
             DependsOnAge
             && Removals.BlockOf(live)?.Reason.Code == IgnoredManifest.Code
-            // Without the message, any entry may be the cause.
-            && ReportedBlock.Of(live)?.Reason.Explanation.Contains($"{Path} may describe", StringComparison.Ordinal)
-                != false;
+            // Without the details, any entry may be the cause.
+            && (ReportedBlock.Of(live)?.Reason.Details?.File ?? Path) == Path;
         return !keepsBlock && Declared.Contains(ResourceKinds.ResourceOf(live.Key));
     }
 }

@@ -35,7 +35,5 @@ public static class Removals
 
     /// <summary>Returns whether a worker has started a delay. An earlier release recorded that in the block.</summary>
     internal static bool IsDelayed(KubeObject live) =>
-        Of(live) is { } removal
-            ? removal.Delayed == true
-            : ReportedBlock.Of(live) is { } block && DeletionDelays.IsMentionedIn(block.Reason);
+        Of(live) is { } removal ? removal.Delayed == true : DeletionDelays.IsReported(live);
 }

@@ -29,7 +29,7 @@ public sealed record ReportedBlock(ResourceKey Key, BlockReason Reason, DateTime
         live.FindTrueCondition(ConditionType) is { } condition
             ? new ReportedBlock(
                 ResourceKinds.ResourceOf(live.Key),
-                new BlockReason(condition.Reason, condition.Message),
+                new BlockReason(condition.Reason, condition.Message) { Details = condition.Details?.Block },
                 condition.Since ?? default
             )
             : null;

@@ -22,7 +22,13 @@ public static class UnknownHeads
             .Any(condition =>
                 condition.Text("type") == "Ready"
                 && condition.Text("status") != "True"
-                && condition.Text("reason") is not (SourceOwnership.Code or MissingResources.ConditionReason)
+                && condition.Text("reason")
+                    is not (
+                        SourceOwnership.Code
+                        or MissingResources.ConditionReason
+                        or PassFailures.SpoolFull
+                        or PassFailures.ReconciliationFailed
+                    )
             );
 
     /// <returns>The status of a GitSource or of the configured repository; null if it has none.</returns>

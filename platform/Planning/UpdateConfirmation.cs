@@ -1,59 +1,60 @@
-using System.Globalization;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Planning;
 
 /// <summary>
-/// The exchange before an update that cannot be undone. The worker reports a unique step in the status of the resource.
-/// The reconciler then fetches the branch, and lists the token of that step in the status of the source if the head
-/// still has the manifest. The result thus follows every wait of the change, and no clocks are compared. If
-/// the worker finds no status of the source, its step asks for an event instead. Pure.
+/// The exchange before an update that cannot be undone. The worker reports a <see cref="ConfirmationRequest"/> in the
+/// status of the resource. The reconciler then fetches the branch, and lists the token of that request in the status of
+/// the source if the head still has the manifest. The result thus follows every wait of the change, and no clocks are
+/// compared. Pure.
 /// </summary>
 public static class UpdateConfirmation
 {
-    private const string StepPrefix = "waiting for the reconciler to confirm that Git still has this update, since ";
-
-    private const string EventSuffix = " (the source has no status)";
-
     private const string EventPrefix = "event-";
 
-    public static string StepAt(DateTimeOffset time, bool needsEvent) =>
-        StepPrefix + time.ToString("O", CultureInfo.InvariantCulture) + (needsEvent ? EventSuffix : "");
+    /// <summary>Returns the work that the status reports while a worker waits for a confirmation.</summary>
+    public static Work WorkFor(ConfirmationRequest request) =>
+        new($"waiting for the reconciler to confirm that Git still has this update, since {request.RequestedAt:O}")
+        {
+            Confirmation = request,
+        };
+
+    /// <summary>Returns the request that the status of a resource has, or null if it has none.</summary>
+    public static ConfirmationRequest? RequestOf(KubeObject live) =>
+        live.FindTrueCondition("Reconciling")?.Details?.Confirmation;
 
     /// <summary>Returns whether the reconciler must answer a token with an event.</summary>
     public static bool NeedsEvent(string token) => token.StartsWith(EventPrefix, StringComparison.Ordinal);
 
     /// <returns>The token that a worker waits for; null if there is none, or if the change must not proceed.</returns>
     public static string? TokenOf(Change change) =>
-        change is { Blocked: null, Desired: { IsUnmanaged: false } desired } && FindStep(change.Step) is { } step
-            ? TokenOf(desired, step)
+        change is { Blocked: null, Desired: { IsUnmanaged: false } desired, Confirmation: { } request }
+            ? TokenOf(desired, request)
             : null;
 
     /// <summary>
-    /// Reads the step from a live cluster. A plan omits it until the manifest is applied, and has no change at all
+    /// Reads the request from a live cluster. A plan omits it until the manifest is applied, and has no change at all
     /// while only a dynamic setting differs that the reconciler has not observed.
     /// </summary>
     /// <inheritdoc cref="TokenOf(Change)" path="/returns"/>
     public static string? TokenOf(KubeObject live, Revision revision, Plan plan) =>
-        FindStep(ReconcileProgress.CurrentStep(live)) is { } step
+        RequestOf(live) is { } request
         && FindDesired(ResourceKinds.ResourceOf(live.Key), revision, plan) is { } desired
         && !plan.Changes.Any(other =>
             other.Key == desired.Key
             && other is ({ Blocked: not null, IsInProgress: false } or { NeededApproval: not null })
         )
-            ? TokenOf(desired, step)
+            ? TokenOf(desired, request)
             : null;
 
-    /// <summary>Reads the step from the live resource of a deletion, which a plan omits too.</summary>
+    /// <summary>Reads the request from the live resource of a deletion, which a plan omits too.</summary>
     /// <inheritdoc cref="TokenOf(Change)" path="/returns"/>
     public static string? TokenOfDeletion(Change deletion, KubeObject? live) =>
-        deletion.Blocked is null
-        && live is not null
-        && FindStep(ReconcileProgress.CurrentStep(live)) is { } step
-        && !KeptObjects.IsKept(deletion)
-            ? TokenOfDeletion(deletion.Key, step)
+        deletion.Blocked is null && live is not null && RequestOf(live) is { } request && !KeptObjects.IsKept(deletion)
+            ? TokenOfDeletion(deletion.Key, request)
             : null;
 
     /// <summary>Returns whether a source has a status. The configured repository needs its ConfigMap.</summary>
@@ -76,9 +77,11 @@ public static class UpdateConfirmation
         UnknownHeads.StatusOf(source, observed)?.Text("confirmedUpdates") is { } tokens
         && tokens.Contains(token, StringComparison.Ordinal);
 
-    public static string TokenOf(DesiredResource desired, string step) => TokenOf(desired.Key, desired.Hash, step);
+    public static string TokenOf(DesiredResource desired, ConfirmationRequest request) =>
+        TokenOf(desired.Key, desired.Hash, request);
 
-    public static string TokenOfDeletion(ResourceKey key, string step) => TokenOf(key, ConfirmedDeletions.Mark, step);
+    public static string TokenOfDeletion(ResourceKey key, ConfirmationRequest request) =>
+        TokenOf(key, ConfirmedDeletions.Mark, request);
 
     /// <summary>The API server rounds the time of an edit down to the second.</summary>
     private static bool HasSpecSince(KubeObject source, DateTimeOffset? time) =>
@@ -88,14 +91,10 @@ public static class UpdateConfirmation
             .Where(entry => entry.At("fieldsV1", "f:spec") is not null)
             .All(entry => entry.At("time")?.GetDateTimeOffset().AddSeconds(1) <= time);
 
-    /// <summary>The status of a cluster with an unready pod appends the cause to the step.</summary>
-    private static string? FindStep(string? message) =>
-        message?.StartsWith(StepPrefix, StringComparison.Ordinal) == true ? message.Split(';')[0] : null;
-
     private static DesiredResource? FindDesired(ResourceKey key, Revision revision, Plan plan) =>
         revision.Resources.GetValueOrDefault(key) ?? plan.Defaults.FirstOrDefault(defaults => defaults.Key == key);
 
-    private static string TokenOf(ResourceKey key, string hash, string step) =>
-        (step.EndsWith(EventSuffix, StringComparison.Ordinal) ? EventPrefix : "")
-        + Planner.Hash([$"{key}", hash, step])[..16];
+    private static string TokenOf(ResourceKey key, string hash, ConfirmationRequest request) =>
+        (request.NeedsEvent ? EventPrefix : "")
+        + Planner.Hash([$"{key}", hash, $"{request.RequestedAt.UtcTicks}"])[..16];
 }

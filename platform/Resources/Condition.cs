@@ -34,4 +34,10 @@ public sealed record Condition
 
     [Description("The metadata.generation that this condition is based on.")]
     public long ObservedGeneration { get; init; }
+
+    [Description("Facts of the message that GitOpsKafka reads itself. They may change in any release.")]
+    public ConditionDetails? Details { get; init; }
+
+    /// <summary>Returns the message for a later status, in which the pods may have other problems.</summary>
+    public string MessageWithoutPods() => Details?.Pods?.Summary ?? Message;
 }

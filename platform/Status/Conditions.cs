@@ -27,7 +27,8 @@ public static class Conditions
     ) =>
         [
             .. ConditionsFor(health)
-                .Select(pair => Next(previous, pair.Type, pair.Status, health.Reason, health.Message, generation, now)),
+                .Select(pair => Next(previous, pair.Type, pair.Status, health.Reason, health.Message, generation, now))
+                .Select(next => next.Type == "Reconciling" ? next with { Details = health.Details } : next),
         ];
 
     /// <summary>Returns the conditions for the results of health checks. Ready does not depend on them.</summary>
@@ -61,6 +62,7 @@ public static class Conditions
             Status = "True",
             Reason = reason.Code,
             Message = reason.Explanation,
+            Details = reason.Details is null ? null : new ConditionDetails { Block = reason.Details },
             ObservedGeneration = generation,
             LastTransitionTime = previous?.Since ?? TruncateToSeconds(now),
         };

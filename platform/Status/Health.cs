@@ -7,6 +7,9 @@ namespace GitOpsKafka.Platform.Status;
 /// <param name="Message">One sentence for the condition.</param>
 public abstract record Health(string Reason, string Message)
 {
+    /// <summary>The details of the condition Reconciling; null if it has none.</summary>
+    public ConditionDetails? Details { get; init; }
+
     /// <summary>The resource is in the desired state and available.</summary>
     public sealed record Ready(string Reason, string Message) : Health(Reason, Message);
 
@@ -20,9 +23,6 @@ public abstract record Health(string Reason, string Message)
         /// Whether the worker has stopped trying, so that the reconciler must request the change again.
         /// </summary>
         public bool IsRetryPending { get; init; }
-
-        /// <summary>The resource that holds the change, or null.</summary>
-        public ResourceKey? Holder { get; init; }
     }
 
     /// <summary>The state of the resource could not be read from its server.</summary>

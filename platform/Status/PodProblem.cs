@@ -4,4 +4,8 @@ namespace GitOpsKafka.Platform.Status;
 /// <param name="Reason">The reason for a condition that reports only this problem.</param>
 /// <param name="Cause">A clause that names the pod. It contains no value that changes while the problem lasts.</param>
 /// <param name="NextStep">An imperative clause.</param>
-public sealed record PodProblem(string Reason, string Cause, string NextStep);
+public sealed record PodProblem(string Reason, string Cause, string NextStep)
+{
+    /// <summary>Returns the message of a condition that reports only this problem.</summary>
+    public string Describe() => $"{Cause}; {NextStep}";
+}

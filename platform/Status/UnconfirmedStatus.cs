@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
@@ -9,7 +8,7 @@ namespace GitOpsKafka.Platform.Status;
 
 /// <summary>
 /// Changes the Ready condition of a resource to Unknown while its cluster is unreachable, and back afterward. The
-/// message keeps the last known reason and message, so the end of an outage needs no change for each resource. If the
+/// details keep the last known reason and message, so the end of an outage needs no change for each resource. If the
 /// resource differs after the outage, the reconciler detects that as drift. Pure.
 /// </summary>
 public static class UnconfirmedStatus
@@ -17,7 +16,6 @@ public static class UnconfirmedStatus
     public const string Reason = "ClusterUnreachable";
 
     private const string Ready = "Ready";
-    private const string LastKnown = "; last known: ";
 
     public static bool IsReportedBy(KubeObject live) =>
         live.IsCondition(Ready, "Unknown") && Conditions.Of(live).Exists(IsUnconfirmed);
@@ -27,32 +25,38 @@ public static class UnconfirmedStatus
 
     /// <summary>Returns the reason of Ready before the outage, or null if the status reports no outage.</summary>
     public static string? LastKnownReason(KubeObject? live) =>
-        live is not null && IsReportedBy(live) ? Parse(Conditions.Of(live).Find(IsUnconfirmed)!).Reason : null;
+        live is not null && IsReportedBy(live) ? live.FindCondition(Ready)?.Details?.LastKnownReason : null;
 
     internal static string ReasonBeforeOutage(Condition condition) =>
-        IsUnconfirmed(condition) ? Parse(condition).Reason : condition.Reason;
+        condition.Details?.LastKnownReason ?? condition.Reason;
 
     /// <summary>Returns the status during an outage, or null if the status makes no claim that needs one.</summary>
     public static JsonNode? Begin(KubeObject live, ResourceKey cluster, DateTimeOffset now)
     {
         if (OnlyCondition(live) is not { Type: Ready, Status: "True" } ready)
             return null;
-        var message = $"{cluster} is unreachable, so the state is unknown{LastKnown}{ready.Reason}: {ready.Message}";
-        return WithReady(live, CheckResult.Unknown(Ready, Reason, message), now);
+        var message = $"{cluster} is unreachable, so the state is unknown; last known: {ready.Reason}: {ready.Message}";
+        var unknown = Conditions.Next([], new Health.Unknown(Reason, message), live.Generation, now).Single();
+        var details = new ConditionDetails { LastKnownReason = ready.Reason, LastKnownMessage = ready.Message };
+        return WithConditions(live, [unknown with { Details = details }]);
     }
 
     /// <summary>Returns the status after an outage, or null if the status reports no outage.</summary>
-    public static JsonNode? End(KubeObject live, DateTimeOffset now) =>
-        OnlyCondition(live) is { } ready && IsUnconfirmed(ready) ? WithReady(live, Parse(ready), now) : null;
+    public static JsonNode? End(KubeObject live, DateTimeOffset now)
+    {
+        if (OnlyCondition(live) is not { } ready || !IsUnconfirmed(ready))
+            return null;
+        Health health = ready.Details is { LastKnownReason: { } reason } details
+            ? new Health.Ready(reason, details.LastKnownMessage ?? "")
+            : new Health.Retrying(Reason, "the state before the outage is unknown, so a worker checks it again")
+            {
+                IsRetryPending = true,
+            };
+        return WithConditions(live, Conditions.Next([], health, live.Generation, now));
+    }
 
     private static bool IsUnconfirmed(Condition condition) =>
         condition is { Type: Ready, Status: "Unknown", Reason: Reason };
-
-    private static CheckResult Parse(Condition unconfirmed)
-    {
-        var parts = unconfirmed.Message.Split(LastKnown, 2)[^1].Split(": ", 2);
-        return CheckResult.Healthy(Ready, parts[0], parts[^1]);
-    }
 
     /// <summary>Returns null while a change or a deletion owns the status. A block has its own writer.</summary>
     private static Condition? OnlyCondition(KubeObject live)
@@ -63,11 +67,9 @@ public static class UnconfirmedStatus
         return conditions.Count == 1 ? conditions[0] : null;
     }
 
-    private static JsonNode WithReady(KubeObject live, CheckResult ready, DateTimeOffset now)
+    private static JsonNode WithConditions(KubeObject live, IReadOnlyList<Condition> conditions)
     {
         var status = live.ToNode()["status"]!;
-        ImmutableArray<CheckResult> results = [ready];
-        var conditions = Conditions.Next([], results, [Ready], live.Generation, now).ToList();
         status["conditions"] = JsonSerializer.SerializeToNode(conditions, ResourceJson.Options);
         return status;
     }

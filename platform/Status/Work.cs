@@ -1,4 +1,5 @@
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Status;
 
@@ -20,5 +21,23 @@ public sealed record Work(string Step, BlockReason? Failure = null)
     /// <summary>The hold under which the last change ended; null if there was none.</summary>
     public Hold? Hold { get; init; }
 
+    /// <summary>The confirmation that the work waits for; null if there is none.</summary>
+    public ConfirmationRequest? Confirmation { get; init; }
+
     public string Describe() => WaitingFor is null ? Step : $"{Step}; waiting for {WaitingFor}";
+
+    /// <summary>Returns the health while this work is in progress.</summary>
+    public Health ToProgress()
+    {
+        var progress = new Health.Progressing("Progressing", Describe());
+        if (WaitingFor is null && Confirmation is null)
+            return progress;
+        var details = new ConditionDetails
+        {
+            Step = Step,
+            WaitingFor = WaitingFor,
+            Confirmation = Confirmation,
+        };
+        return progress with { Details = details };
+    }
 }

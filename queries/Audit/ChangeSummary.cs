@@ -103,6 +103,9 @@ public sealed record ChangeSummary(ChangeHistory History)
             _ => null,
         };
 
+    /// <summary>Why the change is blocked; null unless that is its outcome.</summary>
+    public BlockReason? BlockReason => Outcome == "blocked" ? Block?.Reason : null;
+
     /// <summary>
     /// The time from the request to the outcome; null if the change is open or its request was not read.
     /// </summary>

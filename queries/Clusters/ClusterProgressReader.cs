@@ -15,9 +15,6 @@ namespace GitOpsKafka.Queries.Clusters;
 /// </summary>
 internal static class ClusterProgressReader
 {
-    /// <summary>Separates the step from the reason for waiting in a status message. See <c>Work.Describe</c>.</summary>
-    private const string WaitingSeparator = "; waiting for ";
-
     private const int MaxMoves = 10;
 
     /// <param name="pods">The pods and StatefulSets; null if they are unknown.</param>
@@ -37,7 +34,14 @@ internal static class ClusterProgressReader
         var moves = state.Reassignments.Value ?? [];
         if (live.IsTerminating || (condition is null && moves.Count == 0))
             return null;
-        var message = (condition?.Message ?? "partitions are being reassigned").Split(WaitingSeparator, 2);
+        var step = condition?.Message ?? "partitions are being reassigned";
+        string? waitingFor = null;
+        if (condition?.Details is { Step: { } waitingStep, WaitingFor: { } awaited } details)
+        {
+            step = waitingStep;
+            waitingFor = details.Pods?.AppendTo(awaited) ?? awaited;
+        }
+
         var restarts = condition is null || pods is null ? [] : RestartsOf(cluster, live, pods);
         var rows = moves
             .Take(MaxMoves)
@@ -49,7 +53,7 @@ internal static class ClusterProgressReader
             ));
         // The audit log counts a restart when it begins, so the pods are the better source for restarts.
         var countsNodes = !restarts.IsEmpty && moves.Count == 0;
-        return new ClusterProgress(message[0], message.ElementAtOrDefault(1), restarts, [.. rows], moves.Count)
+        return new ClusterProgress(step, waitingFor, restarts, [.. rows], moves.Count)
         {
             Pause = PauseOf(live, change, mayRestart: pods is null || !restarts.IsEmpty),
             MovingBrokers = CountByBroker(moves),

@@ -32,7 +32,7 @@ internal static class ExpectedOutages
 
         return check.Reason switch
         {
-            "UnderReplicated" or "VotersLag" or "VotersMissing" or "LogDirsUnknown" => true,
+            "UnderReplicated" or "VotersLag" or "VotersMissing" or "VoterRestarting" or "LogDirsUnknown" => true,
             "MajorityLost" or "NoLeader" or "QuorumSilent" => nodes.Count(node => node.Role != "broker") is 1 or 2,
             "OfflinePartitions" or "NoBrokerReady" or "KafkaUnreachable" => live.Status.Number("desiredBrokers") == 1,
             _ => false,

@@ -168,7 +168,7 @@ internal sealed class FindingClassifier(Func<ResourceKey, KubeObject?> find, Dat
             return live.IsConditionTrue("Reconciling")
                 && live.ObservedGeneration == live.Generation
                 && RemainingWork.ReportedBy(live) is { IsObstacle: false }
-                && PodCauses.FindIn(live.FindCondition(Ready)!.Value.Message) is null
+                && PodCauses.ReportedBy(live) is null
                 && (wait.Reason != NodesNotReady || IsRecent(wait.Since));
         }
 

@@ -49,7 +49,7 @@ public static class ResourceFindings
         // A suspension or a block already explains why the status is missing or outdated.
         if (findings.Count == 0 && DescribeMissingStatus(key, live, conditions) is { } missing)
             findings.Add(missing);
-        var readiness = DescribeReadiness(key, conditions);
+        var readiness = DescribeReadiness(key, live, conditions);
         // A resource that is not ready already explains why a check could not run.
         var failedChecks = conditions
             .Where(condition => condition.Type.EndsWith("Healthy", StringComparison.Ordinal))
@@ -155,7 +155,7 @@ public static class ResourceFindings
         return new StatusFinding(key, StatusLevel.Warning, "StatusOutdated", message) { Remedy = CheckProcesses };
     }
 
-    private static StatusFinding? DescribeReadiness(ResourceKey key, List<Condition> conditions)
+    private static StatusFinding? DescribeReadiness(ResourceKey key, KubeObject live, List<Condition> conditions)
     {
         var cause = conditions.Find(condition => condition is { Type: Stalled, Status: "True" })
             ?? conditions.Find(condition => condition is { Type: Ready, Status: not "True" });
@@ -170,10 +170,22 @@ public static class ResourceFindings
         // Waiting does not repair a failing pod.
         if (
             (finding.Remedy is null || finding.Reason == MissedDeadline)
-            && PodCauses.SplitNextStep(finding.Message) is var (message, nextStep)
+            && cause.Details?.Pods is { NextStep: [var first, .. var rest] } pods
         )
-            return finding with { Level = StatusLevel.Error, Message = message, Remedy = nextStep };
-        var fallback = level == StatusLevel.Warning ? "Wait. The change is in progress." : "Follow the message.";
+        {
+            return finding with
+            {
+                Level = StatusLevel.Error,
+                Message = $"{pods.Summary}; cause: {pods.Cause}",
+                Remedy = $"{char.ToUpperInvariant(first)}{rest}.",
+            };
+        }
+
+        var wait =
+            live.Annotation(MetadataKeys.Paused) == "true"
+                ? $"Restarts are paused. To continue them, remove the annotation {MetadataKeys.Paused}."
+                : "Wait. The change is in progress.";
+        var fallback = level == StatusLevel.Warning ? wait : "Follow the message.";
         return finding with { Remedy = finding.Remedy ?? fallback };
     }
 

@@ -45,6 +45,9 @@ public sealed record ChangeItem(string Id, ResourceKey Resource, ChangeState Sta
     /// <summary>The last failure, the reason for a block, or the last step of an open change.</summary>
     public string? Remark { get; init; }
 
+    /// <summary>Why the change is blocked; null in every other state.</summary>
+    public BlockReason? Block { get; init; }
+
     /// <summary>The last step that a worker reported.</summary>
     public ChangeStep? Progress { get; init; }
 

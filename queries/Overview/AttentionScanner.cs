@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
-using System.Text.RegularExpressions;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
@@ -18,7 +17,7 @@ namespace GitOpsKafka.Queries.Overview;
 /// the missing resources of each source. It takes from the audit log the details of blocked creations, and whether a
 /// blocked change would revert drift. Thread-safe.
 /// </summary>
-public sealed partial class AttentionScanner(
+public sealed class AttentionScanner(
     LiveResources resources,
     AuditIndex audit,
     ProcessMonitor processes,
@@ -98,7 +97,7 @@ public sealed partial class AttentionScanner(
     /// <summary>Only the audit log has the cause of a block, and a block that no condition reports.</summary>
     private static AttentionType? NameBlock(StatusFinding finding, ChangeItem? blocked)
     {
-        var isReasonOfBlock = blocked?.Remark?.EndsWith($"[{finding.Reason}]", StringComparison.Ordinal) == true;
+        var isReasonOfBlock = blocked?.Block?.Code == finding.Reason;
         var isBlock =
             finding.Type == AttentionType.Blocked || (finding.Type == AttentionType.Failed && isReasonOfBlock);
         if (!isBlock)
@@ -157,14 +156,12 @@ public sealed partial class AttentionScanner(
 
     private static AttentionItem DescribeBlockedCreation(ChangeItem change)
     {
-        var remark = change.Remark ?? "";
-        var match = ReasonSuffix().Match(remark);
-        var reason = match.Success ? match.Groups["reason"].Value : ReportedBlock.ConditionType;
+        var reason = change.Block?.Code ?? ReportedBlock.ConditionType;
         var finding = new StatusFinding(
             change.Resource,
             StatusLevel.Error,
             reason,
-            match.Success ? remark[..match.Index] : remark
+            change.Block?.Explanation ?? change.Remark ?? ""
         )
         {
             Since = change.RequestedAt,
@@ -186,7 +183,4 @@ public sealed partial class AttentionScanner(
     /// <summary>Returns the newest change of each resource.</summary>
     private static Dictionary<ResourceKey, ChangeItem> ByResource(Slice<ChangeItem> changes) =>
         changes.Items.DistinctBy(change => change.Resource).ToDictionary(change => change.Resource);
-
-    [GeneratedRegex(@" \[(?<reason>\w+)\]$", RegexOptions.ExplicitCapture)]
-    private static partial Regex ReasonSuffix();
 }

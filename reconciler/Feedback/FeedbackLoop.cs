@@ -115,12 +115,7 @@ internal sealed class FeedbackLoop(
             return progress;
 
         var commit = failure.Revision.Commit;
-        var problem = new Problem(
-            ProblemType.Failed,
-            commit.Source,
-            "ReconciliationFailed",
-            $"cannot request changes ({failure.ErrorType}); see the reconciler's log"
-        );
+        var problem = new Problem(ProblemType.Failed, commit.Source, failure.Reason.Code, failure.Reason.Explanation);
         HashSet<ResourceKey> unfinished = [commit.Source, .. progress?.Unfinished ?? Enumerable.Empty<ResourceKey>()];
         return progress is null
             ? new RevisionProgress(commit, [problem], unfinished) { IsPartial = true }

@@ -146,7 +146,7 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
                 findings.Unfinished.Contains(key)
                 || (state.State == ProgressState.Settling && _deadlines.IsRunning(key));
             if (state is { State: ProgressState.Failed, Problem: { } failure })
-                findings.AddFailure(key, WithCauseFirst(failure));
+                findings.AddFailure(key, WithCauseFirst(failure, live));
             else if (isWaiting && findings.HasOwnDeadline(key) && !Suspension.IsActive(live))
                 findings.AddFailure(key, _deadlines.CheckWritten(key, live.Generation, signs.Of(live), state.Problem));
         }
@@ -193,11 +193,11 @@ internal sealed class ProgressAssessor(TimeProvider time, FeedbackOptions option
     /// <summary>
     /// A status ends with the cause from a pod, which the length limit of a description would remove.
     /// </summary>
-    private static BlockReason WithCauseFirst(BlockReason failure) =>
-        failure.Code == ReportedProgress.DeadlineReason && PodCauses.FindIn(failure.Explanation) is { } cause
+    private static BlockReason WithCauseFirst(BlockReason failure, KubeObject live) =>
+        failure.Code == ReportedProgress.DeadlineReason && PodCauses.ReportedBy(live) is { } pods
             ? failure with
             {
-                Explanation = cause,
+                Explanation = pods.Describe(),
             }
             : failure;
 

@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Reconciler.Feedback;
 
@@ -91,7 +90,7 @@ internal sealed class ProgressDeadlines(TimeProvider time, TimeSpan applyTimeout
     /// </summary>
     private string? FindLastingPodCause(Wait wait, ProgressSign sign)
     {
-        if (sign.Step is null || PodCauses.FindIn(sign.Step) is not { } cause)
+        if (sign.Pods is not { } pods)
         {
             wait.PodRunningSince ??= time.GetTimestamp();
             if (time.GetElapsedTime(wait.PodRunningSince.Value) >= applyTimeout)
@@ -101,7 +100,7 @@ internal sealed class ProgressDeadlines(TimeProvider time, TimeSpan applyTimeout
 
         wait.PodRunningSince = null;
         wait.PodFailingSince ??= time.GetTimestamp();
-        return time.GetElapsedTime(wait.PodFailingSince.Value) >= applyTimeout ? cause : null;
+        return time.GetElapsedTime(wait.PodFailingSince.Value) >= applyTimeout ? pods.Describe() : null;
     }
 
     private Wait Continue(ResourceKey key, string goal, BlockReason? failure)

@@ -61,7 +61,7 @@ public sealed class RevisionSequence
     public void Restore(GitSourceStatus? status)
     {
         LastReportedSha = status?.Commit;
-        LastReportedBranch = SourceStatus.BranchOf(status);
+        LastReportedBranch = status?.Branch;
         if (status is not { Commit: { } sha, Sequence: { } number })
             return;
         _reported = new ActiveCommit(sha, status.Tag, status.CommittedAt);

@@ -13,9 +13,6 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// </summary>
 internal sealed class DeclaredDifferences
 {
-    /// <summary>The start of the explanation of a block that reports a declared difference.</summary>
-    private const string NothingApplied = "nothing was applied";
-
     private const int MaxListedFields = 10;
 
     private readonly Dictionary<ResourceKey, Entry> _entries = [];
@@ -62,11 +59,10 @@ internal sealed class DeclaredDifferences
         {
             if (
                 observed.Find(desired.Manifest.Key) is { } live
-                && ReportedBlock.Of(live)?.Reason is { Code: ObserveMode.BlockCode } block
-                && block.Explanation.StartsWith(NothingApplied, StringComparison.Ordinal)
+                && ReportedBlock.Of(live)?.Reason is { Code: ObserveMode.BlockCode, Details.DeclaredFields: { } fields }
                 && live.Annotation(MetadataKeys.DesiredHash) is { } hash
             )
-                _entries[key] = new Entry(hash) { Reported = block.Explanation };
+                _entries[key] = new Entry(hash) { Reported = fields };
         }
     }
 
@@ -164,7 +160,11 @@ internal sealed class DeclaredDifferences
             return attributed;
 
         var fields = drift.IsEmpty ? "" : $" to {string.Join(", ", entry.Declared.Keys.Take(MaxListedFields))}";
-        entry.Block = block with { Explanation = $"{NothingApplied}{fields}: {block.Explanation}" };
+        entry.Block = block with
+        {
+            Explanation = $"nothing was applied{fields}: {block.Explanation}",
+            Details = new BlockDetails { DeclaredFields = [.. entry.Declared.Keys] },
+        };
         return attributed with
         {
             Blocked = entry.Block,
@@ -199,8 +199,8 @@ internal sealed class DeclaredDifferences
         /// <summary>The other differences of the last comparison, as text.</summary>
         public HashSet<string> Drift { get; set; } = [];
 
-        /// <summary>The explanation of the block that an earlier process reported; null if there is none.</summary>
-        public string? Reported { get; init; }
+        /// <summary>The declared fields of the block that an earlier process reported; null without one.</summary>
+        public IReadOnlyList<string>? Reported { get; init; }
 
         public BlockReason? Block { get; set; }
 
@@ -225,18 +225,6 @@ internal sealed class DeclaredDifferences
             Drift = [.. deltas.Select(delta => delta.ToString()).Except(declared.Values, StringComparer.Ordinal)];
         }
 
-        /// <summary>
-        /// An explanation lists the declared fields first if there is drift too, and lists only a few.
-        /// </summary>
-        private bool WasReportedAsDeclared(string path)
-        {
-            if (Reported is null)
-                return true;
-            var start = Reported.Split(": ", 2)[0];
-            return start == NothingApplied
-                ? Reported.Contains(path, StringComparison.Ordinal)
-                    || Reported.Contains(" more, ", StringComparison.Ordinal)
-                : start.Contains(path, StringComparison.Ordinal);
-        }
+        private bool WasReportedAsDeclared(string path) => Reported?.Contains(path, StringComparer.Ordinal) ?? true;
     }
 }

@@ -110,7 +110,7 @@ internal sealed class PassLoop(
             supervisor.ReportFailure(nameof(PassLoop), exception);
             span?.Fail(exception.GetType().Name);
             if (revision.IsValid)
-                _lastFailure = new FailedPass(revision, exception.GetType().Name);
+                _lastFailure = new FailedPass(revision, PassFailures.Describe(exception));
         }
 
         span?.DiscardIfIdle();
@@ -125,5 +125,4 @@ internal sealed class PassLoop(
 }
 
 /// <summary>A revision whose pass threw an exception. Immutable.</summary>
-/// <param name="ErrorType">The type of the exception. Its message may contain anything, so only the log has it.</param>
-internal sealed record FailedPass(Revision Revision, string ErrorType);
+internal sealed record FailedPass(Revision Revision, BlockReason Reason);

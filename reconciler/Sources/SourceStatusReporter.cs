@@ -62,8 +62,14 @@ internal sealed class SourceStatusReporter(
             _readAt = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
         }
 
+        var failure =
+            passes.LastFailure is { } failed && ReferenceEquals(failed.Revision, tracker.Active) ? failed.Reason : null;
         // Wait for the pass, which determines the resources that other sources own.
-        if (tracker.Active is not null && !ReferenceEquals(passes.LastPlanned?.Revision, tracker.Active))
+        if (
+            failure is null
+            && tracker.Active is not null
+            && !ReferenceEquals(passes.LastPlanned?.Revision, tracker.Active)
+        )
             return;
         var confirmed = _updates.Advance(tracker, passes.LastPlanned, new ObservedState(caches.Observe()));
         var report = CreateReport(tracker, passes.LastPlanned) with
@@ -71,6 +77,7 @@ internal sealed class SourceStatusReporter(
             IsSuspended = Suspension.IsInSpec(live) || (FindStored() is { } stored && Suspension.IsAnnotated(stored)),
             Missing = passes.LastFailure is null && tracker.Active is not null ? tracker.Declared?.Missing : null,
             ReadAt = _readAt,
+            PassFailure = failure,
             ConfirmedUpdates = confirmed.Count == 0 ? null : string.Join(' ', confirmed.Select(answer => answer.Token)),
             HandledRequest = handled,
         };

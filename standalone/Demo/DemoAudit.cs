@@ -39,10 +39,19 @@ internal sealed class DemoAudit(DemoPlatform platform, IDemoTimeline timeline, C
         foreach (var finding in report.Findings)
             timeline.Write(finding.Describe(), StatusLevel.Error);
         timeline.Expect(
-            report.Findings.Any(finding => finding.Describe().Contains(offset, StringComparison.Ordinal)),
+            report.Findings.Any(finding => PositionOf(finding)?.Offset == offset),
             "verification finds the altered record"
         );
     }
+
+    private static AuditLogPosition? PositionOf(AuditLogFinding finding) =>
+        finding switch
+        {
+            AuditLogFinding.Altered altered => altered.Position,
+            AuditLogFinding.Malformed malformed => malformed.Position,
+            AuditLogFinding.KeyMismatch mismatch => mismatch.Position,
+            _ => null,
+        };
 
     private static List<ChangeSummary> ChangesOf(List<AuditLogRecord> records) =>
         [
@@ -57,7 +66,7 @@ internal sealed class DemoAudit(DemoPlatform platform, IDemoTimeline timeline, C
                 .OrderBy(change => change.Time),
         ];
 
-    private static (List<AuditLogRecord> Copy, string Offset) FlipOneBit(List<AuditLogRecord> records)
+    private static (List<AuditLogRecord> Copy, long Offset) FlipOneBit(List<AuditLogRecord> records)
     {
         var index = records.Count / 2;
         var bytes = records[index].Bytes.ToArray();
@@ -66,6 +75,6 @@ internal sealed class DemoAudit(DemoPlatform platform, IDemoTimeline timeline, C
         bytes[position] ^= 1;
         List<AuditLogRecord> copy = [.. records];
         copy[index] = records[index] with { Bytes = bytes };
-        return (copy, $"{records[index].Offset}");
+        return (copy, records[index].Offset);
     }
 }

@@ -10,11 +10,7 @@ internal sealed class DemoStepWaiter(DemoPlatform platform, IDemoTimeline timeli
 
     /// <summary>The pods that were restarted since the last <see cref="Checkpoint"/>, in order.</summary>
     public List<string> RestartedPods() =>
-        [
-            .. EventsOf<PlatformEvent.ChangeProgressed>()
-                .Where(progress => progress.Step.StartsWith("restart ", StringComparison.Ordinal))
-                .Select(progress => progress.Step.Split(' ')[1]),
-        ];
+        [.. EventsOf<PlatformEvent.ChangeProgressed>().Select(progress => progress.RestartedPod).OfType<string>()];
 
     /// <summary>Makes later queries ignore the events that have been seen so far.</summary>
     public void Checkpoint() => _checkpoint = timeline.Events.Count;

@@ -150,6 +150,6 @@ internal sealed class KafkaGroupAdmin(KafkaMetadata metadata, BrokerCalls calls)
                 or ErrorCode.GroupIdNotFound
                 or ErrorCode.OffsetMetadataTooLarge
                 or ErrorCode.InvalidCommitOffsetSize
-            ? new ServerApiException(isRejection: true, failure.Message) { Code = failure.Code }
+            ? new ServerApiException(isRejection: true, failure.Message, failure) { Code = failure.Code }
             : failure;
 }

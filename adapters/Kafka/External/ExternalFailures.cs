@@ -44,13 +44,14 @@ internal static class ExternalFailures
     /// </summary>
     private static ServerApiException Denied(ServerApiException failure, string where)
     {
-        var error = $": {(ErrorCode)failure.Code!.Value}";
-        var operation = failure.Message.Split(error)[0];
+        var error = failure.Operation is { } operation
+            ? $"{operation}: {(ErrorCode)failure.Code!.Value}"
+            : failure.Message;
         return With(
             failure,
             isRejection: true,
             ExternalReasons.PermissionDenied,
-            $"{operation}{error}; grant the principal of GitOpsKafka this operation {where}"
+            $"{error}; grant the principal of GitOpsKafka this operation {where}"
         );
     }
 

@@ -45,7 +45,7 @@ internal sealed class HealthReporter(
                 live,
                 transition.Reason,
                 $"{transition.Type}: {transition.Message}",
-                isWarning: transition.Status != "True",
+                isWarning: transition.Status != "True" && transition.Reason != ClusterChecks.VoterRestarting,
                 cancellationToken
             );
         }

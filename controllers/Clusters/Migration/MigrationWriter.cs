@@ -22,13 +22,13 @@ internal sealed class MigrationWriter(ObjectWriter writer, PodGate pods, Outcome
         var now = DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
         var next = current with { Phase = phase, Step = current.Step + 1, Since = now };
         var step = $"enter the migration phase {phase}";
-        await reporter.ReportProgressAsync(run.Request, live, step, 0, 1, cancellationToken);
+        var (done, total) = run.Restarts.EndPhase(snapshot);
+        await reporter.ReportProgressAsync(run.Request, live, step, done, total, cancellationToken);
         await writer.WriteAsync(
             MigrationPlanning.ToWrite(run.Cluster, next, live, snapshot.Observed),
             cancellationToken
         );
         run.CompletedSteps.Add(step);
-        run.RestartTotal = 0;
         return new ClusterStepResult.Replan();
     }
 

@@ -11,7 +11,7 @@ namespace GitOpsKafka.Controllers.Clusters.Rolling;
 /// </summary>
 internal sealed class CatchUpReporter(IKafkaAdminProvider kafka, OutcomeReporter reporter, TimeProvider time)
 {
-    /// <param name="restarted">The number of restarted nodes, out of <see cref="ClusterRun.RestartTotal"/>.</param>
+    /// <param name="restarted">The number of restarted nodes, out of <see cref="RestartCount.Total"/>.</param>
     /// <returns>The wait with the progress of the replicas added.</returns>
     public async Task<RollingRestartAction.Wait> ReportAsync(
         ClusterRun run,
@@ -30,7 +30,7 @@ internal sealed class CatchUpReporter(IKafkaAdminProvider kafka, OutcomeReporter
                 run.Request,
                 "wait for replicas to catch up",
                 restarted,
-                run.RestartTotal,
+                run.Restarts.Total,
                 copying,
                 cancellationToken
             );

@@ -76,7 +76,7 @@ internal sealed class LeaderElectionStep(
                 health.Partitions
             ),
             health,
-            run.RestartTotal,
+            run.Restarts.UntilEndOfPhase,
             cancellationToken
         );
         return new ClusterStepResult.Wait(wait.Reason) { Progress = wait.Progress };

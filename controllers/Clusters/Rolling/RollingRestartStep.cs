@@ -3,6 +3,7 @@ using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Monitoring;
 using GitOpsKafka.Controllers.Clusters.Nodes;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
@@ -78,8 +79,8 @@ internal sealed class RollingRestartStep(
             // The restart may renew certificates, and an expired certificate would stop the cluster.
             if (live.IsCondition("CertificatesHealthy", "False"))
                 since = null;
-            var restarted = CountRestarted(run, restart, snapshot);
-            var step = new PausableStep("rolling restart", since, restarted, run.RestartTotal, TargetBrokerAsync);
+            var restarted = run.Restarts.Update(snapshot);
+            var step = new PausableStep("rolling restart", since, restarted, run.Restarts.Total, TargetBrokerAsync);
             if (await pauses.CheckAsync(run, snapshot, step with { Effect = effect }, cancellationToken) is { } pause)
                 return pause;
             if (await passwords.CheckAsync(run, cancellationToken) is { } repair)
@@ -134,7 +135,7 @@ internal sealed class RollingRestartStep(
         var step = RollingRestartDecision.Next(state with { Health = health });
         if (step is RollingRestartAction.Wait wait && health is Observed<KafkaHealthView>.Known known)
         {
-            var restarted = CountRestarted(run, restart!, snapshot);
+            var restarted = run.Restarts.Update(snapshot);
             step = await catchUpReporter.ReportAsync(run, wait, known.Value, restarted, cancellationToken);
         }
 
@@ -163,29 +164,25 @@ internal sealed class RollingRestartStep(
         CancellationToken cancellationToken
     )
     {
-        var restarted = CountRestarted(run, restart, snapshot);
+        var restarted = run.Restarts.Update(snapshot);
         foreach (var pod in pods)
         {
             restarted++;
-            if (run.ReportedRestarts.Add(pod.Uid))
-                await reporter.ReportProgressAsync(
-                    run.Request,
-                    snapshot.Observed.Find(run.Desired.Manifest.Key),
-                    DescribeRestart(run, restart, pod),
-                    restarted,
-                    run.RestartTotal,
-                    cancellationToken
-                );
+            if (!run.ReportedRestarts.Add(pod.Uid))
+                continue;
+            var progress = new PlatformEvent.ChangeProgressed(
+                run.Request.ChangeId,
+                run.Request.Resource,
+                DescribeRestart(run, restart, pod),
+                restarted,
+                run.Restarts.Total
+            )
+            {
+                RestartedPod = pod.Name,
+            };
+            var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
+            await reporter.ReportProgressAsync(run.Request, live, [progress], progress.Describe(), cancellationToken);
         }
-    }
-
-    /// <returns>The number of restarted nodes, out of <see cref="ClusterRun.RestartTotal"/>.</returns>
-    private static int CountRestarted(ClusterRun run, ClusterEffect.RestartNodes restart, ClusterSnapshot snapshot)
-    {
-        var progress = RollingRestartProgress.Of(restart.Pods, snapshot.Nodes);
-        // Keep counting the controllers when only brokers remain.
-        run.RestartTotal = Math.Max(run.RestartTotal, progress.Total);
-        return run.RestartTotal - progress.Remaining;
     }
 
     private static string DescribeRestart(ClusterRun run, ClusterEffect.RestartNodes restart, PodView pod) =>

@@ -23,7 +23,7 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
         var annotations = new JsonObject { [MetadataKeys.Security] = (record with { Since = now }).Serialize() };
 
         // Each phase has its own rolling restart.
-        (run.RestartTotal, run.SettledAt, run.IsLeaderElectionDone) = (0, null, false);
+        (run.SettledAt, run.IsLeaderElectionDone) = (null, false);
         var step = $"enter the security phase {record.Phase}";
         return WriteAsync(run, snapshot, step, new JsonObject { ["annotations"] = annotations }, cancellationToken);
     }
@@ -56,7 +56,8 @@ internal sealed class SecurityWriter(IKubernetesApi kubernetes, OutcomeReporter 
     )
     {
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
-        await reporter.ReportProgressAsync(run.Request, live, step, 0, 1, cancellationToken);
+        var (done, total) = run.Restarts.EndPhase(snapshot);
+        await reporter.ReportProgressAsync(run.Request, live, step, done, total, cancellationToken);
         await kubernetes.ApplyAsync(live.ToApplyPatch("metadata", metadata), Options, cancellationToken);
         run.CompletedSteps.Add(step);
         return new ClusterStepResult.Replan();

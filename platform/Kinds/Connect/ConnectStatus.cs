@@ -71,7 +71,7 @@ public static class ConnectStatus
     ) =>
         work is { Failure: { } failure } ? new Health.Stalled(failure.Code, failure.Explanation)
         : work is { Hold: { } hold } ? hold.ToHealth()
-        : work is not null ? new Health.Progressing("Progressing", work.Describe())
+        : work is not null ? work.ToProgress()
         : ConnectReferences.Of(connect, observed, out var missing) is null
             ? new Health.Retrying(
                 ReconcileProgress.ClusterNotFound,

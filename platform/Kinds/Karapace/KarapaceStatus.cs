@@ -84,7 +84,7 @@ public static class KarapaceStatus
         {
             { Failure: { } failure } => new Health.Stalled(failure.Code, failure.Explanation),
             { Hold: { } hold } => hold.ToHealth(),
-            _ => new Health.Progressing("Progressing", work.Describe()),
+            _ => work.ToProgress(),
         };
 
     /// <summary>
@@ -112,7 +112,7 @@ public static class KarapaceStatus
                     condition is { Type: "Stalled", Status: "True" } && condition.ObservedGeneration == live.Generation
                 )
                     is { } stalled
-                ? new Health.Stalled(stalled.Reason, stalled.Message)
+                ? new Health.Stalled(stalled.Reason, stalled.MessageWithoutPods())
                 : pending;
         var isRolledOut =
             statefulSet is not null

@@ -26,7 +26,7 @@ internal static class ListedSubjects
                 ? recordedVersion
                 : (int?)null;
         var rejection = registry.Place is null && versionBeforeDrift is null ? ReportedRejection(difference) : null;
-        var isRetried = rejection is not null && HasLevelChanged(difference, schema, registry, rejection);
+        var isRetried = rejection is not null && HasLevelChanged(difference, schema, registry);
         var blocked = isRetried ? null : rejection;
         var level = PlanCompatibility(difference, schema, registry);
         var effects = new Effect?[]
@@ -52,19 +52,12 @@ internal static class ListedSubjects
     }
 
     /// <summary>Returns whether the subject inherits another level than the one that rejected the schema.</summary>
-    private static bool HasLevelChanged(
-        ResourceDifference difference,
-        Schema schema,
-        RegistryView registry,
-        BlockReason rejection
-    )
+    private static bool HasLevelChanged(ResourceDifference difference, Schema schema, RegistryView registry)
     {
         if (schema.Spec.Compatibility is not null || registry.Compatibility is not { } current)
             return false;
-        // Earlier releases recorded no level. One retry records it.
-        return LiveRelatedResources.Read(difference.Live!) is Schema { Status.RejectedAtLevel: { } recorded }
-            ? recorded != current
-            : rejection.Explanation.Contains("Incompatible schema", StringComparison.Ordinal);
+        // A rejection without a level gets one retry, which records it.
+        return (LiveRelatedResources.Read(difference.Live!) as Schema)?.Status?.RejectedAtLevel != current;
     }
 
     /// <summary>

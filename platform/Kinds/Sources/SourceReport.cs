@@ -13,6 +13,9 @@ public sealed record SourceReport
     /// <summary>Whether the error can be fixed only by changing the spec or the name of the source.</summary>
     public bool IsErrorPermanent { get; init; }
 
+    /// <summary>Why the changes of <see cref="Active"/> were not requested, or null if they were.</summary>
+    public BlockReason? PassFailure { get; init; }
+
     /// <summary>The tokens of the <see cref="UpdateConfirmation"/>, separated by spaces; null for none.</summary>
     public string? ConfirmedUpdates { get; init; }
 

@@ -40,7 +40,7 @@ public static class SourceStatus
             // The last result is kept, because the next process continues from it.
             Missing = previous?.Missing,
             MissingCount = previous?.MissingCount,
-            Branch = BranchOf(previous),
+            Branch = previous?.Branch,
             Tag = previous?.Tag,
             CommittedAt = previous?.CommittedAt,
             Sequence = previous?.Sequence,
@@ -73,16 +73,6 @@ public static class SourceStatus
             : next;
     }
 
-    /// <summary>Returns the last branch from which a commit became active; null if unknown.</summary>
-    public static string? BranchOf(GitSourceStatus? status)
-    {
-        if (status?.Branch is { } branch)
-            return branch;
-        // Earlier releases named the branch only in this message. The name of a reference has no spaces.
-        var message = status?.Conditions?.FirstOrDefault(condition => condition.Reason == "RevisionInForce")?.Message;
-        return message?.Split(' ') is ["commit", _, "of", var name, ..] && GitRefs.IsBranchOrHead(name) ? name : null;
-    }
-
     /// <summary>Adds the fields with which the next process detects that a tag or HEAD has moved back.</summary>
     private static GitSourceStatus WithActive(GitSourceStatus status, Commit active)
     {
@@ -109,6 +99,7 @@ public static class SourceStatus
                 "RevisionRejected",
                 DescribeRejection(rejected, report.Active)
             ),
+            { PassFailure: { } failure } => new Health.Retrying(failure.Code, failure.Explanation),
             { IsSuspended: true, Latest: { } latest } => new Health.Ready(
                 "Suspended",
                 $"fetched commit {latest.Commit.ShortSha}; no changes are applied while the source is suspended"

@@ -33,7 +33,7 @@ public static class TopicStatus
             TopicId = previous?.TopicId,
             AwaitedRestore = health switch
             {
-                Health.Retrying { Holder: { } restore } => restore.ToString(),
+                { Details.Holder: { } restore } => restore,
                 Health.Ready or { Reason: TopicLosses.TopicLost } => null,
                 _ => previous?.AwaitedRestore,
             },

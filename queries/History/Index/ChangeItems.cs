@@ -85,6 +85,9 @@ internal sealed record ChangeItems(int MaxLines, int MaxTextLength)
                 ? ShortText.Of(reason, MaxTextLength)
                 : null,
             Remark = summary.Remark is { } remark ? ShortText.Of(remark, Math.Max(MaxTextLength, 1000)) : null,
+            Block = summary.BlockReason is { } block
+                ? new BlockReason(block.Code, ShortText.Of(block.Explanation, Math.Max(MaxTextLength, 1000)))
+                : null,
             Progress = step is null ? null : new ChangeStep(step.Step, step.Done, step.Total),
             IsPaused = item.State == ChangeState.Running && step?.Pause is { Until: null },
             Clients = summary.Clients,

@@ -72,7 +72,7 @@ internal sealed class SpooledEvents(SimulationEnvironment environment, EventClus
     private void Append(string producer, IReadOnlyList<PlatformEvent> events)
     {
         if (IsFull && !events.All(data => cluster.Contains(data.About)))
-            throw new SpoolException("the spool is full");
+            throw new SpoolException("the spool is full") { IsFull = true };
         foreach (var data in events)
         {
             var head = _heads.GetValueOrDefault(producer) ?? ChainHead.Start(producer);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Security;
 using GitOpsKafka.Platform.Resources;
@@ -59,6 +60,64 @@ public sealed class SecurityChangeTests
             Assert.Empty(platform.Events.OfType<PlatformEvent.DriftDetected>());
             return true;
         });
+    }
+
+    [Theory]
+    [InlineData(Dedicated)]
+    [InlineData(Combined)]
+    public void Restarts_of_all_phases_have_one_count(string layout) => Run(Plain(layout), async (platform, monitor) =>
+        {
+            var before = monitor.Starts;
+            await PushAsync(platform, Secured(layout));
+            await WaitAsync(platform, monitor, () => monitor.Phase is not null);
+            await WaitForEndAsync(platform, monitor);
+
+            var total = monitor.Starts - before;
+            var steps = platform.Events.OfType<PlatformEvent.ChangeProgressed>().ToList();
+            Assert.Equal(
+                Enumerable.Range(1, total).Select(done => (done, total)),
+                steps.Where(step => step.RestartedPod is not null).Select(step => (step.Done, step.Total))
+            );
+            Assert.Distinct(steps.Where(step => step.Copying is null).Select(step => step.EventId));
+            return true;
+        });
+
+    [Theory]
+    [InlineData("user")]
+    [InlineData("cluster")]
+    public void Approved_enforcement_continues_within_seconds_after_another_commit(string edited)
+    {
+        var permissive = Secured(Combined, isPermissive: true);
+        var next = edited switch
+        {
+            "user" => Edit(permissive, User, spec => spec["acls"]![0]!["operations"] = new JsonArray("Describe")),
+            _ => Edit(permissive, Cluster, spec => spec["deletionDelay"] = "48h"),
+        };
+        double[] delays = [0, 0.1];
+        var seconds = delays
+            .Select(delay => Run(Plain(Combined), async (platform, monitor) =>
+                {
+                    await PushAsync(platform, permissive);
+                    await WaitAsync(platform, monitor, () => NeededApproval.Of(monitor.Live) is not null);
+                    await platform.WaitAsync(TimeSpan.FromMinutes(1));
+                    await platform.CauseAsync(
+                        new Incident.ResourceAnnotated(
+                            Cluster,
+                            MetadataKeys.Approve,
+                            "finalize=authorization until 2099-01-01"
+                        )
+                    );
+                    await platform.WaitAsync(TimeSpan.FromSeconds(delay));
+                    var start = platform.Elapsed;
+
+                    await platform.PushAsync(new HistoryStep("another commit", next.ToFiles()));
+
+                    await WaitAsync(platform, monitor, () => !monitor.Admits("stranger"));
+                    return (platform.Elapsed - start).TotalSeconds;
+                }))
+            .ToList();
+
+        Assert.True(seconds.Max() < 30, string.Join(", ", seconds));
     }
 
     [Theory, MemberData(nameof(Phases))]

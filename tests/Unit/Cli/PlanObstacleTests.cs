@@ -44,13 +44,13 @@ public sealed class PlanObstacleTests : IDisposable
     }
 
     [Theory]
-    [InlineData("in GitSource/streaming/shop, ", 3)]
-    [InlineData("", 1)]
-    public async Task Reported_block_counts_if_another_source_causes_it(string place, int code)
+    [InlineData("""{"file": "carts.yaml", "otherSource": "GitSource/streaming/shop"}""", 3)]
+    [InlineData("""{"file": "carts.yaml"}""", 1)]
+    public async Task Reported_block_counts_if_another_source_causes_it(string block, int code)
     {
         var status = $$"""
             {"observedGeneration": 2, "conditions": [{"type": "Blocked", "status": "True", "reason": "ManifestIgnored",
-              "message": "{{place}}carts.yaml still describes this resource, but it is encrypted with SOPS"}]}
+              "message": "carts.yaml still describes this resource", "details": {"block": {{block}} } }]}
             """;
         _harness.Kubernetes.Add(new World().Has(World.Cluster()).HasNodesOf(World.Cluster()));
         _harness.Kubernetes.Add(KubernetesFake.Topic("carts", status));

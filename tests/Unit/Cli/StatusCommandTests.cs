@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Diagnosis;
 
 namespace GitOpsKafka.Tests.Unit.Cli;
@@ -98,6 +99,20 @@ public sealed class StatusCommandTests : IDisposable
         Assert.EndsWith(message, finding, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Remedy_for_a_paused_change_is_not_to_wait()
+    {
+        var ready = Condition("Ready", "Unknown", "Progressing", "restart main-brokers-1");
+        var cluster = Resource("KafkaCluster/streaming/paused", ready);
+        var json = cluster.ToNode();
+        json["metadata"]!["annotations"]![MetadataKeys.Paused] = "true";
+        _cli.Kubernetes.Add(KubeObject.Of(cluster.Key.Type, json));
+
+        var result = await _cli.RunAsync("status", "kafkacluster", "paused");
+
+        Assert.Contains($"remove the annotation {MetadataKeys.Paused}", result.Output, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("Unknown", "NodesNotReady")]
     [InlineData("Unknown", "Progressing")]
@@ -105,7 +120,10 @@ public sealed class StatusCommandTests : IDisposable
     public async Task Remedy_for_a_failing_pod_is_its_next_step(string status, string reason)
     {
         const string Cause = "2 of 3 nodes are ready; cause: pod main-brokers-1 ran out of memory";
-        Add("KafkaCluster/streaming/main", Condition("Ready", status, reason, $"{Cause}; next step: raise the limit"));
+        var problem = new PodProblem("OutOfMemory", "pod main-brokers-1 ran out of memory", "raise the limit");
+        var ready = Condition("Ready", status, reason, "2 of 3 nodes are ready");
+        var written = PodCauses.AddTo(JsonElement.Parse($$"""{"conditions":[{{ready}}]}"""), [problem]);
+        Add("KafkaCluster/streaming/main", written.GetProperty("conditions")[0].GetRawText());
 
         var result = await _cli.RunAsync("status", "kafkacluster", "main");
 

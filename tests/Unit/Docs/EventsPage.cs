@@ -24,6 +24,7 @@ internal static class EventsPage
     /// <summary>The headings of the objects that events contain, by type name.</summary>
     private static readonly Dictionary<string, string> Objects = new(StringComparer.Ordinal)
     {
+        ["BlockDetails"] = "Block details",
         ["BlockReason"] = "Block reason",
         ["CauseData"] = "Cause",
         ["Commit"] = "Commit",
@@ -34,6 +35,7 @@ internal static class EventsPage
         ["FieldDelta"] = "Field difference",
         ["GrantedApproval"] = "Granted approval",
         ["Hold"] = "Hold",
+        ["MergedCommit"] = "Merged commit",
         ["NeededApproval"] = "Needed approval",
         ["LeaderTerm"] = "Leader term",
         ["PartitionMove"] = "Partition move",

@@ -582,9 +582,13 @@ internal static class ReasonsPage
         ["Reading", "The reconciler is reading the repository for the first time.", "Wait."],
         [
             "ReconciliationFailed",
-            "The reconciler cannot plan or publish the changes of the active commit, for example because its spool is "
-                + "full. Only commit statuses and notifications have this reason.",
+            "The reconciler cannot plan or publish the changes of the active commit.",
             "Read the log of the reconciler.",
+        ],
+        [
+            "SpoolFull",
+            "The reconciler's spool is full, so it can neither request nor cancel a change.",
+            "Restore the [event topic](../troubleshooting.md#events-stay-in-the-spool).",
         ],
         ["RepositoryEmpty", "The repository has no commits.", "Push a commit."],
         ["RepositoryMoved", "The server redirects to another address.", "Update the URL."],
@@ -709,6 +713,12 @@ internal static class ReasonsPage
             "`QuorumHealthy=False`",
             "At least half of the voters are not ready, so topics and configuration cannot change.",
             "Restore the pods that the message names.",
+        ],
+        [
+            "VoterRestarting",
+            "`QuorumHealthy=Unknown`",
+            "A change restarts one of only one or two voters. After 5 minutes, the reason becomes `MajorityLost`.",
+            "Wait.",
         ],
         ["NoLeader", "`QuorumHealthy=False`", "The quorum has no leader.", "Check the logs of the controllers."],
         [

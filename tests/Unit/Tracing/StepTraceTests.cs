@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Controllers.Runner;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Tests.Unit.Tracing;
 
@@ -43,7 +44,10 @@ public sealed class StepTraceTests : TracingTestBase
 
     private static Task<StepResult> RestartAsync()
     {
-        StepTrace.AddProgress("restart orders-0 because of s3cret");
+        var cluster = ResourceKey.Of("KafkaCluster", "streaming", "orders");
+        StepTrace.AddProgress(
+            new("c1", cluster, "restart orders-0 because of s3cret", 1, 3) { RestartedPod = "orders-0" }
+        );
         return Task.FromResult(Waiting);
     }
 }

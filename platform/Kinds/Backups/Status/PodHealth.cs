@@ -28,7 +28,9 @@ internal static class PodHealth
 
     /// <summary>Returns the message of the rejection that the status reports, or null if there is none.</summary>
     public static string? FindRejection(KubeObject? live) =>
-        live?.FindTrueCondition("Stalled") is { Reason: UpdateRejected } stalled ? stalled.Message : null;
+        live?.FindTrueCondition("Stalled") is { Reason: UpdateRejected } stalled
+            ? stalled.Details?.Pods?.Summary ?? stalled.Message
+            : null;
 
     /// <summary>
     /// Returns what keeps the pods from working, or null if nothing does. Only a change in progress yields a reason
@@ -59,7 +61,7 @@ internal static class PodHealth
             .Select(pod => PodProblems.Find(pod, observed, now))
             .FirstOrDefault(found => found is not null);
         if (problem is not null)
-            return new Health.Stalled(problem.Reason, $"{problem.Cause}; {problem.NextStep}");
+            return new Health.Stalled(problem.Reason, problem.Describe());
         if (CheckRollout(identity, observed) is { } notRunning)
             return notRunning;
         if (pods.Report?.Fault is { } fault)
@@ -80,7 +82,7 @@ internal static class PodHealth
         return work switch
         {
             { Failure: { } failure, IsRetried: false } => new Health.Stalled(failure.Code, failure.Explanation),
-            { Failure: null } => new Health.Progressing("Progressing", work.Describe()),
+            { Failure: null } => work.ToProgress(),
             _ => new Health.Progressing(
                 ReconcileProgress.NotMadeYet,
                 "the generated objects do not match the spec yet"

@@ -129,25 +129,12 @@ public sealed record LiveCa
             .Where(root =>
                 !chain.Contains(root) && chain.Any(issued => !issued.IsSelfIssued && issued.Issuer == root.Subject)
             );
-        var result = CertificateAuthority.Read(
+        return CertificateAuthority.Read(
             $"{text}\n{string.Concat(roots.Select(root => root.Pem))}",
             SecretText.ReadPrivateKey(secret, TlsKey),
-            now
+            now,
+            fileName: "tls"
         );
-        return result is CaReadResult.Unusable unusable
-            ? unusable with
-            {
-                Problems = [.. unusable.Problems.Select(WithTlsNames)],
-            }
-            : result;
-
-        static CertificateProblem WithTlsNames(CertificateProblem problem) =>
-            problem with
-            {
-                Message = problem
-                    .Message.Replace(CertificateSecrets.CertificateFile, TlsCertificate, StringComparison.Ordinal)
-                    .Replace(CertificateSecrets.KeyFile, TlsKey, StringComparison.Ordinal),
-            };
     }
 
     private static CaReadResult? Read(KubeObject? secret, string certificates, string key, DateTimeOffset now) =>

@@ -214,9 +214,7 @@ public static class ClusterStatus
         };
 
     private static Health HealthDuringWork(Work work) =>
-        work.Failure is { } failure
-            ? new Health.Stalled(failure.Code, failure.Explanation)
-            : new Health.Progressing("Progressing", work.Describe());
+        work.Failure is { } failure ? new Health.Stalled(failure.Code, failure.Explanation) : work.ToProgress();
 
     /// <summary>
     /// Returns the health while no worker is known to be applying a change, possibly because the worker was just
@@ -242,7 +240,7 @@ public static class ClusterStatus
         if (FindPhasedWork(cluster, observed) is { } phased)
         {
             return FindTrueCondition(cluster, live, "Stalled") is { } failure
-                ? new Health.Stalled(failure.Reason, failure.Message)
+                ? new Health.Stalled(failure.Reason, failure.MessageWithoutPods())
                 : phased;
         }
 
@@ -253,7 +251,7 @@ public static class ClusterStatus
         )
         {
             return FindTrueCondition(cluster, live, "Stalled") is { } failed
-                ? new Health.Stalled(failed.Reason, failed.Message)
+                ? new Health.Stalled(failed.Reason, failed.MessageWithoutPods())
                 : new Health.Progressing(ReconcileProgress.NotMadeYet, work);
         }
 
@@ -264,7 +262,7 @@ public static class ClusterStatus
                         + DescribeRouteProblem(cluster, observed)
                 )
             : FindTrueCondition(cluster, live, "Stalled") is { } stalled
-                ? new Health.Stalled(stalled.Reason, stalled.Message)
+                ? new Health.Stalled(stalled.Reason, stalled.MessageWithoutPods())
             : areReady
                 ? new Health.Progressing(
                     PartitionsMoving,

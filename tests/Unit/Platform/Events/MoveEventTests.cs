@@ -54,7 +54,7 @@ public sealed class MoveEventTests
     {
         PartitionMove[] firstMoves = [Move, Move with { Partition = 4 }, Move with { To = [2, 4] }];
 
-        Assert.Equal("c1/progressed/2", Restart.EventId);
+        Assert.Matches("^c1/progressed/2/[0-9a-f]{8}$", Restart.EventId);
         Assert.Equal(
             ["c1/progressed/2/orders-3:4,2", "c1/progressed/2/orders-4:4,2", "c1/progressed/2/orders-3:2,4"],
             firstMoves.Select(first => (Restart with { Moves = [first] }).EventId)

@@ -3,6 +3,8 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries;
+using GitOpsKafka.Queries.Diagnosis;
 using GitOpsKafka.Tests.Support.Git;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 using GitOpsKafka.Tests.Unit.Reconciler.Git;
@@ -82,6 +84,33 @@ public sealed class FeedbackLoopTests : IAsyncLifetime, IDisposable
 
         var change = await fixture.WaitForEventAsync<PlatformEvent.ChangeRequested>(next => next.Resource.Name == "b");
         Assert.Equal(sha, change.Cause.Commit.Sha);
+    }
+
+    [Fact]
+    public async Task Full_spool_is_an_error_of_the_source_until_it_has_room()
+    {
+        _repository.Commit("main", ("README.md", "Nothing yet"));
+        await using var fixture = new ReconcilerFixture(configure: keys =>
+            keys["Reconciler:ResyncInterval"] = "00:00:01"
+        );
+        await StartSourceAsync(fixture);
+        await fixture.WaitForReasonAsync("payments", "RevisionInForce");
+
+        fixture.Publisher.Failure = new SpoolException("the spool is full") { IsFull = true };
+        var sha = _repository.Commit("main", ("README.md", "Still nothing"));
+        var status = await fixture.WaitForReasonAsync("payments", "SpoolFull");
+
+        Assert.NotEqual(sha, status.AppliedCommit);
+        var source = await fixture.Api.GetAsync(
+            ResourceKinds.ObjectOf(ResourceKey.Of("GitSource", "payments", "payments")),
+            default
+        );
+        var finding = Assert.Single(ResourceFindings.Of(source!), found => found.Level == StatusLevel.Error);
+        Assert.Contains("spool is full", finding.Message, StringComparison.Ordinal);
+        Assert.Contains("event topic", finding.Remedy, StringComparison.Ordinal);
+
+        fixture.Publisher.Failure = null;
+        await fixture.WaitForReasonAsync("payments", "RevisionInForce");
     }
 
     [Fact]

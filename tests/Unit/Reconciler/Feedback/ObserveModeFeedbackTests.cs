@@ -1,5 +1,8 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Feedback;
 using GitOpsKafka.Reconciler.Loop;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
@@ -114,8 +117,8 @@ public sealed class ObserveModeFeedbackTests
     /// <summary>Stores the planned block as a worker does, and discards the reconciler's memory.</summary>
     private void Restart()
     {
-        var block = Condition("Blocked", "True", "DriftReportOnly");
-        block["message"] = _plan.Changes[0].Blocked!.Explanation;
+        var blocked = Conditions.Blocked(null, _plan.Changes[0].Blocked!, 1, DateTimeOffset.UnixEpoch);
+        var block = JsonSerializer.SerializeToNode(blocked, ResourceJson.Options);
         _world.Has(Raised, json =>
             json["status"]!["conditions"] = new JsonArray(Condition("Ready", "True", "Observed"), block)
         );

@@ -164,7 +164,8 @@ public sealed class ClusterPageTests : ResourceConsole
     {
         const string Message = $"restart orders-brokers-1; waiting for {Markup} to be ready";
         const string Reconciling = $$"""
-            { "type": "Reconciling", "status": "True", "reason": "Progressing", "message": "{{Message}}" }
+            { "type": "Reconciling", "status": "True", "reason": "Progressing", "message": "{{Message}}",
+              "details": { "step": "restart orders-brokers-1", "waitingFor": "{{Markup}} to be ready" } }
             """;
         await ApplyClusterAsync(
             conditions: $"{Ready("Unknown", "Progressing", Message)}, {Reconciling}",

@@ -11,6 +11,9 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Status.Checks;
 /// </summary>
 public static class ClusterChecks
 {
+    /// <summary>The reason of a quorum that a planned restart has left without a majority.</summary>
+    public const string VoterRestarting = nameof(VoterRestarting);
+
     /// <summary>The condition types of the checks, in the order in which the status lists them.</summary>
     public static ImmutableArray<string> Types { get; } =
     [
@@ -36,10 +39,11 @@ public static class ClusterChecks
     )
     {
         var identity = new ClusterIdentity(cluster, "");
+        var quorum = QuorumCheck.Evaluate(identity, nodes, view, thresholds);
         return
         [
             view is null ? NotObserved(PartitionsCheck.Type, nodes) : PartitionsCheck.Evaluate(view.Partitions),
-            QuorumCheck.Evaluate(identity, nodes, view, thresholds) ?? NotObserved(QuorumCheck.Type, nodes),
+            QuorumCheck.AllowForRestart(quorum, cluster, nodes, now) ?? NotObserved(QuorumCheck.Type, nodes),
             view is null ? NotObserved(DiskCheck.Type, nodes) : DiskCheck.Evaluate(identity, view.LogDirs, thresholds),
             .. ClusterCertificates.TlsNodes(cluster).IsEmpty
                 ? []

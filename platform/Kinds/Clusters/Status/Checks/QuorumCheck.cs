@@ -13,6 +13,11 @@ internal static class QuorumCheck
 {
     public const string Type = "QuorumHealthy";
 
+    private const string MajorityLost = nameof(MajorityLost);
+
+    /// <summary>A voter that is down for longer is an outage, even during a change.</summary>
+    private static readonly TimeSpan MaxRestartTime = TimeSpan.FromMinutes(5);
+
     /// <summary>Evaluates the check.</summary>
     /// <param name="nodes">
     /// The nodes as Kubernetes reports them. A ZooKeeper server is ready only while it is part of a quorum.
@@ -37,7 +42,7 @@ internal static class QuorumCheck
             : isServing && voters.Ready <= voters.Desired / 2
                 ? CheckResult.Unhealthy(
                     Type,
-                    "MajorityLost",
+                    MajorityLost,
                     $"{voters.Ready} of {voters.Desired} voters are ready, which is not a majority; "
                         + $"waiting for {string.Join(", ", voters.Unready)}"
                 )
@@ -51,6 +56,33 @@ internal static class QuorumCheck
                         + "(see 'gitopskafka docs guides/node-maintenance.md#controller-recovery')"
                 )
             : null;
+    }
+
+    /// <summary>A quorum of one or two voters has no majority during any restart, which is no alarm.</summary>
+    public static CheckResult? AllowForRestart(
+        CheckResult? result,
+        KafkaCluster cluster,
+        ClusterNodes nodes,
+        DateTimeOffset now
+    )
+    {
+        var voters = nodes.Voters;
+        if (result?.Reason is not (MajorityLost or "NoLeader") || voters.Desired > 2 || voters.Unready is not [var pod])
+            return result;
+        var conditions = cluster.Status?.Conditions ?? [];
+        var isChanging = conditions.Any(condition => condition is { Type: "Reconciling", Reason: "Progressing" });
+        var isFailing = nodes.Nodes.Any(node => node.Pod.Name == pod && node.Pod.IsFailing);
+        var last = conditions.FirstOrDefault(condition => condition.Type == Type);
+        var isOutage =
+            last?.Reason is MajorityLost or "NoLeader"
+            || (last?.Reason == ClusterChecks.VoterRestarting && now - last.LastTransitionTime > MaxRestartTime);
+        return isChanging && !isFailing && !isOutage
+            ? CheckResult.Unknown(
+                Type,
+                ClusterChecks.VoterRestarting,
+                $"{pod} is restarting, and the quorum has no majority without it"
+            )
+            : result;
     }
 
     private static CheckResult Evaluate(ClusterIdentity identity, QuorumView quorum, HealthThresholds thresholds)

@@ -119,6 +119,48 @@ public sealed class ClusterChecksTests
             )[1]
         );
 
+    [Theory]
+    [InlineData(1, "Progressing", "VotersFollow", 60, "Unknown VoterRestarting")]
+    [InlineData(1, "Progressing", "VoterRestarting", 4, "Unknown VoterRestarting")]
+    [InlineData(1, "Progressing", "VoterRestarting", 6, "False MajorityLost")]
+    [InlineData(1, "Progressing", "MajorityLost", 1, "False MajorityLost")]
+    [InlineData(1, "NodesNotReady", "VotersFollow", 60, "False MajorityLost")]
+    [InlineData(3, "Progressing", "VotersFollow", 60, "False MajorityLost")]
+    public void Planned_restart_of_the_only_voter_is_no_alarm_for_five_minutes(
+        int voters,
+        string work,
+        string lastReason,
+        int minutesAgo,
+        string expected
+    )
+    {
+        var cluster = (KafkaCluster)World.Cluster().Value;
+        var spec = cluster.Spec with { Controllers = cluster.Spec.Controllers! with { Replicas = voters } };
+        var desired = World.Cluster() with { Value = cluster with { Spec = spec } };
+        var observed = new World()
+            .Has(desired)
+            .HasNodesOf(desired)
+            .Edit(
+                key => key.Name is "orders-controllers-0" or "orders-controllers-1",
+                json => json["status"]!["conditions"]![0]!["status"] = "False"
+            )
+            .Observed;
+        var last = CheckResult.Unknown("QuorumHealthy", lastReason, "");
+        var status = new KafkaClusterStatus
+        {
+            Conditions =
+            [
+                .. Conditions.Next([], new Health.Progressing(work, ""), 1, Now),
+                .. Conditions.Next([], [last], [], 1, Now.AddMinutes(-minutesAgo)),
+            ],
+        };
+        var live = cluster with { Spec = spec, Status = status };
+
+        var result = ClusterChecks.Evaluate(live, ClusterNodes.Of(live, observed), null, null, new(), Now)[1];
+
+        Assert.Equal(expected, $"{result.Status} {result.Reason}");
+    }
+
     [Fact]
     public void ZooKeeper_quorum_health_is_derived_from_server_readiness() =>
         Assert.Equal(

@@ -1,0 +1,77 @@
+using System.Text.RegularExpressions;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
+using Mono.Cecil;
+
+namespace GitOpsKafka.Tests.Architecture;
+
+/// <summary>Enforces that messages are output. Code reads a reason or a typed field instead.</summary>
+public sealed class MessageTests
+{
+    private static readonly string[] Exceptions =
+    [
+        // It breaks any text into lines at its spaces.
+        "LineWrapper",
+        // It reads the condition of a pod, in which only the scheduler's message says why the pod is pending.
+        "PodProblems",
+        // It escapes any text.
+        "SarifMessage",
+    ];
+
+    [Fact]
+    public void No_code_reads_our_own_messages()
+    {
+        var modules = Directory
+            .GetFiles(AppContext.BaseDirectory, "*.dll")
+            .Where(path => Path.GetFileName(path).StartsWith("GitOpsKafka", StringComparison.OrdinalIgnoreCase))
+            .Where(path => !Path.GetFileName(path).Contains(".Test", StringComparison.Ordinal))
+            .Select(ModuleDefinition.ReadModule)
+            .ToList();
+
+        var readers = MessageReaders.Find(modules.SelectMany(module => module.Types));
+
+        modules.ForEach(module => module.Dispose());
+        Assert.True(readers.SequenceEqual(Exceptions), $"These types read a message: {string.Join(", ", readers)}");
+    }
+
+    [Fact]
+    public void Readers_are_found_behind_helpers_and_in_lambdas()
+    {
+        using var module = ModuleDefinition.ReadModule(typeof(MessageTests).Assembly.Location);
+        var samples = module.GetType(typeof(MessageTests).FullName).NestedTypes;
+
+        var readers = MessageReaders.Find(samples);
+
+        Assert.Equal([nameof(ThroughHelpers), nameof(WithLambda), nameof(WithRegex)], readers);
+    }
+
+    internal static class ThroughHelpers
+    {
+        public static string? Confirm(KubeObject live) => Find(Current(live));
+
+        private static string? Current(KubeObject live) => live.FindTrueCondition("Reconciling")?.Message;
+
+        private static string? Find(string? text) =>
+            text?.StartsWith("waiting for", StringComparison.Ordinal) == true ? text : null;
+    }
+
+    internal static class WithLambda
+    {
+        public static bool Names(BlockReason block, List<string> paths)
+        {
+            var text = block.Explanation.Trim();
+            return paths.Exists(path => text.Contains(path, StringComparison.Ordinal));
+        }
+    }
+
+    internal static class WithRegex
+    {
+        public static bool Matches(BlockReason? block, Regex pattern) => pattern.IsMatch(block?.Explanation ?? "");
+    }
+
+    internal static class WithoutReading
+    {
+        public static string Print(BlockReason block) =>
+            block.Code.EndsWith("Pending", StringComparison.Ordinal) ? "" : block.Explanation.Split('\n')[0];
+    }
+}
