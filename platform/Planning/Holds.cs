@@ -55,6 +55,10 @@ public sealed class Holds
     public Hold? OnSchemaTopic(ResourceKey cluster, string topic) =>
         FindHold(cluster, claim => claim.ContainsSchemaTopics || claim.Contains(topic));
 
+    /// <summary>Returns the hold on the offsets of a group in some topics, or null if none is claimed.</summary>
+    public Hold? OnOffsets(ResourceKey cluster, string group, IEnumerable<string> topics) =>
+        FindHold(cluster, claim => claim.ContainsGroup(group) && topics.Any(claim.Contains));
+
     /// <summary>Returns a hold on any topic of a cluster, for a client whose topics are unknown.</summary>
     public Hold? OnAnyTopic(ResourceKey cluster) => FindHold(cluster, _ => true);
 

@@ -9,4 +9,7 @@ public sealed record TopicClaim(Hold Hold, ResourceKey Cluster, Func<string, boo
 {
     /// <summary>Whether the claim only prevents the creation of topics.</summary>
     public bool IsOnlyForNewTopics { get; init; }
+
+    /// <summary>Returns whether the offsets of a group in the claimed topics are claimed too.</summary>
+    public Func<string, bool> ContainsGroup { get; init; } = _ => false;
 }

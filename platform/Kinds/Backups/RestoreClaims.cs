@@ -66,6 +66,9 @@ internal static class RestoreClaims
             cluster,
             topic => TopicRename.SourcesOf(spec.Rename, topic).Any(spec.Topics.Matches),
             spec.Schemas
-        );
+        )
+        {
+            ContainsGroup = spec.Groups.Matches,
+        };
     }
 }

@@ -14,7 +14,7 @@ using GitOpsKafka.Platform.Tenancy;
 namespace GitOpsKafka.Platform.Kinds.Groups;
 
 /// <summary>The definition of <see cref="KafkaGroup"/>. See decision 0077.</summary>
-public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfiledKind, IOneTimeRequestKind
+public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfiledKind, IOneTimeRequestKind, IHeldKind
 {
     private GroupKind()
         : base("kafkagroups") { }
@@ -59,11 +59,24 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
             ExceptionRules.For<KafkaGroup>(),
         ];
 
+    public bool StaysReadyWhileHeld => true;
+
     public override ConcurrencyClass ConcurrencyOf(ImmutableArray<FieldDelta> deltas) => ConcurrencyClass.Short;
 
     public ClusterProfile? ProfileOf(Resource resource, IRelatedResources related) => null;
 
     public IReadOnlyList<RuleException>? ExceptionsOf(Resource resource) => ((KafkaGroup)resource).Spec.Exceptions;
+
+    /// <summary>A restore sets the offsets in its last step, which would undo an earlier reset.</summary>
+    public Hold? FindHold(Resource resource, Holds holds)
+    {
+        if (resource is not KafkaGroup { Spec.OffsetReset: { } reset } group)
+            return null;
+        var result = GroupStatus.Read(holds.FindLive(ResourceKinds.ObjectOf(group.Key)))?.OffsetReset;
+        return result?.Id == reset.Id
+            ? null
+            : holds.OnOffsets(group.ClusterKey, group.GroupId, reset.Topics.Select(topic => topic.Name));
+    }
 
     IEnumerable<Finding> ITenantKind.CheckName(Resource resource, TenantGrant grant) =>
         GroupRules.CheckName((KafkaGroup)resource, grant);
