@@ -69,6 +69,7 @@ internal static class RootCommandFactory
             BootstrapCommand.Create(services),
             InstallCommand.Create(services),
             CheckCommand.Create(services),
+            CheckUpgradeCommand.Create(services),
             UninstallCommand.Create(services),
             RunCommand.Create(services)
         );

@@ -9,6 +9,7 @@ using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.ExternalServices;
 using GitOpsKafka.Controllers.Groups;
 using GitOpsKafka.Controllers.Karapace;
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Schemas;
@@ -48,7 +49,8 @@ public static class ControllerModules
             .AddConnectorModule()
             .AddMirrorModule()
             .AddBackupModule(configuration)
-            .AddUndeclaredModule();
+            .AddUndeclaredModule()
+            .AddMigrations();
 
     /// <summary>Adds the loops that only export metrics, on which no change depends.</summary>
     internal static IServiceCollection AddExporters(this IServiceCollection services) => services.AddConsumerLag();

@@ -308,14 +308,6 @@ internal static partial class Log
         string explanation
     );
 
-    [LoggerMessage(
-        2097,
-        LogLevel.Warning,
-        "Failed to record the history of {ResourceKey}, so a restore can bring back its revoked credential; "
-            + "apply the CRDs and the roles of this release: {Reason}"
-    )]
-    public static partial void UserHistoryUnavailable(this ILogger logger, ResourceKey resourceKey, string reason);
-
     [LoggerMessage(2099, LogLevel.Warning, "Deleted {ResourceKey} without changing Kafka, because {Reason}")]
     public static partial void UserLeftInKafka(this ILogger logger, ResourceKey resourceKey, string reason);
 }

@@ -183,9 +183,7 @@ internal sealed class Reflector(
 
     private TimeSpan OnFailed(Exception error)
     {
-        // Until an upgrade has applied the CRD and the roles for records, only the operations wait.
-        var isOptional = OptionalTypes.All.Contains(scope.Type) || scope.Type == ResourceType.KafkaOperations;
-        if (isOptional && error is KubernetesApiException { IsTypeUnavailable: true })
+        if (OptionalTypes.All.Contains(scope.Type) && error is KubernetesApiException { IsTypeUnavailable: true })
             OnOptionalTypeUnavailable();
         else
             _health.RecordFailure();

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Controllers.Operations;
@@ -33,9 +34,16 @@ internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest reques
     /// <summary>Returns the records of this request, oldest first. There are none if the user may not list them.</summary>
     public async Task<List<KafkaOperation>> ListRecordsAsync(KubeObject live, CancellationToken cancellationToken)
     {
-        var records = await OperationStore.ListAsync(api, live, cancellationToken);
-        var observed = UncachedObserver.ToObservedState(records?.Values ?? [], [ResourceType.KafkaOperations]);
-        return [.. request.RecordsOf(live, observed)];
+        try
+        {
+            var records = await OperationStore.ListAsync(api, live, cancellationToken);
+            var observed = UncachedObserver.ToObservedState(records.Values, [ResourceType.KafkaOperations]);
+            return [.. request.RecordsOf(live, observed)];
+        }
+        catch (KubernetesApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
+        {
+            return [];
+        }
     }
 
     /// <returns>The live KafkaCluster with the request.</returns>

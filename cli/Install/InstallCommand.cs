@@ -107,7 +107,12 @@ internal static class InstallCommand
         var results = await new PrerequisiteChecks(installation, access.Diagnostics).RunAsync(cancellationToken);
         services.Console.Write(results.SelectMany(CheckLines.Of));
         if (!results.Exists(result => result.Status == CheckStatus.Failed))
-            return true;
+            return await CheckUpgradeCommand.PassesAsync(
+                access.Api,
+                namespaces: null,
+                services.Console,
+                cancellationToken
+            );
         services.Console.Note("Nothing was changed, because a prerequisite is not met.");
         return false;
     }

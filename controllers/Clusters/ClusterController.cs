@@ -131,12 +131,8 @@ internal sealed class ClusterController(
     )
     {
         var (key, observed) = (run.Resource.Key, snapshot.Observed);
-        run.RecordFailure = observed.Objects.ContainsKey(ResourceType.KafkaOperations) ? null : "they cannot be listed";
-        if (
-            run.RecordFailure is not null
-            || observed.Find(key) is not { IsTerminating: false } live
-            || !ReadableClusters.Contains(live)
-        )
+        run.RecordFailure = null;
+        if (observed.Find(key) is not { IsTerminating: false } live || !ReadableClusters.Contains(live))
             return false;
         var isApplied =
             snapshot.Change?.Effects.OfType<Effect.ApplyObject>().Any(write => write.Desired.Key == key) != true;

@@ -47,8 +47,7 @@ internal sealed class ClusterReader(
     }
 
     /// <summary>
-    /// Like <see cref="ObserveClusterAsync"/>, with the records of the cluster's operations. They are read first, and stay
-    /// unobserved without their CRD or roles.
+    /// Like <see cref="ObserveClusterAsync"/>, with the records of the cluster's operations. They are read first.
     /// </summary>
     /// <param name="known">An earlier version of the cluster, for its UID; null if there is none.</param>
     public async Task<ObservedState> ObserveWithOperationsAsync(

@@ -131,7 +131,7 @@ internal sealed class ClusterRun(RunContext context, DesiredResource desired) : 
     /// <summary>What a request without a record waits for, as a phrase that follows "waiting for".</summary>
     public string RecordWait =>
         $"a KafkaOperation that records the request ({RecordFailure ?? "it was not created yet"}); "
-        + "check the CRD, the roles and the quota for that kind";
+        + "check the roles and the quota for that kind";
 
     /// <summary>The waits that delay no later step, but only the end of the change.</summary>
     public IEnumerable<string> SideWaits => MinIsrWaitReason is null ? RepairWaits : [MinIsrWaitReason, .. RepairWaits];

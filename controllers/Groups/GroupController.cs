@@ -31,8 +31,6 @@ internal sealed class GroupController(
 
     public override string Kind => KafkaGroup.KindName;
 
-    public override ChangeRun CreateRun(RunContext context, DesiredResource desired) => new GroupRun(context, desired);
-
     public override ResourceKey ParentOf(DesiredResource desired) => ((KafkaGroup)desired.Value).ClusterKey;
 
     public override async Task<StepResult> DeleteAsync(DeleteRun run, CancellationToken cancellationToken)

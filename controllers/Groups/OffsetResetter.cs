@@ -18,7 +18,6 @@ namespace GitOpsKafka.Controllers.Groups;
 /// can stop at any point. Thread-safe. See decision 0077.
 /// </summary>
 internal sealed class OffsetResetter(
-    IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     OperationTracker operations,
     DeletionGate gate,
@@ -41,21 +40,8 @@ internal sealed class OffsetResetter(
     public override bool IsRequested(KafkaOperation record, KubeObject live) =>
         live.At("spec", "offsetReset")?.Text("id") == record.Spec.Request;
 
-    public override async Task<KafkaOperationStatus?> ReadEarlierAsync(
-        ChangeRun run,
-        CancellationToken cancellationToken
-    )
-    {
-        var group = (KafkaGroup)run.Desired.Value;
-        var ledgers = await kubernetes.ListAsync(
-            ResourceType.ConfigMaps,
-            group.ClusterKey.Namespace,
-            $"{MetadataKeys.Cluster}={ResetLedger.ClusterLabel}",
-            cancellationToken
-        );
-        return GroupResets.FindEarlier(group, run.Resource.Live, ledgers.Items)
-            ?? (run is GroupRun { ResumesWait: true } ? new KafkaOperationStatus() : null);
-    }
+    public override KafkaOperationStatus? FindReportedResult(ChangeRun run) =>
+        GroupResets.FindReported((KafkaGroup)run.Desired.Value, run.Resource.Live);
 
     public override Task SettleAsync(TrackedOperation operation, CancellationToken cancellationToken) =>
         ResumeAsync(operation, operation.Record.Parent, cancellationToken);

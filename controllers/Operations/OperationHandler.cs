@@ -41,10 +41,6 @@ internal abstract class OperationHandler
     public virtual Task SettleAsync(TrackedOperation operation, CancellationToken cancellationToken) =>
         operation.FinishAsync(OperationPhase.Unconfirmed, "its request was removed after its start", cancellationToken);
 
-    /// <summary>
-    /// Returns what an earlier release has stored about the request of a change, or null. A status with a reason
-    /// is not stored: it reports that this state is unreadable, and the operation waits.
-    /// </summary>
-    public virtual Task<KafkaOperationStatus?> ReadEarlierAsync(ChangeRun run, CancellationToken cancellationToken) =>
-        Task.FromResult<KafkaOperationStatus?>(null);
+    /// <summary>Returns the result in the status of the resource for a request whose record is lost, or null.</summary>
+    public virtual KafkaOperationStatus? FindReportedResult(ChangeRun run) => null;
 }

@@ -16,28 +16,19 @@ internal sealed class OperationStore(IKubernetesApi kubernetes, IEventPublisher 
     public DateTimeOffset Now => DateTimeOffset.FromUnixTimeSeconds(time.GetUtcNow().ToUnixTimeSeconds());
 
     /// <summary>Lists the records of a resource's <see cref="OperationType"/>s.</summary>
-    /// <returns>Null without the CRD or the permission.</returns>
-    public static async Task<ImmutableDictionary<ObjectKey, KubeObject>?> ListAsync(
+    public static async Task<ImmutableDictionary<ObjectKey, KubeObject>> ListAsync(
         IKubernetesApi api,
         KubeObject resource,
         CancellationToken cancellationToken
     )
     {
-        try
-        {
-            var selector = ResourceOperations.SelectorOf(resource);
-            var list = await api.ListAsync(
-                ResourceType.KafkaOperations,
-                ResourceOperations.ServerOf(resource).Namespace,
-                selector,
-                cancellationToken
-            );
-            return list.Items.ToImmutableDictionary(record => record.Key);
-        }
-        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
-        {
-            return null;
-        }
+        var list = await api.ListAsync(
+            ResourceType.KafkaOperations,
+            ResourceOperations.ServerOf(resource).Namespace,
+            ResourceOperations.SelectorOf(resource),
+            cancellationToken
+        );
+        return list.Items.ToImmutableDictionary(record => record.Key);
     }
 
     /// <exception cref="KubernetesApiException">A conflict shows that the stored record has changed.</exception>

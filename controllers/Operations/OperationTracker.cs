@@ -20,10 +20,11 @@ internal sealed class OperationTracker(
     IKubernetesApi kubernetes,
     OperationStore store,
     WatchCaches caches,
-    DeletionGate gate
+    DeletionGate gate,
+    IEnumerable<IRecordMigration> migrations
 )
 {
-    private const string RecordUnavailable = nameof(RecordUnavailable);
+    public const string RecordUnavailable = nameof(RecordUnavailable);
 
     /// <summary>After this time, a change frees its slot in the worker, and the reconciler requests it again.</summary>
     private const int MaxWaitMinutes = 30;
@@ -75,20 +76,10 @@ internal sealed class OperationTracker(
     }
 
     /// <summary>Returns whether a request has a record that does not conclude it.</summary>
-    public async Task<bool> IsOpenAsync(OperationRequest request, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await kubernetes.GetAsync(request.Key.Under(request.Parent), cancellationToken) is { } live
-                && KafkaOperation.Read(live) is { } record
-                && !request.IsConcludedBy(record);
-        }
-        catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
-        {
-            // Without the CRD or the roles, no worker has stored a record.
-            return false;
-        }
-    }
+    public async Task<bool> IsOpenAsync(OperationRequest request, CancellationToken cancellationToken) =>
+        await kubernetes.GetAsync(request.Key.Under(request.Parent), cancellationToken) is { } live
+        && KafkaOperation.Read(live) is { } record
+        && !request.IsConcludedBy(record);
 
     /// <summary>Returns a wait that may outlast the timeout for a dependency.</summary>
     public StepResult.Requeue Wait(ChangeRun run, string reason, string message) =>
@@ -166,14 +157,12 @@ internal sealed class OperationTracker(
     )
     {
         var key = request.Key.Under(request.Parent);
-        var doubt = request.IsRemembered ? await FindDoubtAsync(run, key, cancellationToken) : null;
+        var doubt = request.IsRemembered ? await FindDoubtAsync(run, request, cancellationToken) : null;
         try
         {
             if (await kubernetes.GetAsync(key, cancellationToken) is not { } live)
             {
-                var first = await handler.ReadEarlierAsync(run, cancellationToken) ?? NewAttempt(null);
-                if (first is { Reason: { } unreadable, Message: { } remedy })
-                    return new StepResult.Requeue(unreadable, remedy);
+                var first = handler.FindReportedResult(run) ?? NewAttempt(null);
                 return await SaveAsync(new KafkaOperation { Spec = SpecOf(run, request), Status = first });
             }
 
@@ -183,10 +172,6 @@ internal sealed class OperationTracker(
             stored = await store.PublishAsync(stored, cancellationToken);
             if (request.IsConcludedBy(stored))
                 return Track(stored);
-
-            // During an upgrade or after a rollback, a worker that knows no records may have applied the request.
-            if (!stored.IsRunning && await FindEarlierResultAsync(run, handler, request, cancellationToken) is { } done)
-                return await SaveAsync(done with { Live = stored.Live });
 
             if (stored.IsFinished || (stored.Spec.Hash != request.Hash && WillWrite(stored, handler)))
                 return await SaveAsync(stored with { Spec = SpecOf(run, request), Status = NewAttempt(stored) });
@@ -202,13 +187,9 @@ internal sealed class OperationTracker(
         }
         catch (KubernetesApiException failure) when (failure.IsTypeUnavailable && failure.IsRejection)
         {
-            // A manifest can keep a finished request for long, which must not block its other changes.
-            if (await FindEarlierResultAsync(run, handler, request, cancellationToken) is { } finished)
-                return Track(finished);
-
             return new StepResult.Requeue(
                 RecordUnavailable,
-                $"the worker cannot store {key}: {failure.Message}; apply the CRDs and the roles of this release"
+                $"the worker cannot store {key}: {failure.Message}; check the roles and the quota for that kind"
             );
         }
 
@@ -233,21 +214,6 @@ internal sealed class OperationTracker(
         }
     }
 
-    /// <summary>Returns the final result that an earlier release has stored, as an unsaved record, or null.</summary>
-    private static async Task<KafkaOperation?> FindEarlierResultAsync(
-        ChangeRun run,
-        OperationHandler handler,
-        OperationRequest request,
-        CancellationToken cancellationToken
-    )
-    {
-        if (await handler.ReadEarlierAsync(run, cancellationToken) is not { } status)
-            return null;
-
-        var earlier = new KafkaOperation { Spec = SpecOf(run, request), Status = status };
-        return earlier.IsFinal ? earlier : null;
-    }
-
     /// <summary>Returns whether the next step sends what the manifest requests now, which may be an edit.</summary>
     private static bool WillWrite(KafkaOperation stored, OperationHandler handler) =>
         stored.IsWaiting || (handler.RepeatsWrite && !stored.IsCancelRequested);
@@ -257,7 +223,11 @@ internal sealed class OperationTracker(
         !_followed.ContainsKey(stored.Key) && !stored.NeedsApproval && WillWrite(stored, handler);
 
     /// <summary>Returns why a request may have run although its record does not say so, or null.</summary>
-    private async Task<string?> FindDoubtAsync(ChangeRun run, ObjectKey key, CancellationToken cancellationToken)
+    private async Task<string?> FindDoubtAsync(
+        ChangeRun run,
+        OperationRequest request,
+        CancellationToken cancellationToken
+    )
     {
         // After a restore, another tool applies its manifest again, which looks the same as a new edit.
         if (run.Desired.IsUnmanaged)
@@ -267,8 +237,11 @@ internal sealed class OperationTracker(
             return "the reconciler has not seen it arrive, so it may have run before a restore or a rebuild";
 
         await caches.WaitForSyncAsync(cancellationToken);
+        var key = request.Key.Under(request.Parent);
         var isElsewhere = caches.Find(key.Type)?.Snapshot.Keys.Any(other => other.Name == key.Name && other != key);
-        return isElsewhere == true ? "it has a record in another namespace" : null;
+        return isElsewhere == true
+            ? "it has a record in another namespace"
+            : migrations.Select(migration => migration.FindDoubt(request)).OfType<string>().FirstOrDefault();
     }
 
     private static KafkaOperationSpec SpecOf(ChangeRun run, OperationRequest request)

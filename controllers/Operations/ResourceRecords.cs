@@ -22,7 +22,7 @@ internal sealed class ResourceRecords(
 {
     private const int MaxConflicts = 3;
 
-    /// <summary>Whether the worker has the CRD and the roles for records.</summary>
+    /// <summary>Whether the watch cache has listed the records.</summary>
     public bool AreAvailable => caches.Find(ResourceType.KafkaOperations) is { IsListed: true };
 
     public ObservedState Cached => new(caches.Observe());
@@ -78,8 +78,8 @@ internal sealed class ResourceRecords(
     /// </summary>
     public async Task ConcludeAsync(OperationType type, KubeObject resource, CancellationToken cancellationToken)
     {
-        if (AreAvailable && await ListAsync(resource, cancellationToken) is { } observed)
-            await UpdateAsync(type, resource, observed, cancellationToken);
+        if (AreAvailable)
+            await UpdateAsync(type, resource, await ListAsync(resource, cancellationToken), cancellationToken);
     }
 
     /// <summary>Stores a state in the records that are running.</summary>
@@ -98,7 +98,7 @@ internal sealed class ResourceRecords(
     private static bool MayContinueAfter(KubernetesApiException failure, OperationType type) =>
         !type.IsCancelable || failure.IsRejection;
 
-    /// <summary>The cache may be unavailable for another reason than the CRD or the roles of this namespace.</summary>
+    /// <summary>A cancellation must be found even while the cache is unavailable.</summary>
     private async Task<List<KafkaOperation>> FindUnfinishedAsync(
         OperationType type,
         KubeObject resource,
@@ -112,16 +112,12 @@ internal sealed class ResourceRecords(
         return observed is null ? [] : await RefreshAsync(type, resource, observed, cancellationToken);
     }
 
-    /// <returns>The cached objects with the current records of a resource; null if the API server rejects the list.</returns>
-    private async Task<ObservedState?> ListAsync(KubeObject resource, CancellationToken cancellationToken)
+    /// <returns>The cached objects with the current records of a resource.</returns>
+    private async Task<ObservedState> ListAsync(KubeObject resource, CancellationToken cancellationToken)
     {
         var cached = Cached;
-        return await OperationStore.ListAsync(kubernetes, resource, cancellationToken) is { } listed
-            ? cached with
-            {
-                Objects = cached.Objects.SetItem(ResourceType.KafkaOperations, listed),
-            }
-            : null;
+        var listed = await OperationStore.ListAsync(kubernetes, resource, cancellationToken);
+        return cached with { Objects = cached.Objects.SetItem(ResourceType.KafkaOperations, listed) };
     }
 
     private async Task MarkRunningAsync(

@@ -54,7 +54,6 @@ internal static class RunnerServices
             .AddSingleton<PolicyGuard>()
             .AddSingleton<Acceptances>()
             .AddSingleton<AcceptanceGuard>()
-            .AddLoop<AcceptanceLoop>()
             .AddSingleton<IdentityGuard>()
             .AddSingleton<DependentDeleter>()
             .AddSingleton<KindControllers>()

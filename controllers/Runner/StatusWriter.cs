@@ -3,12 +3,10 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Approvals;
-using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using GitOpsKafka.Platform.Servers;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Runner;
@@ -246,7 +244,7 @@ internal sealed class StatusWriter(
         }
     }
 
-    private async Task<KubeObject> ApplyAsync(
+    private Task<KubeObject> ApplyAsync(
         KubeObject live,
         JsonElement status,
         string manager,
@@ -263,31 +261,8 @@ internal sealed class StatusWriter(
         };
         if (resourceVersion is not null)
             desired["metadata"]!["resourceVersion"] = resourceVersion;
-        var patch = KubeObject.Of(live.Key.Type, desired);
-        try
-        {
-            var options = new ApplyOptions(manager) { Live = live };
-            return await kubernetes.ApplyStatusAsync(patch, options, cancellationToken);
-        }
-        catch (KubernetesApiException failure) when (FindOmittableField(patch, failure) is { } field)
-        {
-            return await ApplyAsync(live, Without(status, field), manager, resourceVersion, cancellationToken);
-        }
-    }
-
-    /// <summary>
-    /// Returns a field that the CRD of an earlier release has rejected, if the readers can do without it. An object
-    /// would count as adopted, and could be deleted, if neither the field nor a condition marked it as observed.
-    /// </summary>
-    private static string? FindOmittableField(KubeObject patch, KubernetesApiException failure)
-    {
-        string[] fields = [RemovalStatus.Field, "highestIds", IdLossAcceptances.Field, "internalTopics", "security"];
-        if (ExternalReasons.ShowObserveMode(Conditions.Of(patch)))
-            fields = [.. fields, "onlyObserved"];
-        return Array.Find(fields, field =>
-            patch.Status.Field(field) is not null
-            && failure.Message.Contains($".status.{field}: field not declared in schema", StringComparison.Ordinal)
-        );
+        var options = new ApplyOptions(manager) { Live = live };
+        return kubernetes.ApplyStatusAsync(KubeObject.Of(live.Key.Type, desired), options, cancellationToken);
     }
 
     /// <summary>

@@ -73,7 +73,7 @@ internal sealed class CredentialReconciler(
         async Task<Awaited<CredentialInfo?>> ProvisionFromAsync(KubeObject? secret)
         {
             var rotation = live.Annotation(MetadataKeys.Rotate);
-            var (choice, wait) = await ChooseAsync(user, secret, rotation, access, inKafka, cancellationToken);
+            var (choice, wait) = await ChooseAsync(user, secret, rotation, access, cancellationToken);
             if (wait is not null)
                 return wait;
             var check = inKafka.AreNewerThan(user, choice.Stored)
@@ -181,7 +181,6 @@ internal sealed class CredentialReconciler(
         KubeObject? secret,
         string? requestedRotation,
         ClientAccess access,
-        KafkaPasswords inKafka,
         CancellationToken cancellationToken
     )
     {
@@ -194,16 +193,9 @@ internal sealed class CredentialReconciler(
             (requestedRotation is not null && requestedRotation != previousSecret?.Annotation(MetadataKeys.Rotate))
             || RotationSecrets.HasCertificateOfAnotherName(user, previousSecret);
         var stored = UserCredential.Read(previousSecret, authentication.Type);
-        // An unfinished rotation of an earlier release has no revision, so it starts again.
-        var isInterrupted =
-            stored is UserCredential.WithPassword { Revision: 0 }
-            && inKafka.Iterations.Count > 0
-            && user.Status is { Secret: not null, PasswordRevision: null } earlier
-            && requestedRotation is not null
-            && requestedRotation != earlier.Rotation;
         var (credential, wait) = await ResolveCredentialAsync(
             user,
-            mustRotate || isInterrupted ? null : stored,
+            mustRotate ? null : stored,
             access,
             cancellationToken
         );

@@ -10,29 +10,28 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
-using Microsoft.Extensions.Logging;
 
 namespace GitOpsKafka.Controllers.Users;
 
 /// <summary>
-/// Stores the <see cref="UserHistory"/> of each principal in a KafkaOperation. Without the CRD or the roles for those,
-/// each history is empty, so that users keep working after an upgrade. Every method takes the user under its own name.
-/// Thread-safe.
+/// Stores the <see cref="UserHistory"/> of each principal in a KafkaOperation. Every method takes the user under its
+/// own name. Thread-safe.
 /// </summary>
 internal sealed class UserHistories(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     OperationStore store,
-    WatchCaches caches,
-    ILogger<UserHistories> logger
+    WatchCaches caches
 ) : OperationHandler
 {
+    public const string RecordType = "user-history";
+
     public const string CredentialRevoked = nameof(CredentialRevoked);
 
     private readonly CoalescedReads<ResourceKey, KafkaView> _clusters = new();
     private readonly CoalescedReads<ResourceKey, List<KafkaOperation>> _lists = new();
 
-    public override string Type => "user-history";
+    public override string Type => RecordType;
 
     public override bool KeepsState => true;
 
@@ -69,8 +68,8 @@ internal sealed class UserHistories(
         CancellationToken cancellationToken
     )
     {
-        var (current, isReadable) = await FindRecordAsync(user, principal, cancellationToken);
-        var earlier = access.MayTrustEarlierCa && isReadable ? await ListAsync(user.ClusterKey, cancellationToken) : [];
+        var current = await FindRecordAsync(user, principal, cancellationToken);
+        var earlier = access.MayTrustEarlierCa ? await ListAsync(user.ClusterKey, cancellationToken) : [];
         return earlier
             .Where(record => record.Spec.Target == principal && record.Key != current.Key)
             .Prepend(current)
@@ -142,35 +141,28 @@ internal sealed class UserHistories(
         CancellationToken cancellationToken
     )
     {
-        var (record, isReadable) = await FindRecordAsync(user, user.UserName, cancellationToken);
+        var record = await FindRecordAsync(user, user.UserName, cancellationToken);
         var before = HistoryOf(record);
         var after = update(before);
         if (after == before)
             return;
         var spec = record.Spec with { History = JsonSerializer.Serialize(after, ResourceJson.Options) };
-        var status = record.Status with { State = null, Since = store.Now, UpdatedAt = store.Now };
-        try
-        {
-            await store.WriteAsync(record with { Spec = spec, Status = status }, cancellationToken);
-        }
-        catch (KubernetesApiException failure) when (IsUnavailable(failure) && (!isReadable || LacksCrd(failure)))
-        {
-            logger.UserHistoryUnavailable(user.Key, failure.Message);
-        }
-
-        // A read cannot distinguish a missing CRD from a missing record.
-        bool LacksCrd(KubernetesApiException denial) => record.Live is null && denial.Status == HttpStatusCode.NotFound;
+        var status = record.Status with { Since = store.Now, UpdatedAt = store.Now };
+        await store.WriteAsync(record with { Spec = spec, Status = status }, cancellationToken);
     }
 
-    private static bool IsUnavailable(KubernetesApiException failure) =>
-        failure.IsTypeUnavailable && failure.IsRejection;
-
-    /// <summary>An earlier release kept the history in the status.</summary>
+    /// <summary>A missing history must not count as empty, which would admit a revoked credential.</summary>
     private static UserHistory HistoryOf(KafkaOperation record) =>
-        JsonSerializer.Deserialize<UserHistory>(
-            record.Spec.History ?? record.Status.State ?? "{}",
-            ResourceJson.Options
-        )!;
+        record switch
+        {
+            { Spec.History: { } history } => JsonSerializer.Deserialize<UserHistory>(history, ResourceJson.Options)!,
+            { Live: null } => new UserHistory(),
+            _ => throw new KubernetesApiException(
+                HttpStatusCode.ServiceUnavailable,
+                OperationTracker.RecordUnavailable,
+                $"{record.Key} has no spec.history; wait until a worker has migrated it, or restore it"
+            ),
+        };
 
     private Task<List<KafkaOperation>> ListAsync(ResourceKey cluster, CancellationToken cancellationToken)
     {
@@ -178,54 +170,35 @@ internal sealed class UserHistories(
 
         async Task<List<KafkaOperation>> ReadAllAsync()
         {
-            try
-            {
-                var list = await kubernetes.ListAsync(
-                    ResourceType.KafkaOperations,
-                    cluster.Namespace,
-                    null,
-                    cancellationToken
-                );
-                var records = list.Items.Select(KafkaOperation.Read).OfType<KafkaOperation>();
-                return [.. records.Where(record => record.Spec.Type == Type && record.Parent == cluster)];
-            }
-            catch (KubernetesApiException failure)
-                when (IsUnavailable(failure) && failure.Status == HttpStatusCode.NotFound)
-            {
-                // Without the CRD, there are no records.
-                return [];
-            }
+            var list = await kubernetes.ListAsync(
+                ResourceType.KafkaOperations,
+                cluster.Namespace,
+                null,
+                cancellationToken
+            );
+            var records = list.Items.Select(KafkaOperation.Read).OfType<KafkaOperation>();
+            return [.. records.Where(record => record.Spec.Type == Type && record.Parent == cluster)];
         }
     }
 
-    private async Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken) =>
-        (await FindRecordAsync(user, user.UserName, cancellationToken)).Record;
+    private Task<KafkaOperation> ReadRecordAsync(KafkaUser user, CancellationToken cancellationToken) =>
+        FindRecordAsync(user, user.UserName, cancellationToken);
 
-    /// <returns>The stored record or a new one, and whether the worker may read it.</returns>
-    private async Task<(KafkaOperation Record, bool IsReadable)> FindRecordAsync(
+    /// <returns>The stored record, or a new one.</returns>
+    private async Task<KafkaOperation> FindRecordAsync(
         KafkaUser user,
         string principal,
         CancellationToken cancellationToken
     )
     {
         var empty = await CreateEmptyAsync(user, principal, cancellationToken);
-        KubeObject? live;
-        try
-        {
-            live = await kubernetes.GetAsync(empty.Key, cancellationToken);
-        }
-        catch (KubernetesApiException failure) when (IsUnavailable(failure))
-        {
-            return (empty, false);
-        }
-
-        var record = (live is null ? empty : KafkaOperation.Read(live))
+        var live = await kubernetes.GetAsync(empty.Key, cancellationToken);
+        return (live is null ? empty : KafkaOperation.Read(live))
             ?? throw new KubernetesApiException(
                 HttpStatusCode.Forbidden,
-                "RecordUnavailable",
+                OperationTracker.RecordUnavailable,
                 $"{empty.Key} is not a valid record; restore or delete it"
             );
-        return (record, true);
     }
 
     private async Task<KafkaOperation> CreateEmptyAsync(

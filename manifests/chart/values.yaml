@@ -89,6 +89,9 @@ namespaceScoped: false
 # Whether the worker sets the label `gitopskafka.io/operator=true` on the release namespace. The NetworkPolicies of
 # Kafka clusters admit GitOpsKafka only from a namespace with this label.
 labelNamespace: true
+# Whether `helm upgrade` first runs a Job that stops the upgrade while an earlier release has an operation that this one
+# cannot continue. Without the Job, run `gitopskafka check-upgrade --all-namespaces` yourself.
+checkBeforeUpgrade: true
 # Whether `helm uninstall` runs a Job that removes the finalizers of GitOpsKafka from all managed resources. If the Job
 # cannot run, uninstall with `--no-hooks` and run `gitopskafka remove-finalizers --all-namespaces --keep-protected`.
 removeFinalizersOnUninstall: true

@@ -12,10 +12,7 @@ public sealed record SyncRequest
     /// </summary>
     public string? CheckpointRequest { get; init; }
 
-    /// <summary>
-    /// The topics that <see cref="CheckpointRequest"/> waits for. Null for all, which is also what a pod of an earlier
-    /// release assumes.
-    /// </summary>
+    /// <summary>The topics that <see cref="CheckpointRequest"/> waits for; null for all.</summary>
     public IReadOnlyList<string>? CheckpointTopics { get; init; }
 
     /// <summary>Stops a restore and removes its fence, because its resource is being deleted.</summary>

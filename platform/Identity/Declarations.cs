@@ -15,15 +15,7 @@ public static class Declarations
 {
     /// <summary>Returns whether the resource waits for a successor to take over.</summary>
     public static bool IsYielding(this Resource resource) =>
-        (resource as IServerObject)?.Status switch
-        {
-            { Removal: { } removal } => removal.Reason == OrderingBlocks.HandoverPending,
-            // An earlier release wrote only the condition.
-            { Conditions: { } conditions } => conditions.Any(condition =>
-                condition is { Type: ReportedBlock.ConditionType, Reason: OrderingBlocks.HandoverPending }
-            ),
-            _ => false,
-        };
+        (resource as IServerObject)?.Status?.Removal?.Reason == OrderingBlocks.HandoverPending;
 
     /// <summary>Returns whether the resource reserves its name: it is neither being deleted nor yielding.</summary>
     internal static bool HoldsName(this Resource resource) =>

@@ -32,8 +32,7 @@ public sealed class Handovers
         change.Effects.Any(effect => effect is Effect.LeaveInKafka { IsHandover: true });
 
     /// <summary>
-    /// Returns the deletion as a handover. It has another id, so that the worker knows what was requested, and so that
-    /// a worker of an earlier release ignores the request instead of deleting the object.
+    /// Returns the deletion as a handover. It has another id, so that the worker knows what was requested.
     /// </summary>
     /// <param name="successor">The successor, as a message names it.</param>
     public static Change Of(Change deletion, string successor = "another resource") =>

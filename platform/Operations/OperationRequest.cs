@@ -31,9 +31,9 @@ public sealed record OperationRequest(OperationKey Key, ResourceKey Parent, stri
     public KafkaOperation? FindRecord(ObservedState observed) =>
         observed.FindIfObserved(Key.Under(Parent)) is { } live ? KafkaOperation.Read(live) : null;
 
-    /// <summary>Returns whether the ID has succeeded with other parameters, so that this request never runs.</summary>
+    /// <summary>Returns whether the ID is known to have succeeded with other parameters, so it never runs again.</summary>
     public bool Reuses(KafkaOperation? record) =>
-        record is { Status.Phase: OperationPhase.Succeeded } && record.Spec.Hash != Hash;
+        record is { Status.Phase: OperationPhase.Succeeded, Spec.Hash.Length: > 0 } && record.Spec.Hash != Hash;
 
     /// <summary>Returns whether a record has the final result of this request.</summary>
     public bool IsConcludedBy(KafkaOperation? record) =>

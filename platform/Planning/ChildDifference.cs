@@ -14,19 +14,6 @@ internal sealed record ChildDifference(KubeObject Desired, KubeObject? Live, Imm
     {
         if (observed.Find(rendered.Key) is not { } live)
             return new ChildDifference(rendered, null, []);
-        // A Service keeps the selector of an earlier release until it changes anyway, so that an upgrade has no drift.
-        if (EarlierSelectors.Find(rendered, live) is { } earlier)
-        {
-            var difference = Between(earlier, live, detection);
-            if (!difference.MustApply)
-                return difference;
-        }
-
-        return Between(rendered, live, detection);
-    }
-
-    private static ChildDifference Between(KubeObject rendered, KubeObject live, DriftDetection? detection)
-    {
         var desired = AdmissionMutations.KeepRecord(IgnoredFields.KeepLive(rendered, live, detection), live);
         var deltas = ObjectDiff.Between(desired, live, MetadataKeys.FieldManager, MetadataKeys.Provenance);
         return new ChildDifference(desired, live, AdmissionMutations.Except(deltas, live))

@@ -46,7 +46,7 @@ public static class DeletionDelays
     /// counts only while the status records the delay.
     /// </summary>
     public static bool HasStarted(KubeObject live) =>
-        live.Annotation(MetadataKeys.DeleteAt) is not null && Removals.IsDelayed(live);
+        live.Annotation(MetadataKeys.DeleteAt) is not null && Removals.Of(live)?.Delayed == true;
 
     /// <summary>Returns whether a delayed deletion was canceled, or has an invalid deadline.</summary>
     public static bool HasNoEnd(KubeObject live) => HasStarted(live) && DeadlineOf(live) is null;
@@ -281,7 +281,7 @@ public static class DeletionDelays
     internal static bool IsShortened(KubeObject previous, KubeObject desired) =>
         LengthOf(TextOf(desired)) < LengthOf(TextOf(previous));
 
-    internal static bool IsMentionedIn(BlockReason block) =>
+    private static bool IsMentionedIn(BlockReason block) =>
         block.Code is Reason or Due || block.Explanation.StartsWith(RunningPrefix, StringComparison.Ordinal);
 
     /// <summary>Returns whether a deletion would proceed by itself, and has no deadline of its own.</summary>

@@ -14,7 +14,7 @@ public static class Removals
 
     /// <summary>
     /// Returns the block of a waiting deletion or an update that needs an approval, whatever the conditions are. For
-    /// any other resource, and for one that an earlier release has blocked, it returns the reported block.
+    /// any other resource, it returns the reported block.
     /// </summary>
     public static ReportedBlock? BlockOf(KubeObject live)
     {
@@ -32,10 +32,4 @@ public static class Removals
         NeededApproval.Of(live) is { } needed
             ? new ReportedBlock(ResourceKinds.ResourceOf(live.Key), new(NeededApproval.Code, needed.Reason), default)
             : null;
-
-    /// <summary>Returns whether a worker has started a delay. An earlier release recorded that in the block.</summary>
-    internal static bool IsDelayed(KubeObject live) =>
-        Of(live) is { } removal
-            ? removal.Delayed == true
-            : ReportedBlock.Of(live) is { } block && DeletionDelays.IsMentionedIn(block.Reason);
 }

@@ -30,9 +30,6 @@ internal static class JmxExporter
     /// </summary>
     public const string Script = FindJar + LoadAgent;
 
-    /// <summary>Replaces <see cref="Script"/> where the pod downloads a missing jar.</summary>
-    public const string ScriptWithDownload = FindJar + DownloadJar + LoadAgent;
-
     private const string FindJar = """
         agent=''
         for jar in $METRICS_JAR; do if [ -f "$jar" ]; then agent=$jar; fi; done
@@ -83,15 +80,14 @@ internal static class JmxExporter
         yield return new V1EnvVar { Name = Sha256Variable, Value = download.Sha256 };
     }
 
-    /// <summary>Returns where the pods of a StatefulSet look for the jar; null without an exporter.</summary>
-    public static string? JarOf(KubeObject statefulSet) =>
-        (
-            from container in statefulSet.At("spec", "template", "spec", "containers")?.EnumerateArray().ToList() ?? []
-            where container.TryGetProperty("env", out _)
-            from variable in container.GetProperty("env").EnumerateArray()
-            where variable.GetProperty("name").ValueEquals(JarVariable)
-            select variable.TryGetProperty("value", out var value) ? value.GetString() : null
-        ).FirstOrDefault();
+    /// <summary>
+    /// Adds the download of a missing jar to a start script, unless the user provides the jar under a custom path. The
+    /// download is not part of the configuration hash, because a node that has its jar needs no restart for it.
+    /// </summary>
+    public static string AddDownload(string script, Metrics? metrics) =>
+        metrics is { JmxExporterDownload: not null } or { JmxExporterJar: Metrics.DefaultJar }
+            ? script.Replace(Script, FindJar + DownloadJar + LoadAgent, StringComparison.Ordinal)
+            : script;
 
     /// <summary>
     /// Returns the exporter configuration, which selects and names the metrics. A custom configuration is written as

@@ -175,9 +175,6 @@ public static class MetadataKeys
     /// <summary>The annotation with the repository, the branch and the file of the last applied manifest.</summary>
     public const string File = Prefix + "file";
 
-    /// <summary>The annotation on a cluster whose last change of the spec removes parts of a pod template.</summary>
-    public const string RemovalsDue = Prefix + "removals-due";
-
     /// <summary>
     /// The annotation with the sequence number of the last applied commit. A worker drops events that are strictly
     /// older.
@@ -214,7 +211,7 @@ public static class MetadataKeys
     /// The label and annotations that record where an object came from. They are not part of the desired state.
     /// </summary>
     public static ImmutableArray<string> Provenance { get; } =
-    [Source, TakenFrom, DesiredHash, Commit, ChangedIn, File, Sequence, Change, AppliedSpec, DeleteAt, RemovalsDue];
+    [Source, TakenFrom, DesiredHash, Commit, ChangedIn, File, Sequence, Change, AppliedSpec, DeleteAt];
 
     /// <summary>
     /// The annotation that requests one rebalance of a live KafkaCluster: <c>all</c>, <c>drain=3</c> or

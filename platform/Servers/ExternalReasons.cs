@@ -60,11 +60,8 @@ public static class ExternalReasons
         || live?.Status.Field("onlyObserved") is { ValueKind: JsonValueKind.True };
 
     /// <summary>Returns whether a worker last compared the resource with its object in the mode Observe.</summary>
-    internal static bool IsFromObserveMode(ResourceStatus status) => ShowObserveMode(status.Conditions);
-
-    /// <summary>Returns whether the conditions alone show that an object was only observed.</summary>
-    public static bool ShowObserveMode(IEnumerable<Condition> conditions) =>
-        conditions.Any(condition =>
+    internal static bool IsFromObserveMode(ResourceStatus status) =>
+        status.Conditions.Any(condition =>
             UnconfirmedStatus.ReasonBeforeOutage(condition)
                 is Observed
                     or ObservedFailure

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Net;
 using GitOpsKafka.Adapters.Kubernetes;
-using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
@@ -34,24 +32,7 @@ public static class LiveStateReader
         CancellationToken cancellationToken
     )
     {
-        try
-        {
-            var list = await api.ListAsync(scope.Type, scope.Namespace, scope.LabelSelector, cancellationToken);
-            return (scope.Type, list.Items.ToImmutableDictionary(item => item.Key));
-        }
-        catch (KubernetesApiException denied) when (scope.Type == ResourceType.KafkaOperations && denied.IsRejection)
-        {
-            // With the CRDs or a role of an earlier release, the plan may list an operation that will not run again.
-            return (scope.Type, ImmutableDictionary<ObjectKey, KubeObject>.Empty);
-        }
-        catch (KubernetesApiException missing)
-            when (missing.Status == HttpStatusCode.NotFound && IsAbsentInOlderReleases(scope.Type))
-        {
-            return (scope.Type, ImmutableDictionary<ObjectKey, KubeObject>.Empty);
-        }
+        var list = await api.ListAsync(scope.Type, scope.Namespace, scope.LabelSelector, cancellationToken);
+        return (scope.Type, list.Items.ToImmutableDictionary(item => item.Key));
     }
-
-    /// <summary>The CLI can be newer than the installation. Every release has the kind of the sources.</summary>
-    private static bool IsAbsentInOlderReleases(ResourceType type) =>
-        ResourceKinds.All.Any(kind => kind.Type == type && kind.Category != KindCategory.Source);
 }

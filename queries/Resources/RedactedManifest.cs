@@ -17,7 +17,6 @@ internal static class RedactedManifest
         MetadataKeys.AppliedSpec,
         MetadataKeys.Change,
         MetadataKeys.ChangedIn,
-        MetadataKeys.RemovalsDue,
         MetadataKeys.Commit,
         MetadataKeys.DesiredHash,
         MetadataKeys.File,

@@ -39,12 +39,12 @@ internal sealed record Module(string Name, params string[] Uses)
         },
         new("ExternalClusters", "Clusters") { Parts = ["adapters/Kafka/External/", "queries/Clusters/"] },
         new("ExternalServices", "Clusters", "ExternalClusters") { Parts = ["adapters/Http/ExternalServiceClients.cs"] },
-        new("Users", "Clusters", "ExternalClusters"),
+        new("Users", "Clusters", "ExternalClusters") { Parts = ["controllers/Migrations/Users/"] },
         new("Topics", "Clusters", "ExternalClusters", "Users")
         {
             Parts = ["queries/Groups/", "queries/Usage/", "cli/Create/", "cli/Report/"],
         },
-        new("Groups", "Clusters", "ExternalClusters", "Topics"),
+        new("Groups", "Clusters", "ExternalClusters", "Topics") { Parts = ["controllers/Migrations/Groups/"] },
         new("Karapace", "Clusters", "Users", "Topics"),
         new("Schemas", "Clusters", "ExternalClusters", "ExternalServices", "Topics", "Karapace")
         {

@@ -30,6 +30,7 @@ public sealed class PodGateTests
         "PostponedRemovals deletes",
         "PredecessorSecrets deletes",
         "RemovedBrokerCleaner deletes",
+        "ResetLedgerLoop deletes",
         "TeardownLoop deletes",
         "VolumeExpansionStep deletes",
     ];

@@ -58,11 +58,7 @@ internal sealed class ClusterOperationLoop(
     private async Task UpdateAsync(KubeObject cached, CancellationToken cancellationToken)
     {
         var observed = await reader.ObserveWithOperationsAsync(cached.Key, cached, cancellationToken);
-        if (
-            observed.Objects.ContainsKey(ResourceType.KafkaOperations)
-            && observed.Find(cached.Key) is { } live
-            && Selects(live, observed)
-        )
+        if (observed.Find(cached.Key) is { } live && Selects(live, observed))
             await operations.UpdateAsync(live, observed, mayOpenStarted: false, cancellationToken);
     }
 }

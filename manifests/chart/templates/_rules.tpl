@@ -217,6 +217,12 @@ The marked sections are generated from the registry of kinds (see CONTRIBUTING.m
 {{- end }}
 {{- end }}
 
+{{- define "gitopskafka.rules.upgrade-check" }}
+{{- range include "gitopskafka.rules.view" . | fromYamlArray }}
+- {{ set . "verbs" (list "list") | toJson }}
+{{- end }}
+{{- end }}
+
 {{- define "gitopskafka.rules.validating" }}
 # BEGIN generated: validating-rules
 - apiGroups: [gitopskafka.io]

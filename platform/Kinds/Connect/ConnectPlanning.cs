@@ -64,8 +64,8 @@ internal static class ConnectPlanning
             ? []
             :
             [
-                .. ExporterDelivery
-                    .Add(ConnectRenderer.Render(connect, uid, dependencies), connect.Spec.Metrics, observed)
+                .. ConnectRenderer
+                    .Render(connect, uid, dependencies)
                     .Select(child => ChildDifference.Of(child, observed, connect.Spec.DriftDetection))
                     .Where(child => child.MustApply),
             ];

@@ -47,8 +47,7 @@ public sealed class GroupKind : KindDefinition<KafkaGroup>, ITenantKind, IProfil
 
     public override ImmutableArray<ResourceType> GeneratedTypes => [];
 
-    /// <summary>The type of the <see cref="ResetLedger"/>.</summary>
-    public override ImmutableArray<ResourceType> WatchedTypes { get; } = [ResourceType.ConfigMaps];
+    public override ImmutableArray<ResourceType> WatchedTypes => [];
 
     public override ImmutableArray<string> AllowedAnnotations => [];
 

@@ -23,15 +23,18 @@ public static class GroupResets
         };
     }
 
-    /// <summary>Returns the result that the status or a ledger has for a reset without a record, or null.</summary>
-    public static KafkaOperationStatus? FindEarlier(
-        KafkaGroup group,
-        KubeObject? live,
-        IEnumerable<KubeObject> ledgers
-    ) =>
+    /// <summary>Returns the result that the status has for a reset without a record, or null.</summary>
+    public static KafkaOperationStatus? FindReported(KafkaGroup group, KubeObject? live) =>
         GroupStatus.Read(live)?.OffsetReset is { } reported && reported.Id == group.Spec.OffsetReset!.Id
             ? new KafkaOperationStatus { Phase = PhaseOf(reported.State), Since = reported.Time }
-            : ResetLedger.Find(group, ledgers);
+            : null;
+
+    /// <returns>Null if the resource of the cluster was not observed, or has not reported an ID.</returns>
+    public static string? FindClusterId(ResourceKey cluster, ObservedState observed) =>
+        observed.FindIfObserved(ResourceKinds.ObjectOf(cluster)) is { } live
+        && LiveRelatedResources.Read(live) is IServerResource { Identity.ClusterId: { } clusterId }
+            ? clusterId
+            : null;
 
     internal static bool IsPending(KafkaGroup group, KubeObject? live, ObservedState observed)
     {
@@ -41,10 +44,7 @@ public static class GroupResets
         if (FindRequest(group, observed) is { } request && request.FindRecord(observed) is { } record)
             return !request.IsConcludedBy(record);
 
-        var ledgers = observed.Objects.ContainsKey(ResourceType.ConfigMaps)
-            ? observed.InNamespace(ResourceType.ConfigMaps, group.ClusterKey.Namespace)
-            : [];
-        return FindEarlier(group, live, ledgers)?.Phase is null or OperationPhase.Waiting or OperationPhase.Running;
+        return FindReported(group, live)?.Phase is null or OperationPhase.Running;
     }
 
     /// <summary>Blocks a change that gives an applied reset another target, because it would move no offset.</summary>
@@ -79,7 +79,7 @@ public static class GroupResets
                     ?? (reported?.Id == finished.Spec.Request ? reported.Previous : null),
             };
 
-    internal static OperationPhase PhaseOf(ResetState state) =>
+    public static OperationPhase PhaseOf(ResetState state) =>
         state switch
         {
             ResetState.Started => OperationPhase.Running,
@@ -90,12 +90,9 @@ public static class GroupResets
         };
 
     private static OperationRequest? FindRequest(KafkaGroup group, ObservedState observed) =>
-        observed.FindIfObserved(ResourceKinds.ObjectOf(group.ClusterKey)) is { } cluster
-        && LiveRelatedResources.Read(cluster) is IServerResource { Identity.ClusterId: { } clusterId }
-            ? RequestOf(group, clusterId)
-            : null;
+        FindClusterId(group.ClusterKey, observed) is { } clusterId ? RequestOf(group, clusterId) : null;
 
-    /// <summary>An offline plan has no records, and neither has a reset of an earlier release.</summary>
+    /// <summary>An offline plan has no records.</summary>
     private static bool HasOtherTarget(KubeObject? live, OffsetReset reset) =>
         live is not null
         && LiveRelatedResources.Read(live)

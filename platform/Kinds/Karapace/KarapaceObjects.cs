@@ -3,7 +3,6 @@ using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rendering;
 using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -27,8 +26,7 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
         ObservedState observed
     )
     {
-        var rendering = identity with { KeepsKarapaceAcks = DefersAcks(identity, related, listener, observed) };
-        var desired = KarapaceRenderer.Render(rendering, related, listener);
+        var desired = KarapaceRenderer.Render(identity, related, listener);
         var detection = identity.Spec.DriftDetection;
         var keys = desired.Select(child => child.Key).ToHashSet();
         return new KarapaceObjects(
@@ -65,25 +63,6 @@ internal sealed record KarapaceObjects(ImmutableArray<ChildDifference> Outdated,
                 referenced.OfType<KafkaUser>().SingleOrDefault(),
                 referenced.OfType<SchemaRegistry>().SingleOrDefault()
             );
-    }
-
-    /// <summary>
-    /// Returns whether a proxy from an earlier release keeps running without the acks default. It gets the default with
-    /// the next change of its pod template, because a restart ends the consumers of all its clients.
-    /// </summary>
-    private static bool DefersAcks(
-        KarapaceIdentity identity,
-        KarapaceRelatedResources related,
-        ListenerView listener,
-        ObservedState observed
-    )
-    {
-        var live = observed.Find(new ObjectKey(ResourceType.StatefulSets, identity.Namespace, identity.Name));
-        if (!ProducerAcks.IsDefaulted(identity) || live is null || live.Annotation(ProducerAcks.Annotation) is not null)
-            return false;
-        var earlier = KarapacePods.StatefulSet(identity with { KeepsKarapaceAcks = true }, related, listener);
-        var difference = ChildDifference.Of(earlier, observed, identity.Spec.DriftDetection);
-        return !difference.AllDeltas.Any(delta => delta.Path.StartsWith("spec.template.", StringComparison.Ordinal));
     }
 
     private static Resource? Find(ResourceKey key, ObservedState observed)

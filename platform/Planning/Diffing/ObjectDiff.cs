@@ -18,6 +18,13 @@ namespace GitOpsKafka.Platform.Planning.Diffing;
 /// </remarks>
 public static class ObjectDiff
 {
+    /// <summary>The annotations that workers no longer write are no drift either. The next apply removes them.</summary>
+    private static readonly ImmutableArray<string> IgnoredInResources =
+    [
+        .. MetadataKeys.Provenance,
+        .. new[] { "acknowledged", "applied-guards", "removals-due" }.Select(name => MetadataKeys.Prefix + name),
+    ];
+
     /// <summary>Returns the deltas, sorted by path (ordinal). Empty if nothing would change.</summary>
     /// <param name="live">Null if the object does not exist. Every desired leaf is then a delta.</param>
     /// <param name="fieldManager">The field manager that applies the desired object.</param>
@@ -63,7 +70,7 @@ public static class ObjectDiff
     /// </param>
     public static ImmutableArray<FieldDelta> OfManifest(KubeObject manifest, KubeObject live, bool isApplied)
     {
-        var deltas = Between(manifest, live, MetadataKeys.FieldManager, MetadataKeys.Provenance);
+        var deltas = Between(manifest, live, MetadataKeys.FieldManager, IgnoredInResources);
         return isApplied && !FieldOwners.IsSpecShared(live)
             ? deltas
             : Union(deltas, ListRemovals(manifest, live, isApplied));

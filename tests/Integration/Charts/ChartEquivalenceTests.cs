@@ -11,6 +11,7 @@ public sealed class ChartEquivalenceTests : IDisposable
         settings: {Git__Url: "https://git.example.com/platform.git"}
         events: {bootstrapServers: ""}
         labelNamespace: false
+        checkBeforeUpgrade: false
         removeFinalizersOnUninstall: false
         """;
 

@@ -95,7 +95,10 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
         await PatchAsync(Secret, """[{"op":"add","path":"/data","value":{"ca.crt":"Y2E="}}]""");
         await PatchAsync(configuration, """[{"op":"add","path":"/webhooks/0/clientConfig/caBundle","value":"Y2E="}]""");
 
-        await DeployAsync("upgrade", "operators", values, Cluster.KubeconfigPath, "--set=commonLabels.team=kafka");
+        await Task.WhenAll(
+            DeployAsync("upgrade", "operators", values, Cluster.KubeconfigPath, "--set=commonLabels.team=kafka"),
+            RunJobAsync("operators")
+        );
 
         var crd = await GetAsync("apis/apiextensions.k8s.io/v1/customresourcedefinitions/kafkatopics.gitopskafka.io");
         AssertIs("kafka", crd["metadata"]!["labels"]!["team"]);
@@ -163,7 +166,8 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
             "--namespace=operators",
             $"--kubeconfig={Cluster.KubeconfigPath}"
         );
-        await RunUninstallJobAsync();
+        var job = await RunJobAsync("operators");
+        Assert.Equal("KafkaCluster/streaming/legacy: finalizer removed\n", job.EnsureSuccess().Output);
         (await uninstall).EnsureSuccess();
 
         var cluster = await GetAsync("apis/gitopskafka.io/v1alpha1/namespaces/streaming/kafkaclusters/legacy");
@@ -179,16 +183,19 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
         Assert.Equal(CrdFiles.Kinds.Select(kind => kind.Type.ToString()).Order(), left.Split(' ').Order());
     }
 
-    /// <summary>Runs the command of the Job's pod with its service account, and reports its success.</summary>
-    private async Task RunUninstallJobAsync()
+    /// <summary>Runs the command of a hook's pod with its service account, and reports its result.</summary>
+    private async Task<ToolRun> RunJobAsync(string @namespace)
     {
-        const string Pods = "api/v1/namespaces/operators/pods";
+        var pods = $"api/v1/namespaces/{@namespace}/pods";
         var pod = await Eventually.GetAsync(
-            async () => (await GetAsync($"{Pods}?labelSelector=job-name"))["items"]!.AsArray().FirstOrDefault(),
-            "the pod of the uninstall Job"
+            async () =>
+                (await GetAsync($"{pods}?labelSelector=job-name&fieldSelector=status.phase%3DPending"))["items"]!
+                    .AsArray()
+                    .FirstOrDefault(),
+            "the pod of the hook's Job"
         );
         var account = pod["spec"]!["serviceAccountName"]!.ToString();
-        var kubeconfig = await Cluster.WriteKubeconfigAsync("operators", account, default);
+        var kubeconfig = await Cluster.WriteKubeconfigAsync(@namespace, account, default);
         var arguments = pod["spec"]!["containers"]![0]!["args"]!.AsArray().GetValues<string>().Skip(1);
 
         var run = await ToolRun.RunAsync(
@@ -197,11 +204,47 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
             default
         );
 
-        Assert.Equal("KafkaCluster/streaming/legacy: finalizer removed\n", run.EnsureSuccess().Output);
+        output.WriteLine($"{account}: {run.Output}{run.Error}");
+        var phase = run.ExitCode == 0 ? "Succeeded" : "Failed";
         await PatchAsync(
-            $"{Pods}/{NameOf(pod)}/status",
-            """[{"op":"add","path":"/status/phase","value":"Succeeded"}]"""
+            $"{pods}/{NameOf(pod)}/status",
+            $$"""[{"op":"add","path":"/status/phase","value":"{{phase}}"}]"""
         );
+        return run;
+    }
+
+    private async Task AssertUpgradeStopsForOldOperationAsync(string values, string kubeconfig)
+    {
+        const string Group = """
+            apiVersion: gitopskafka.io/v1alpha1
+            kind: KafkaGroup
+            metadata: {name: reader, namespace: payments}
+            spec:
+              clusterRef: {name: orders}
+              offsetReset: {id: replay, until: '2099-01-01', topics: [{name: orders, to: earliest}]}
+            """;
+        const string Waiting = """
+            [{"op":"add","path":"/status","value":{"conditions":[{"type":"Ready","status":"Unknown",
+              "reason":"GroupActive","message":"waiting","lastTransitionTime":"2026-01-01T00:00:00Z"}]}}]
+            """;
+        (await Cluster.Kubectl.ApplyAsync(Group, default)).EnsureSuccess();
+        await PatchAsync("apis/gitopskafka.io/v1alpha1/namespaces/payments/kafkagroups/reader/status", Waiting);
+        string[] flags =
+        [
+            "--namespace=team",
+            $"--kubeconfig={kubeconfig}",
+            "--values=-",
+            "--set=commonLabels.team=kafka",
+        ];
+
+        var upgrade = _chart.RunAsync(values, ["upgrade", "gitopskafka", HelmChart.Folder, .. flags]);
+        var check = await RunJobAsync("team");
+
+        Assert.Contains("KafkaGroup/payments/reader: the offset reset replay", check.Output, StringComparison.Ordinal);
+        Assert.NotEqual(0, (await upgrade).ExitCode);
+        var worker = await GetAsync("apis/apps/v1/namespaces/team/statefulsets/gitopskafka-worker");
+        Assert.Null(worker["metadata"]!["labels"]!["team"]);
+        await Cluster.Kubectl.GetAsync(default, "delete", "kafkagroup", "reader", "--namespace=payments");
     }
 
     /// <summary>Installs with the permissions of a namespace administrator, and first with a wrong URL.</summary>
@@ -215,12 +258,16 @@ public sealed class ChartReleaseTests(ITestOutputHelper output) : IAsyncLifetime
         values += "\nnamespaceScoped: true\nwatchNamespaces: [payments]";
 
         await DeployAsync("install", "team", values, installer);
+        await AssertUpgradeStopsForOldOperationAsync(values, installer);
         var processes = await Task.WhenAll(StartAsync("reconciler", "team"), StartAsync("worker", "team"));
         await WaitForSourceAsync("Unreachable");
         Assert.Equal((200, "ok"), await processes[0].GetAsync("readyz?exclude=source"));
         Assert.Equal((200, "ok"), await processes[1].GetAsync("readyz"));
 
-        await DeployAsync("upgrade", "team", values, installer, $"--set=source.url={repository.GitUrl}");
+        await Task.WhenAll(
+            DeployAsync("upgrade", "team", values, installer, $"--set=source.url={repository.GitUrl}"),
+            RunJobAsync("team")
+        );
 
         AssertIs($"'{commit}'", (await WaitForSourceAsync("RevisionInForce"))["commit"]);
         var reconciler = await GetAsync("apis/apps/v1/namespaces/team/statefulsets/gitopskafka-reconciler");

@@ -28,6 +28,9 @@ public sealed class ChartRenderingTests : IDisposable
             "[/app/gitopskafka.dll, remove-finalizers, --all-namespaces, --keep-protected]",
             chart.Container("uninstall")["args"]
         );
+        AssertIs("[/app/gitopskafka.dll, check-upgrade, --all-namespaces]", chart.Container("upgrade-check")["args"]);
+        var check = chart.Get("Job", "gitopskafka-upgrade-check");
+        AssertIs("pre-upgrade", check["metadata"]!["annotations"]!["helm.sh/hook"]);
         Assert.Equal(
             ["gitopskafka-reconciler", "gitopskafka-webhook", "gitopskafka-worker"],
             chart.OfKind("PodDisruptionBudget").Select(NameOf).Order(StringComparer.Ordinal)
@@ -180,7 +183,7 @@ public sealed class ChartRenderingTests : IDisposable
             """
         );
 
-        Assert.Equal(4, chart.Pods.Count);
+        Assert.Equal(5, chart.Pods.Count);
         foreach (var pod in chart.Pods)
         {
             AssertIs("'mirror.example.com:5000/a/b:1.0'", pod["containers"]![0]!["image"]);
@@ -378,12 +381,12 @@ public sealed class ChartRenderingTests : IDisposable
     public async Task Optional_parts_can_be_disabled()
     {
         var chart = await RenderAsync(
-            "{webhook: {enabled: false}, labelNamespace: false, removeFinalizersOnUninstall: false}"
+            "{webhook: {enabled: false}, labelNamespace: false, checkBeforeUpgrade: false, removeFinalizersOnUninstall: false}"
         );
 
         Assert.Empty(chart.OfKind("CustomResourceDefinition"));
         Assert.Equal(2, chart.Pods.Count);
-        Assert.All(chart.All, item => Assert.DoesNotMatch("webhook|uninstall|namespaces", item.ToJsonString()));
+        Assert.All(chart.All, item => Assert.DoesNotMatch("webhook|uninstall|upgrade|namespaces", item.ToJsonString()));
     }
 
     [SkippableFact]

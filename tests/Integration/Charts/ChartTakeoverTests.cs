@@ -58,7 +58,7 @@ public sealed class ChartTakeoverTests : IAsyncLifetime
 
         await EnforceAdmissionsLikeAksAsync("validatingwebhookconfiguration/gitopskafka-default");
         await EnforceAdmissionsLikeAksAsync("mutatingwebhookconfiguration/gitopskafka-default");
-        (await HelmAsync("upgrade", "--reset-values")).EnsureSuccess();
+        (await HelmAsync("upgrade", "--reset-values", "--no-hooks")).EnsureSuccess();
 
         const string Size = ".spec.volumeClaimTemplates[0].spec.resources.requests.storage";
         Assert.Equal("2Gi", await GetAsync("statefulset/gitopskafka-worker", Size));

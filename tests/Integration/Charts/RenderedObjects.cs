@@ -9,7 +9,7 @@ internal sealed class RenderedObjects(string yaml)
 {
     public List<JsonObject> All { get; } = Parse(yaml);
 
-    /// <summary>The pod specs of all workloads, including the uninstall Job.</summary>
+    /// <summary>The pod specs of all workloads, including the Jobs of the hooks.</summary>
     public List<JsonNode> Pods => [.. All.Select(item => item["spec"]?["template"]?["spec"]).OfType<JsonNode>()];
 
     /// <summary>The configuration keys that all processes share.</summary>

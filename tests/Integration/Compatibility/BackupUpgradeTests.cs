@@ -16,6 +16,7 @@ public sealed class BackupUpgradeTests
     [SkippableTheory]
     [InlineData("d2f827eb")]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     [Trait("Category", "Soak")]
     public async Task Backups_verify_restore_and_continue_and_the_unfinished_restore_resumes(string release)
     {

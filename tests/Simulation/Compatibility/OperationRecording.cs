@@ -58,7 +58,12 @@ internal sealed record OperationRecording(
     /// <summary>Fills an empty platform, without starting its processes.</summary>
     public async Task RestoreAsync(OperatedCluster cluster)
     {
-        await Kafka.RestoreAsync(cluster, Time);
+        // A topic's ID follows from the order of creation, and the recording created the declared topics last.
+        var declared = Objects
+            .Where(stored => stored.Type.Kind == "KafkaTopic")
+            .Select(stored => KubeObject.Of(stored.Type, stored.Json).Key.Name);
+        var kafka = Kafka with { Topics = [.. Kafka.Topics.OrderBy(topic => declared.Contains(topic.Name))] };
+        await kafka.RestoreAsync(cluster, Time);
         var store = cluster.Kubernetes.Store;
         // The simulated Kafka reads the ConfigMap and the PVCs of each new pod.
         foreach (var (type, json) in Objects.OrderBy(stored => stored.Type == ResourceType.Pods))

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Migrations.Groups;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Observation;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
@@ -19,6 +21,7 @@ public sealed class ResumedDataOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     public void Delayed_deletion_needs_an_approval(string release) =>
         new InterruptedOperation(
             "delayed-deletion",
@@ -45,6 +48,7 @@ public sealed class ResumedDataOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     public void Waiting_reset_runs_once_and_an_applied_reset_never_again(string release) =>
         new InterruptedOperation(
             "offset-resets",
@@ -62,9 +66,12 @@ public sealed class ResumedDataOperationTests
                 cluster.Kafka.SetGroup(new SimulatedGroup("waiting", []));
                 await cluster.WaitAsync(minutes: 2);
                 Assert.Equal((70, 50), OffsetsOf(cluster));
+                Assert.DoesNotContain(cluster.All(ResourceType.ConfigMaps), ResetLedger.IsLedger);
 
+                // A waiting reset without a record needs an approval if the check before the upgrade was skipped.
+                SimulatedApprover.Reconcile(cluster.Kubernetes);
                 cluster.Kafka.DeleteGroup("waiting");
-                await cluster.WaitAsync(minutes: 2);
+                await cluster.WaitAsync(minutes: 7);
                 Assert.Equal((70, 0), OffsetsOf(cluster));
 
                 // The recreated resources have no status, so only the stored history prevents a second reset.
@@ -78,6 +85,7 @@ public sealed class ResumedDataOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     public void Removal_of_the_former_guard_changes_no_topic(string release) =>
         new InterruptedOperation(
             "acknowledgement",

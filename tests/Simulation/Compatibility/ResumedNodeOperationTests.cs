@@ -14,6 +14,7 @@ public sealed class ResumedNodeOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     public void Drain_empties_the_broker_before_its_removal_and_lifts_the_throttle(string release) =>
         new InterruptedOperation(
             "drain",
@@ -37,6 +38,7 @@ public sealed class ResumedNodeOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     public void Requested_drain_ends_and_its_annotation_is_removed(string release) =>
         new InterruptedOperation(
             "requested-drain",
@@ -58,6 +60,7 @@ public sealed class ResumedNodeOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     public void Replacement_gives_only_its_node_a_new_volume(string release) =>
         new InterruptedOperation(
             "replacement",
@@ -81,6 +84,7 @@ public sealed class ResumedNodeOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     public void Volume_change_moves_every_replica_to_the_new_volume(string release) =>
         new InterruptedOperation(
             "volume-change",
@@ -102,6 +106,7 @@ public sealed class ResumedNodeOperationTests
 
     [Theory]
     [InlineData("71dfeb77")]
+    [InlineData("523cb95e")]
     public void Migration_is_finalized_with_the_same_cluster_ID(string release) =>
         new InterruptedOperation(
             "migration",

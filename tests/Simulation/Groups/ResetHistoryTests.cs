@@ -267,30 +267,6 @@ public sealed class ResetHistoryTests
         });
 
     [Fact]
-    public void Waiting_reset_does_not_run_after_an_earlier_release_has_applied_it() =>
-        Run(async group =>
-        {
-            const string Ledger = """
-                {"apiVersion": "v1", "kind": "ConfigMap",
-                 "metadata": {"name": "gitopskafka-resets-1", "namespace": "streaming",
-                   "labels": {"gitopskafka.io/cluster": "resets.gitopskafka"}},
-                 "data": {"cluster": "ExternalKafkaCluster/streaming/legacy", "group": "reader.legacy.orders",
-                   "resets": "[{\"id\": \"first\", \"state\": \"Applied\", \"time\": \"2026-01-01T00:00:00Z\"}]"}}
-                """;
-            group.StartMember();
-            await group.PushAsync(Reset("first"));
-            await WaitAsync(group, minutes: 1);
-
-            var ledger = KubeObject.Of(ResourceType.ConfigMaps, JsonNode.Parse(Ledger)!);
-            await group.Platform.Environment.Kubernetes.CreateAsync(ledger, default);
-            await WaitAsync(group, minutes: 1);
-            group.StopMember();
-            await WaitAsync(group, minutes: 7);
-
-            Assert.Equal(("GroupReady", Untouched), (group.Reason, group.Offsets));
-        });
-
-    [Fact]
     public void Expired_record_loses_its_offsets_and_still_prevents_a_second_reset() =>
         Run(async group =>
         {

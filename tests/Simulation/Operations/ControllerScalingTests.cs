@@ -126,29 +126,6 @@ public sealed class ControllerScalingTests
             Assert.Single(cluster.Platform.Writes, write => write.Detail == "refresh-controllers");
         });
 
-    [Fact]
-    public void Pending_finalization_admits_the_worker_in_the_NetworkPolicy_of_an_earlier_release() =>
-        OperatedCluster.Run(Spec(1, "4.2.1"), async cluster =>
-        {
-            await cluster.PushAsync($"{Spec(1)}, upgrade: {{finalize: Manual}}");
-            await cluster.WaitUntilAsync(() => cluster.Platform.Events.OfType<PlatformEvent.ChangeBlocked>().Any());
-            var earlier = Policy().ToNode();
-            earlier["metadata"]!.AsObject().Remove("managedFields");
-            earlier["spec"]!["ingress"]![0]!["from"]!.AsArray().RemoveAt(1);
-            var options = new ApplyOptions(MetadataKeys.FieldManager);
-            await cluster.Kubernetes.ApplyAsync(KubeObject.Of(ResourceType.NetworkPolicies, earlier), options, default);
-            await cluster.WaitAsync(minutes: 1);
-            Assert.DoesNotContain(MetadataKeys.Operator, $"{Policy().At("spec")}");
-
-            await cluster.ApproveAsync("finalize=4.3.1");
-
-            await cluster.WaitUntilAsync(() => cluster.Live.At("status")?.Text("metadataVersion") == "4.3-IV0");
-            await cluster.AssertConvergesAsync();
-            Assert.Contains(MetadataKeys.Operator, $"{Policy().At("spec")}");
-
-            KubeObject Policy() => cluster.Find(ResourceType.NetworkPolicies, "orders-controllers")!;
-        });
-
     private static int CountAddedVoters(OperatedCluster cluster) =>
         cluster.Platform.Writes.Count(write => write is { Detail: "add-voter", HadEffect: true });
 

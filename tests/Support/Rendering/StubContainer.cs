@@ -27,7 +27,7 @@ internal sealed class StubContainer : IDisposable
         WriteProgram(
             "kafka-storage.sh",
             formatCommands
-                + "\nfor folder in $(sed -n 's|^log.dirs=||p' \"$6\" | tr ',' ' '); "
+                + "\nfor folder in $(sed -n 's|^log.dirs=||p' \"$5\" | tr ',' ' '); "
                 + "do touch \"$folder/meta.properties\"; done"
         );
         // Most tests are about other parts of the script, so this stub is not among the calls.

@@ -5,7 +5,7 @@ public sealed class PublicInterfaceTests
     /// <summary>The blocks of changes that are now supported, so that they no longer occur.</summary>
     private static readonly string[] LiftedBlocks = ["reason MetadataMove"];
 
-    /// <summary>What has been removed on purpose. The changelog has an upgrade step for each.</summary>
+    /// <summary>What has been removed on purpose. The changelog has a step for each that users could use.</summary>
     private static readonly string[] Removed =
     [
         "field ExternalKafkaCluster.spec.policies[].acknowledgeDataLoss",
@@ -16,10 +16,16 @@ public sealed class PublicInterfaceTests
         "metadata gitopskafka.io/acknowledge-data-loss",
         "metadata gitopskafka.io/acknowledged",
         "metadata gitopskafka.io/allow-credential-change",
+        "metadata gitopskafka.io/applied-guards",
+        "metadata gitopskafka.io/default-acks",
         "metadata gitopskafka.io/delete",
         "metadata gitopskafka.io/finalize",
+        "metadata gitopskafka.io/pods-before-fix",
+        "metadata gitopskafka.io/removals-due",
         "reason DataLossNotAcknowledged",
         "reason PasswordExists",
+        "reason ResetLedgerUnreadable",
+        "reason RestartRequired",
         "reason UndeclaredAcls",
         "rule PO-14",
     ];

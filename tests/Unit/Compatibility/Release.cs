@@ -29,7 +29,7 @@ internal sealed record Release(string Name)
         .. ResourceKinds
             .All.Select(kind => kind.Type)
             .Concat(ClusterRenderer.ObservedTypes)
-            .Concat([ResourceType.Secrets, ResourceType.Nodes, ResourceType.Leases])
+            .Concat([ResourceType.Secrets, ResourceType.Nodes, ResourceType.Leases, ResourceType.KafkaOperations])
             .Distinct(),
     ];
 
@@ -56,6 +56,10 @@ internal sealed record Release(string Name)
 
     /// <summary>The default values of the Helm chart.</summary>
     public string ChartValues => PathOf("values.yaml");
+
+    /// <summary>The names of the operations that were recorded while they were in progress.</summary>
+    public IEnumerable<string> Operations =>
+        Directory.GetFiles(PathOf("operations")).Select(file => Path.GetFileNameWithoutExtension(file));
 
     /// <summary>Whether the release has a chart, Leases, an event cluster and an SLA history.</summary>
     public bool HasInstallation => Name != First;
@@ -88,6 +92,16 @@ internal sealed record Release(string Name)
             .Distinct();
 
     public ImmutableArray<KubeObject> ReadObjects() => [.. File.ReadLines(Objects).Select(ReadObject)];
+
+    /// <summary>Returns the resources and records of an operation in progress.</summary>
+    public IEnumerable<KubeObject> ReadOperation(string name) =>
+        from stored in JsonElement
+            .Parse(File.ReadAllText(PathOf($"operations/{name}.json")))
+            .GetProperty("objects")
+            .EnumerateArray()
+        let json = stored.GetProperty("json")
+        where json.GetProperty("apiVersion").GetString()!.Contains(ResourceKinds.Group, StringComparison.Ordinal)
+        select ReadObject(json.GetRawText());
 
     private static KubeObject ReadObject(string line)
     {

@@ -44,6 +44,7 @@ internal static class ReleaseRecorder
         platform.Git.Commit("Add the platform", release.ReadManifests());
         await platform.StartAsync(release.HasInstallation);
         await platform.WaitUntilReadyAsync(release);
+        await RotatePasswordAsync(platform);
 
         // Health checks add their conditions after the resources are Ready, and the SLA history is saved later still.
         await Task.Delay(TimeSpan.FromSeconds(35), platform.Deadline);
@@ -53,6 +54,18 @@ internal static class ReleaseRecorder
         await File.WriteAllTextAsync(release.KafkaState, KafkaState.Of(await platform.ObserveAsync()).ToJson());
         await RecordAuditLogAsync(release, platform);
         await RecordSpoolAsync(release, platform);
+    }
+
+    /// <summary>A rotation leaves its own record, and the record with the revoked password.</summary>
+    private static async Task RotatePasswordAsync(ReleasePlatform platform)
+    {
+        var user = ResourceKinds.ObjectOf(ResourceKey.Of("KafkaUser", "streaming", "checkout"));
+        var annotations = new JsonObject { [MetadataKeys.Rotate] = "2026-12" };
+        var patch = new JsonObject { ["metadata"] = new JsonObject { ["annotations"] = annotations } };
+        await platform.Kubernetes.PatchAsync(user, patch, "kubectl-annotate", default);
+        await platform.WaitAsync(async () =>
+            (await platform.Kubernetes.GetAsync(user, default))!.Status.Text("rotation") is null ? "no rotation" : ""
+        );
     }
 
     private static async Task CreateCaSecretsAsync(ReleasePlatform platform)

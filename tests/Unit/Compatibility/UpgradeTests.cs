@@ -3,13 +3,14 @@ using System.Collections.Immutable;
 using System.Text;
 using System.Text.Json;
 using GitOpsKafka.Platform.Certificates;
-using GitOpsKafka.Platform.Kinds.Backups;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Tests.Unit.Platform.Planning;
 
@@ -50,6 +51,27 @@ public sealed class UpgradeTests
         });
     }
 
+    [Fact]
+    public void Operation_records_are_read_without_losing_a_field()
+    {
+        var release = new Release("523cb95e");
+        var records = release
+            .Operations.SelectMany(release.ReadOperation)
+            .Concat(release.ReadObjects())
+            .Where(live => live.Key.Type == ResourceType.KafkaOperations)
+            .ToList();
+
+        Assert.Contains(records, live => live.At("spec", "history") is not null);
+        Assert.All(records, live =>
+        {
+            var written = Assert.IsType<KafkaOperation>(KafkaOperation.Read(live)).ToObject();
+            Assert.Equal(
+                (live.Key, Hash(live, "spec"), Hash(live, "status")),
+                (written.Key, Hash(written, "spec"), Hash(written, "status"))
+            );
+        });
+    }
+
     [Theory]
     [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
     public void Unchanged_repository_is_accepted_and_plans_only_one_restart_of_each_Kafka_node(string name)
@@ -80,11 +102,17 @@ public sealed class UpgradeTests
         var changes = Planner.Plan(revision, observed, PlanPolicy.Default, includeInProgress: true).Changes;
         Assert.All(changes, change =>
         {
-            Assert.Contains(
-                change.Key.Kind,
-                (string[])[KafkaCluster.KindName, KafkaBackup.KindName, KafkaRestore.KindName]
+            // The change of a topic only records its ID in the status.
+            Assert.True(
+                change.Effects.IsEmpty || !ResourceKinds.Get(change.Key.Kind).GeneratedTypes.IsEmpty,
+                $"{change.Key}"
             );
-            Assert.Equal(ChangeOperation.Update, change.Operation);
+            // A field that an old rendering lacks looks like one that was removed.
+            var isOldRendering = name != "523cb95e" && change.Operation == ChangeOperation.Restore;
+            Assert.True(
+                change.Operation == ChangeOperation.Update || isOldRendering,
+                $"{change.Operation} {change.Key}"
+            );
             Assert.Null(change.Blocked);
             Assert.All(change.Effects, effect =>
                 Assert.True(
@@ -94,7 +122,9 @@ public sealed class UpgradeTests
             );
         });
         var restarts = changes.SelectMany(change => change.Effects).OfType<ClusterEffect.RestartNodes>();
-        var nodes = objects[ResourceType.Pods].Where(IsKafkaNode).Select(pod => pod.Key.Name);
+        var nodes = objects[ResourceType.Pods]
+            .Where(pod => IsKafkaNode(pod) || (IsProxy(pod) && !HasAcks(pod)))
+            .Select(pod => pod.Key.Name);
         Assert.Equal(nodes.Order(), restarts.SelectMany(restart => restart.Pods).Order());
     }
 
@@ -123,13 +153,18 @@ public sealed class UpgradeTests
         });
         var nodes = recorded.Where(live => live.Key.Type == ResourceType.Pods && IsKafkaNode(live)).ToList();
         var jobs = recorded.Where(live => live.Key.Type == ResourceType.Pods && RunsWorkerImage(live));
-        string[] names = [.. nodes.Concat(jobs).Select(pod => pod.Key.Name).Order(StringComparer.Ordinal)];
+        var proxies = recorded.Where(live => live.Key.Type == ResourceType.Pods && IsProxy(live) && !HasAcks(live));
+        string[] names =
+        [
+            .. nodes.Concat(jobs).Concat(proxies).Select(pod => pod.Key.Name).Order(StringComparer.Ordinal),
+        ];
 
         await platform.StartAsync(release.HasInstallation);
         await platform.WaitAsync(() => Task.FromResult(DescribeMissingRestarts(platform, [.. names.Except(created)])));
         await platform.WaitUntilReadyAsync(release);
 
         Assert.Equal(names, created.Order(StringComparer.Ordinal));
+
         Assert.All(platform.Objects.Where(IsTruststoreOfNodes), secret =>
             Assert.Single(
                 Certificate.ReadAll(Encoding.UTF8.GetString(secret.At("data", Truststore)!.Value.GetBytesFromBase64()))
@@ -142,9 +177,13 @@ public sealed class UpgradeTests
         );
 
         // The first check of an external server or a mirror records a baseline, which may already exist.
-        var objects = platform.Objects.Where(live => !IsBaseline(live) || recorded.Any(old => old.Key == live.Key));
+        // The simulated Kafka starts without the recorded quorum, so adding its voters leaves records.
+        var objects = platform.Objects.Where(live =>
+            !(IsBaseline(live) || IsVoterChange(live)) || recorded.Any(old => old.Key == live.Key)
+        );
         var gainsAddresses = nodes.Exists(pod => pod.Status.HostIp is null);
-        Assert.Equal(Contents(recorded, gainsAddresses), Contents(objects, gainsAddresses));
+        var (before, after) = (Contents(recorded, gainsAddresses), Contents(objects, gainsAddresses));
+        Assert.True(before.SequenceEqual(after), string.Join('\n', before.Except(after).Concat(after.Except(before))));
         await platform.WaitAsync(() => Task.FromResult(string.Join('\n', FindLeasesNotRenewed(recorded, platform))));
     }
 
@@ -181,6 +220,9 @@ public sealed class UpgradeTests
             live.Key.Name.EndsWith("-baseline", StringComparison.Ordinal)
             || live.Key.Name.EndsWith(".mirror-ledger", StringComparison.Ordinal)
         );
+
+    private static bool IsVoterChange(KubeObject live) =>
+        live.Key.Type == ResourceType.KafkaOperations && live.At("spec")?.Text("type") == "voter-change";
 
     private static bool IsSlaHistory(KubeObject live) => live.Label(SlaHistoryConfigMap.Label) is not null;
 
@@ -225,6 +267,12 @@ public sealed class UpgradeTests
     private static bool RunsWorkerImage(KubeObject live) =>
         live.Label(MetadataKeys.Cluster)?.Split('.') is ["backup" or "restore", _, ..];
 
+    private static bool IsProxy(KubeObject live) => live.Label(MetadataKeys.Cluster)?.Split('.') is ["proxy", _, ..];
+
+    /// <summary>A proxy of the first release restarts, because it lacks the default <c>acks=all</c>.</summary>
+    private static bool HasAcks(KubeObject pod) =>
+        pod.Json.GetRawText().Contains("KARAPACE_PRODUCER_ACKS", StringComparison.Ordinal);
+
     private static bool IsTruststoreOfNodes(KubeObject live) =>
         live.Key.Name is "shared-brokers-certs" or "shared-controllers-certs";
 
@@ -245,21 +293,24 @@ public sealed class UpgradeTests
             return $"{live.Key} {live.Uid} {live.IsTerminating} {string.Join(' ', files.Order(StringComparer.Ordinal))}";
         }
 
-        if ((IsKafkaNode(live) || RunsWorkerImage(live)) && live.Key.Type == ResourceType.Pods)
+        var mayRestart = IsKafkaNode(live) || RunsWorkerImage(live) || IsProxy(live);
+        if (mayRestart && live.Key.Type == ResourceType.Pods)
             return $"{live.Key}";
         var isRendered =
-            IsKafkaNode(live)
-            && (live.Key.Type == ResourceType.StatefulSets || live.Key.Type == ResourceType.ConfigMaps);
+            live.Key.Type == ResourceType.NetworkPolicies
+            || (mayRestart && (live.Key.Type == ResourceType.StatefulSets || live.Key.Type == ResourceType.ConfigMaps));
         return isRendered || RunsWorkerImage(live) || ChangesWhileRunning(live)
             ? $"{live.Key} {live.Uid}"
-            : $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(WithoutRemovedField(live), "spec")} {Hash(live, "data")}";
+            : $"{live.Key} {live.Uid} {live.IsTerminating} {Hash(WithoutUpgradedFields(live), "spec")} {Hash(live, "data")}";
     }
 
-    private static KubeObject WithoutRemovedField(KubeObject live)
+    private static KubeObject WithoutUpgradedFields(KubeObject live)
     {
         var json = live.ToNode();
         foreach (var policy in json["spec"]?["policies"]?.AsArray() ?? [])
             policy!.AsObject().Remove("acknowledgeDataLoss");
+        if (live.Key.Type == ResourceType.Services)
+            json["spec"]!["selector"]?.AsObject().Remove(HeadlessSelector.Label);
         return KubeObject.Of(live.Key.Type, json);
     }
 

@@ -202,11 +202,6 @@ internal static class AnnotationsPage
             "Resource",
             "The commit that last changed the manifest, if it is not the last applied commit.",
         ],
-        [
-            "gitopskafka.io/removals-due",
-            "KafkaCluster",
-            "Records that the last change of the spec removes parts of a pod template.",
-        ],
         ["gitopskafka.io/cluster-id", "PVC of a controller", "The ID of a cluster that has migrated from ZooKeeper."],
         [
             "gitopskafka.io/stranded",
@@ -234,11 +229,6 @@ internal static class AnnotationsPage
             "gitopskafka.io/config-hash",
             "Kafka, Kafka Connect, backup or restore pod",
             "The hash of the configuration that the pod reads only at startup.",
-        ],
-        [
-            "gitopskafka.io/default-acks",
-            "StatefulSet of a RestProxy",
-            "Records that the StatefulSet has the default producer setting `acks=all`.",
         ],
         [
             "gitopskafka.io/desired-hash",

@@ -28,7 +28,7 @@ internal static class TeamReasonRows
         [
             "RecordUnavailable",
             "The worker cannot read or store the KafkaOperation of a request, so the operation waits.",
-            "Apply the CRDs and the roles of this release, or restore the record that the message names.",
+            "Check the roles and the quota for that kind, or restore the record that the message names.",
         ],
         ["ResetCanceled", "A person has canceled an offset reset.", "Remove it, or give it a new ID."],
         [
@@ -40,11 +40,6 @@ internal static class TeamReasonRows
             "ResetIdReused",
             "The commit changes the target of an applied offset reset, but keeps its ID.",
             "Give the reset a new ID, or revert the edit.",
-        ],
-        [
-            "ResetLedgerUnreadable",
-            "The ConfigMap in which an earlier release recorded the resets of a group was edited.",
-            "Restore it, or delete it to apply the reset.",
         ],
         [
             "ResetUnconfirmed",

@@ -30,7 +30,7 @@ public static class MigrationPlanning
         var identity = new ClusterIdentity(next, live.Uid);
         var key = identity.Key(ResourceType.ConfigMaps, identity.Brokers.ConfigMapName);
         return ClusterObjects
-            .Of(next, live.Uid, observed, changesSpec: true)
+            .Of(next, live.Uid, observed)
             .Outdated.Single(child => child.Desired.Key == key)
             .ToEffect();
     }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GitOpsKafka.Platform.Kinds.Clusters.Growth;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
@@ -20,8 +19,7 @@ internal sealed record ClusterObjects(
 )
 {
     /// <param name="uid">The uid of the live cluster; empty if it does not exist.</param>
-    /// <param name="changesSpec">Whether a new spec is about to be stored, so that no removal waits.</param>
-    public static ClusterObjects Of(KafkaCluster cluster, string uid, ObservedState observed, bool changesSpec = false)
+    public static ClusterObjects Of(KafkaCluster cluster, string uid, ObservedState observed)
     {
         cluster = ClusterLayout.AddTo(cluster, observed);
         var rendered = RenderedCluster.Of(
@@ -29,7 +27,7 @@ internal sealed record ClusterObjects(
             uid,
             observed.Find(ResourceKinds.ObjectOf(cluster.Key))?.Status.MetadataVersion
         );
-        var desired = ExporterDelivery.Add(rendered.Objects, cluster.Spec.Metrics, observed);
+        var desired = rendered.Objects;
         return new ClusterObjects(
             [
                 .. desired
@@ -38,9 +36,7 @@ internal sealed record ClusterObjects(
                     .Select(child => VolumeExpansion.KeepTemplatesWhileFailing(child, observed))
                     .Select(child => rendered.Compare(child, observed))
                     .Select(DetachedPods.RecreateIfDetaching)
-                    .Where(child => child.MustApply && !HasOnlyEarlierScript(child, cluster))
-                    .Where(child => !IsEarlierNetworkPolicy(child, cluster, observed))
-                    .Where(child => changesSpec || !MissedRemovals.CanWait(child, cluster, observed)),
+                    .Where(child => child.MustApply),
             ],
             [
                 .. FindObsolete(cluster, uid, desired.Select(child => child.Key).ToHashSet(), observed),
@@ -53,19 +49,6 @@ internal sealed record ClusterObjects(
         };
     }
 
-    /// <summary>
-    /// Returns the update of an earlier release's NetworkPolicy that keeps the worker from the controllers.
-    /// </summary>
-    public static IEnumerable<Effect> PlanControllerAccess(KafkaCluster cluster, string uid, ObservedState observed)
-    {
-        if (cluster.Spec.Zookeeper is not null)
-            return [];
-        var identity = new ClusterIdentity(cluster, uid);
-        var rendered = NetworkPolicyRenderer.Render(identity, identity.Voters);
-        var policy = ChildDifference.Of(rendered, observed, cluster.Spec.DriftDetection);
-        return policy.MustApply && IsEarlierNetworkPolicy(policy, cluster, observed) ? [policy.ToEffect()] : [];
-    }
-
     private bool HasRemovedVolumes { get; init; }
 
     public bool AreUpToDate => Outdated.IsEmpty && Obsolete.IsEmpty && !NeedVolumeExpansion && !HasRemovedVolumes;
@@ -73,31 +56,11 @@ internal sealed record ClusterObjects(
     /// <summary>Whether a volume is smaller than desired.</summary>
     public bool NeedVolumeExpansion => Pvcs.Any(pvc => !pvc.IsExpanded);
 
-    /// <summary>
-    /// Returns whether a ConfigMap differs only by the start script of an earlier release. That script stays until the
-    /// ConfigMap changes anyway, so that an upgrade changes no cluster.
-    /// </summary>
-    private static bool HasOnlyEarlierScript(ChildDifference child, KafkaCluster cluster) =>
-        child.Deltas.Length == 1
-        && child.Desired.At("data", ConfigFiles.StartFile)?.GetString() is { } desired
-        && child.Live?.At("data", ConfigFiles.StartFile)?.GetString() is { } live
-        && live != desired
-        && StartScript.EarlierVersionsOf(desired, NeedsVolumeReports(cluster)).Contains(live);
-
-    /// <summary>Such a policy stays until it changes anyway, so that an upgrade changes no cluster.</summary>
-    private static bool IsEarlierNetworkPolicy(ChildDifference child, KafkaCluster cluster, ObservedState observed) =>
-        NetworkPolicyRenderer.WithoutOperatorAccess(child.Desired, cluster) is { } earlier
-        && !ChildDifference.Of(earlier, observed, cluster.Spec.DriftDetection).MustApply;
-
     /// <inheritdoc cref="NodeRoleView.IsUndeclared"/>
     private static bool IsOfUndeclaredRole(KubeObject child, KafkaCluster cluster) =>
         cluster.Layout.UndeclaredRole is { } role
         && (child.Key.Type == ResourceType.StatefulSets || child.Key.Type == ResourceType.ConfigMaps)
         && child.Label(MetadataKeys.Role) == (role is ZooKeeperNodes ? "zookeeper" : "controller");
-
-    /// <summary>These features act on the termination messages of the start script.</summary>
-    private static bool NeedsVolumeReports(KafkaCluster cluster) =>
-        cluster.Spec.SelfHealing is not null || GrowingVolume.PoliciesOf(cluster).Any();
 
     /// <summary>
     /// Returns the objects that the cluster owns and no longer needs. A StatefulSet counts only if it is an empty pool.

@@ -28,8 +28,7 @@ internal static class ClusterPlanning
         var scale = ScalePlan.Of(difference, cluster, observed);
         if (PlanWithoutScaleIn(difference, cluster, scale, observed) is { } otherWork)
             return otherWork;
-        var changesSpec = MissedRemovals.ChangesSpec(difference, cluster);
-        var objects = ClusterObjects.Of(scale.EffectiveCluster, uid, observed, changesSpec);
+        var objects = ClusterObjects.Of(scale.EffectiveCluster, uid, observed);
         var children = objects.Outdated;
         var settings = SettingPlanning.Plan(cluster, uid, observed);
         var restarts = NodeRestarts.Plan(cluster, uid, children, observed);
@@ -107,9 +106,7 @@ internal static class ClusterPlanning
                 ?? scale.Blocked
                 ?? VolumeRetirement.CheckFit(volumes)
         );
-        return change.Blocked is null
-            ? MissedRemovals.MarkAsDue(change, objects)
-            : PlanUrgentWork(difference, repairs, observed) ?? change;
+        return change.Blocked is null ? change : PlanUrgentWork(difference, repairs, observed) ?? change;
     }
 
     /// <summary>

@@ -58,8 +58,6 @@ public static class FinalizePlanning
             [new FieldDelta(Path, JsonSerializer.SerializeToElement(from), JsonSerializer.SerializeToElement(to))],
             [
                 new ClusterEffect.Finalize(from, to) { IsProtocolUpgrade = cluster.Spec.Zookeeper is not null },
-                // The worker may have to update the registrations of removed controllers.
-                .. ClusterObjects.PlanControllerAccess(cluster, live.Uid, observed),
                 .. RebalancePlanning.ConcurrentEffects(live, cluster, observed),
             ],
             Blocked: null

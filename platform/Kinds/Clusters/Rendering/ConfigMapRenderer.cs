@@ -11,17 +11,24 @@ internal static class ConfigMapRenderer
 
     public static string ConfigFile(NodeRoleView role) => role.IsZooKeeper ? ZooKeeperConfig.File : PropertiesFile;
 
-    public static KubeObject Render(NodeRoleView role) =>
-        Rendered.Object(
+    public static KubeObject Render(NodeRoleView role)
+    {
+        var data = Data(role);
+        data[ConfigFiles.StartFile] = JmxExporter.AddDownload(
+            data[ConfigFiles.StartFile],
+            role.Identity.Cluster.Spec.Metrics
+        );
+        return Rendered.Object(
             ResourceType.ConfigMaps,
             new V1ConfigMap
             {
                 ApiVersion = "v1",
                 Kind = "ConfigMap",
                 Metadata = RoleMetadata.OfConfigMap(role),
-                Data = Data(role),
+                Data = data,
             }
         );
+    }
 
     public static Dictionary<string, string> Data(NodeRoleView role)
     {

@@ -42,25 +42,6 @@ internal static class NetworkPolicyRenderer
             }
         );
 
-    /// <summary>
-    /// Returns the policy of the controllers as earlier releases rendered it, without access for the worker. The result
-    /// is null for any other object, and if the worker needs that access.
-    /// </summary>
-    public static KubeObject? WithoutOperatorAccess(KubeObject rendered, KafkaCluster cluster)
-    {
-        if (
-            rendered.Key.Type != ResourceType.NetworkPolicies
-            || rendered.Label(MetadataKeys.Role) is not ("controller" or "combined")
-            || cluster.Spec.InternalTls
-            || cluster.Spec.Controllers?.Logging is not null
-            || cluster.Layout.Migration is not null
-        )
-            return null;
-        var json = rendered.ToNode();
-        json["spec"]!["ingress"]![0]!["from"]!.AsArray().RemoveAt(1);
-        return KubeObject.Of(rendered.Key.Type, json);
-    }
-
     private static IEnumerable<V1NetworkPolicyIngressRule> IngressRules(ClusterIdentity identity, NodeRoleView role)
     {
         var nodes = PodPeer(identity, null);

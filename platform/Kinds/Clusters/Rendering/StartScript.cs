@@ -33,7 +33,7 @@ internal static class StartScript
     public static string Render(NodeRoleView role) =>
         Compose(
             role,
-            FormatVolumesOf(role.Identity) + QuorumScript.For(role.Identity.ControllerListeners[0]),
+            FormatVolumes + QuorumScript.For(role.Identity.ControllerListeners[0]),
             ProviderReference.Script(role)
                 + ReportFullVolume
                 + (role.Spec.Storage is null ? "" : VolumeScript.Text)
@@ -47,24 +47,6 @@ internal static class StartScript
     /// </summary>
     public static string ForConfigHash(NodeRoleView role) => Compose(role, FormatVolumes, "");
 
-    /// <summary>Returns a rendered script as each of the earlier releases rendered it.</summary>
-    /// <param name="needsVolumeReports">Whether to omit the versions that do not report full and failed volumes.</param>
-    public static string[] EarlierVersionsOf(string script, bool needsVolumeReports)
-    {
-        var withLostVote = script.Replace(DiscardLostVote, "", StringComparison.Ordinal);
-        var withoutWait = withLostVote.Replace(QuorumScript.Text, "", StringComparison.Ordinal);
-        if (needsVolumeReports)
-            return [withLostVote, withoutWait];
-        var withFixedVolumes = withoutWait.Replace(VolumeScript.Text, "", StringComparison.Ordinal);
-        return
-        [
-            withLostVote,
-            withoutWait,
-            withFixedVolumes,
-            withFixedVolumes.Replace(ReportFullVolume, "", StringComparison.Ordinal),
-        ];
-    }
-
     private static string Compose(NodeRoleView role, string format, string recovery) =>
         Setup
         + PluginImages.Script(role.ClassPathPlugins)
@@ -76,15 +58,6 @@ internal static class StartScript
         + JvmArguments.Script(role.Spec.Jvm)
         + (role.Identity.HasMetrics ? JmxExporter.Script : "")
         + Serve;
-
-    /// <summary>
-    /// An ID from ZooKeeper can start with a dash, and the storage tool reads such a separate argument as an option
-    /// (KAFKA-19988). Other clusters keep their script, so that an upgrade does not change their ConfigMaps.
-    /// </summary>
-    private static string FormatVolumesOf(ClusterIdentity identity) =>
-        identity.ClusterId is ['-', ..]
-            ? FormatVolumes.Replace("--cluster-id ", "--cluster-id=", StringComparison.Ordinal)
-            : FormatVolumes;
 
     private static string RejoinQuorum(ClusterIdentity identity) =>
         $"[ ! -e {ConfigFiles.Folder}/{FormedQuorum.FileOf(identity.Uid)} ] || "
@@ -129,6 +102,10 @@ internal static class StartScript
 
         """;
 
+    /// <summary>
+    /// A cluster ID from ZooKeeper can start with a dash, which the storage tool would read as an option if it were a
+    /// separate argument (KAFKA-19988).
+    /// </summary>
     private const string FormatVolumes = """
         fill -e '/^advertised[.]listeners=/d' -e '/^broker[.]rack=/d' -e 's|//0[.]0[.]0[.]0:|//localhost:|g'
         new=
@@ -140,7 +117,7 @@ internal static class StartScript
         if [ -n "$new" ]; then
           case "$FORMAT_ARGUMENTS" in *[\ ,]$node@*) ;; *) FORMAT_ARGUMENTS=--no-initial-controllers ;; esac
           KAFKA_HEAP_OPTS=-Xmx128m KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1$(archive storage)" \
-            /opt/kafka/bin/kafka-storage.sh format --ignore-formatted --cluster-id "$CLUSTER_ID" --config $settings $FORMAT_ARGUMENTS
+            /opt/kafka/bin/kafka-storage.sh format --ignore-formatted --cluster-id="$CLUSTER_ID" --config $settings $FORMAT_ARGUMENTS
           if [ "$FORMAT_ARGUMENTS" = --no-initial-controllers ]; then for folder in $folders; do rm -f "$folder/bootstrap.checkpoint"; done; fi
         fi
 

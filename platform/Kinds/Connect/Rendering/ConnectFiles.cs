@@ -14,15 +14,16 @@ internal static class ConnectFiles
     public static Dictionary<string, string> Render(ConnectIdentity identity)
     {
         var logging = NodeLogging.ForVersion(identity.Version, identity.Connect.Spec.Logging);
+        var script = ConnectScript.Start(
+            identity.HasMetrics,
+            HasPassword(identity),
+            identity.Connect.Spec.Jvm,
+            identity.ClassPathPlugins
+        );
         var files = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ConnectSettings.File] = WorkerProperties(ConnectSettings.Build(identity)),
-            [ConfigFiles.StartFile] = ConnectScript.Start(
-                identity.HasMetrics,
-                HasPassword(identity),
-                identity.Connect.Spec.Jvm,
-                identity.ClassPathPlugins
-            ),
+            [ConfigFiles.StartFile] = JmxExporter.AddDownload(script, identity.Connect.Spec.Metrics),
             [JavaSecurity.File] = JavaSecurity.Text,
             [logging.File] = logging.Text,
         };

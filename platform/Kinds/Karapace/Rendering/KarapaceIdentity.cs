@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.RestProxies;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rendering;
 using GitOpsKafka.Platform.Resources;
 using k8s.Models;
 
@@ -15,9 +14,6 @@ namespace GitOpsKafka.Platform.Kinds.Karapace.Rendering;
 /// </param>
 internal sealed record KarapaceIdentity(Resource Resource, HttpService Spec, int Port, string Role, string Uid)
 {
-    /// <summary>Renders a proxy without the default of <see cref="ProducerAcks"/>, as earlier releases did.</summary>
-    public bool KeepsKarapaceAcks { get; init; }
-
     public string Name => $"{Resource.Metadata.Name}-{Role}";
 
     /// <summary>The name of the headless Service that gives each pod a DNS name.</summary>

@@ -42,7 +42,7 @@ internal static class KarapacePods
                 {
                     ApiVersion = "apps/v1",
                     Kind = "StatefulSet",
-                    Metadata = identity.Metadata(identity.Name, Annotations(identity)),
+                    Metadata = identity.Metadata(identity.Name),
                     Spec = new V1StatefulSetSpec
                     {
                         Replicas = identity.Spec.Replicas,
@@ -65,11 +65,6 @@ internal static class KarapacePods
             ),
             identity.Spec.Template
         );
-
-    private static Dictionary<string, string>? Annotations(KarapaceIdentity identity) =>
-        ProducerAcks.IsDefaulted(identity)
-            ? new(StringComparer.Ordinal) { [ProducerAcks.Annotation] = ProducerAcks.All }
-            : null;
 
     private static V1PodSpec Pod(KarapaceIdentity identity, KarapaceRelatedResources related, ListenerView listener)
     {

@@ -52,7 +52,6 @@
     - 'kubernetes/Pod/\S+ metadata\.labels\.apps\.kubernetes\.io/pod-index: \d+ → absent'
     - 'kubernetes/PodDisruptionBudget/\S+ apiVersion: policy/v1 → policy/v1beta1'
     - 'kubernetes/Pod/\S+ metadata\.annotations\.seccomp\.security\.alpha\.kubernetes\.io/pod: absent → runtime/default'
-    - 'kubernetes/KafkaCluster/\S+ metadata\.annotations\.gitopskafka\.io/removals-due: true → absent'
 
 # The remaining entries are not inherent. They are parts of Kubernetes and Kafka that are not simulated.
 

@@ -362,29 +362,6 @@ public sealed class RevokedCredentialTests
         });
 
     [Theory]
-    [InlineData(HttpStatusCode.NotFound)]
-    [InlineData(HttpStatusCode.Forbidden)]
-    public void Rotation_works_without_the_CRD_or_the_role_for_records(HttpStatusCode status) =>
-        _fixture.Run(User(Scram, gracePeriod: null), async () =>
-        {
-            var before = await Users.GetPasswordAsync();
-            if (status == HttpStatusCode.Forbidden)
-                Users.WorkerApi = new UnreadableRecords(Users.Api);
-            await Users.RotateAsync("2027-01");
-
-            Assert.IsType<Outcome.Applied>(await Users.ApplyAsync(_fixture.Desired, Deny));
-
-            Assert.False(Accepts(before));
-            Assert.True(await Users.CanAuthenticateAsync());
-
-            void Deny(string write)
-            {
-                if (write.Contains("KafkaOperation", StringComparison.Ordinal))
-                    throw new KubernetesApiException(status, $"{status}", "kafkaoperations are unavailable");
-            }
-        });
-
-    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void History_survives_a_restore_without_the_status_and_an_upgrade(bool isUpgrade) =>
@@ -400,6 +377,7 @@ public sealed class RevokedCredentialTests
                     json["status"]!["state"] = history!.GetValue<string>();
             });
 
+            await _fixture.RunLoopsAsync(seconds: 5);
             await _fixture.RotateAsync("restored");
             await Users.Kafka.RemovePasswordAsync("checkout", default);
             await RestoreSecretAsync(saved);

@@ -3,6 +3,7 @@ using System.Text;
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
 using GitOpsKafka.Controllers.Clusters.Certificates;
+using GitOpsKafka.Controllers.Migrations.Users;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Users;
 using GitOpsKafka.Platform.Approvals;
@@ -41,9 +42,6 @@ internal sealed class UserFixture
 
     /// <summary>Replaces the clusters that <see cref="ApplyAsync"/> uses.</summary>
     public IKafkaAdminProvider? WorkerKafka { get; set; }
-
-    /// <summary>Replaces the API server that <see cref="ApplyAsync"/> uses.</summary>
-    public IKubernetesApi? WorkerApi { get; set; }
 
     /// <summary>Whether the requests of <see cref="ApplyAsync"/> approve the takeover of an existing principal.</summary>
     public bool ApprovesTakeover { get; set; }
@@ -144,11 +142,7 @@ internal sealed class UserFixture
         var (before, after) = (callAfterWrite ? null : onWrite, callAfterWrite ? onWrite : null);
         await using var services = TestWorkerServices
             .Create(
-                new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(
-                    WorkerApi ?? _platform.Api,
-                    before,
-                    after
-                ),
+                new GitOpsKafka.Tests.Unit.Controllers.Applying.InterceptingKubernetesApi(_platform.Api, before, after),
                 new InterceptingKafka(WorkerKafka ?? _platform.Kafka, before, after),
                 _platform.Clock
             )
@@ -217,11 +211,13 @@ internal sealed class UserFixture
             .AddSingleton(Options.Create(new CertificateOptions()))
             .AddSingleton<UserRemovalLoop>()
             .AddSingleton<UserSecretLoop>()
+            .AddSingleton<UserHistoryLoop>()
             .BuildServiceProvider();
         var running = Task.WhenAll(
             caches.RunAsync(stop.Token),
             services.RunLoopAsync<UserRemovalLoop>(stop.Token),
-            services.RunLoopAsync<UserSecretLoop>(stop.Token)
+            services.RunLoopAsync<UserSecretLoop>(stop.Token),
+            services.RunLoopAsync<UserHistoryLoop>(stop.Token)
         );
         await test(services);
         stop.Cancel();

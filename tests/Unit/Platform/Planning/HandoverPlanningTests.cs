@@ -204,7 +204,7 @@ public sealed class HandoverPlanningTests
         Assert.DoesNotContain(ChangeOf(successor).Effects, effect => effect is TopicEffect.DeleteTopic);
 
         static void Yielding(JsonObject json) =>
-            json["status"]!["conditions"]!.AsArray().Add(ExternalWorld.Condition("Blocked", "True", "HandoverPending"));
+            json["status"]!["removal"] = new JsonObject { ["reason"] = "HandoverPending" };
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using GitOpsKafka.Platform.Kinds.Karapace.RestProxies.Rendering;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 
@@ -22,33 +21,15 @@ public sealed class ProxyAcksTests
     }
 
     [Fact]
-    public void Proxy_of_an_earlier_release_is_not_restarted_for_the_default() =>
-        Assert.Null(WithoutDefault(hasAnnotation: false).PlanOf(World.Proxy()));
-
-    [Fact]
-    public void Proxy_of_an_earlier_release_is_not_restarted_by_scaling() =>
-        Assert.Empty(Acks(WithoutDefault(hasAnnotation: false).PlanOf(World.Proxy(""" "replicas":3 """))));
-
-    [Fact]
-    public void Proxy_of_an_earlier_release_gets_the_default_with_its_next_restart()
-    {
-        var proxy = World.Proxy(""" "image":"example.com/karapace:6.2.0" """);
-
-        var change = WithoutDefault(hasAnnotation: false).PlanOf(proxy);
-
-        Assert.Equal(["all"], Acks(change));
-    }
-
-    [Fact]
     public void Removed_default_is_restored_as_drift()
     {
-        var change = WithoutDefault(hasAnnotation: true).PlanOf(World.Proxy());
+        var change = WithoutDefault().PlanOf(World.Proxy());
 
         Assert.Equal(ChangeOperation.Restore, change.Operation);
         Assert.Equal(["all"], Acks(change));
     }
 
-    private static World WithoutDefault(bool hasAnnotation) =>
+    private static World WithoutDefault() =>
         new World()
             .Has(World.Cluster())
             .Has(World.Proxy())
@@ -57,8 +38,6 @@ public sealed class ProxyAcksTests
                 if (key.Type != ResourceType.StatefulSets)
                     return;
                 Environment(json).RemoveAll(variable => (string?)variable!["name"] == AcksVariable);
-                if (!hasAnnotation)
-                    json["metadata"]!["annotations"]!.AsObject().Remove(ProducerAcks.Annotation);
             });
 
     private static IEnumerable<string?> Acks(Change change)

@@ -86,42 +86,6 @@ public sealed class ExporterDownloadTests
     }
 
     [Fact]
-    public void Live_cluster_without_the_download_is_left_alone() =>
-        Assert.True(Live(Cluster()).HasInGit(Cluster()).Plan().IsEmpty);
-
-    [Fact]
-    public void Cluster_with_the_download_keeps_it()
-    {
-        var world = Live(Cluster())
-            .HasInGit(Cluster())
-            .Edit(
-                key => key.Type == ResourceType.ConfigMaps,
-                json =>
-                {
-                    var script = json["data"]!["start.sh"]!.GetValue<string>();
-                    json["data"]!["start.sh"] = script.Replace(
-                        JmxExporter.Script,
-                        JmxExporter.ScriptWithDownload,
-                        StringComparison.Ordinal
-                    );
-                }
-            );
-
-        Assert.True(world.Plan().IsEmpty);
-    }
-
-    [Theory]
-    [InlineData("4.3.1", "")]
-    [InlineData("4.2.1", ""","jmxExporterDownload":{}""")]
-    public void Live_cluster_gets_the_download_with_a_rolling_restart(string version, string metrics)
-    {
-        var change = Live(Cluster()).PlanOf(Cluster(version, metrics));
-
-        Assert.Equal([true, true], Applied(change, ResourceType.ConfigMaps).Select(HasDownload));
-        Assert.Equal(6, Assert.Single(change.Effects.OfType<ClusterEffect.RestartNodes>()).Pods.Length);
-    }
-
-    [Fact]
     public void Removing_a_custom_jar_path_resumes_the_download()
     {
         var change = Live(Cluster(metrics: ""","jmxExporterJar":"/opt/jmx/agent.jar" """)).PlanOf(Cluster());
@@ -138,7 +102,7 @@ public sealed class ExporterDownloadTests
     }
 
     [Fact]
-    public void New_Connect_workers_get_the_download_and_live_ones_are_left_alone()
+    public void Connect_workers_get_the_download()
     {
         var connect = World.Desired(
             """
@@ -148,7 +112,6 @@ public sealed class ExporterDownloadTests
         );
 
         Assert.True(HasDownload(Assert.Single(Applied(new World().PlanOf(connect), ResourceType.ConfigMaps))));
-        Assert.True(new World().HasInGit(connect).Has(connect).HasWorkersOf(connect).Plan().IsEmpty);
     }
 
     /// <summary>
@@ -179,15 +142,14 @@ public sealed class ExporterDownloadTests
         return node;
     }
 
-    private static DesiredResource Cluster(string version = "4.2.1", string metrics = "") =>
+    private static DesiredResource Cluster(string metrics = "") =>
         World.Desired(
             $$"""
             {"apiVersion":"gitopskafka.io/v1alpha1","kind":"KafkaCluster","metadata":{"name":"orders","namespace":"streaming"},
-             "spec":{"version":"{{version}}","controllers":{"replicas":3},"brokers":{"replicas":3},"metrics":{"jmxExporter":true {{metrics}} } } }
+             "spec":{"version":"4.2.1","controllers":{"replicas":3},"brokers":{"replicas":3},"metrics":{"jmxExporter":true {{metrics}} } } }
             """
         );
 
-    /// <summary>The objects come from the renderer alone, so their scripts have no download.</summary>
     private static World Live(DesiredResource cluster) => new World().Has(cluster).HasNodesOf(cluster);
 
     private static IEnumerable<KubeObject> Applied(Change change, ResourceType type) =>

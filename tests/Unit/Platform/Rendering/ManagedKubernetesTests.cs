@@ -2,10 +2,8 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Rendering;
 using GitOpsKafka.Tests.Support.Rendering;
-using GitOpsKafka.Tests.Unit.Platform.Planning;
 
 namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 
@@ -27,32 +25,6 @@ public sealed class ManagedKubernetesTests
 
         Assert.NotEmpty(routes);
         Assert.Distinct(routes, StringComparer.Ordinal);
-    }
-
-    [Theory]
-    [InlineData(9091, false)]
-    [InlineData(9999, true)]
-    public void Service_keeps_its_earlier_selector_until_it_changes_anyway(int livePort, bool isApplied)
-    {
-        var cluster = World.Cluster();
-        var key = new ObjectKey(ResourceType.Services, "streaming", "orders-brokers");
-        var world = new World().Has(cluster).HasNodesOf(cluster);
-        var rendered = ClusterRenderer
-            .Render((KafkaCluster)cluster.Value, world.GetLive(cluster.Key).Uid)
-            .Single(child => child.Key == key);
-        world.Edit(
-            candidate => candidate == key,
-            live =>
-            {
-                Assert.True(live["spec"]!["selector"]!.AsObject().Remove(HeadlessSelector.Label));
-                live["spec"]!["ports"]![0]!["targetPort"] = livePort;
-            }
-        );
-
-        var difference = ChildDifference.Of(rendered, world.Observed, detection: null);
-
-        var hasLabel = difference.Desired.At("spec", "selector", HeadlessSelector.Label) is not null;
-        Assert.Equal((isApplied, isApplied), (difference.MustApply, hasLabel));
     }
 
     [Fact]

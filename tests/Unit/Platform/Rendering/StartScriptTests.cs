@@ -9,7 +9,7 @@ namespace GitOpsKafka.Tests.Unit.Platform.Rendering;
 public sealed class StartScriptTests
 {
     private const string FormatCall =
-        "kafka-storage.sh format --ignore-formatted --cluster-id cluster --config "
+        "kafka-storage.sh format --ignore-formatted --cluster-id=cluster --config "
         + "/run/kafka/server.properties --no-initial-controllers";
 
     private const string InitialVoters = "--initial-controllers 1000@zero:9090:a,1001@one:9090:b,1002@two:9090:c";
@@ -94,7 +94,7 @@ public sealed class StartScriptTests
     public async Task Only_initial_voters_keep_the_bootstrap_checkpoint(string arguments, bool isKept)
     {
         const string WriteCheckpoint =
-            "for folder in $(sed -n 's|^log.dirs=||p' \"$6\"); do touch \"$folder/bootstrap.checkpoint\"; done";
+            "for folder in $(sed -n 's|^log.dirs=||p' \"$5\"); do touch \"$folder/bootstrap.checkpoint\"; done";
         using var node = new StubContainer("orders-controllers-0", Config("orders-controllers", 0), WriteCheckpoint)
         {
             FormatArguments = arguments,

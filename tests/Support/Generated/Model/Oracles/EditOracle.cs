@@ -124,7 +124,7 @@ internal static partial class EditOracle
     /// <summary>Matches what changes in a resource with every commit, or with the passing of time.</summary>
     [GeneratedRegex(
         @"^(spec\b|metadata\.annotations\.gitopskafka\.io/(commit|changed-in|sequence|change|file"
-            + @"|desired-hash|removals-due)$"
+            + @"|desired-hash)$"
             + @"|status\.(commit|appliedCommit|head|sla\.|lastRecoverablePoint\.))"
     )]
     private static partial Regex Bookkeeping();

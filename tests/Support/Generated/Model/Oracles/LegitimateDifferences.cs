@@ -233,7 +233,6 @@ internal static partial class LegitimateDifferences
                 ReportingWrites.IsReport(difference.Name)
                 && !difference.Name.EndsWith("/gitopskafka-repository", StringComparison.Ordinal),
         },
-        new("KafkaCluster", @"metadata\.annotations\.gitopskafka\.io/removals-due", "It describes the last change."),
         new("topic|KafkaTopic", @"(status\.)?(partitions|replicationFactor)", "A topic keeps what its manifest omits.")
         {
             When = (difference, step) => !IsDeclared(difference, step),

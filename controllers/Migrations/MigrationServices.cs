@@ -1,0 +1,21 @@
+using GitOpsKafka.Controllers.Migrations.Groups;
+using GitOpsKafka.Controllers.Migrations.Users;
+using GitOpsKafka.Controllers.Operations;
+using GitOpsKafka.Controllers.Scheduling;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace GitOpsKafka.Controllers.Migrations;
+
+/// <summary>
+/// Registers the migrations of what earlier releases have stored in Kubernetes. Each is a loop that selects only the
+/// objects in an old format, so it converts an object once, also if a restore brings it back. See decision 0092.
+/// </summary>
+internal static class MigrationServices
+{
+    public static IServiceCollection AddMigrations(this IServiceCollection services) =>
+        services
+            .AddLoop<AcceptanceLoop>()
+            .AddLoop<UserHistoryLoop>()
+            .AddLoop<ResetLedgerLoop>()
+            .AddSingleton<IRecordMigration>(provider => provider.GetRequiredService<ResetLedgerLoop>());
+}

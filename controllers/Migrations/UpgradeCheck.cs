@@ -1,0 +1,91 @@
+using System.Net;
+using GitOpsKafka.Adapters.Kubernetes;
+using GitOpsKafka.Controllers.Migrations.Groups;
+using GitOpsKafka.Controllers.Migrations.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Migrations;
+
+/// <summary>Finds the operations that must finish before an upgrade to this release. It only reads.</summary>
+internal static class UpgradeCheck
+{
+    /// <param name="namespaces">A comma-separated list of namespaces; null for all namespaces.</param>
+    public static async Task<List<UnfinishedOperation>> RunAsync(
+        IKubernetesApi api,
+        string? namespaces,
+        CancellationToken cancellationToken
+    )
+    {
+        var resources = new List<KubeObject>();
+        foreach (var kind in ResourceKinds.All)
+            resources.AddRange(await ListAsync(api, new WatchScope(kind.Type, namespaces), cancellationToken));
+
+        // A worker stores a record before it reports a wait, so the records are read last.
+        var records = await ListAsync(api, new WatchScope(ResourceType.KafkaOperations, namespaces), cancellationToken);
+        return Find(resources.Concat(records));
+    }
+
+    /// <param name="objects">The live resources and records. Objects of other types are ignored.</param>
+    public static List<UnfinishedOperation> Find(IEnumerable<KubeObject> objects)
+    {
+        var byGroup = objects.OrderBy(live => live.Key).ToLookup(live => live.Key.Type.Group, StringComparer.Ordinal);
+        var records = byGroup[ResourceType.KafkaOperations.Group]
+            .Select(KafkaOperation.Read)
+            .OfType<KafkaOperation>()
+            .ToList();
+        return
+        [
+            .. byGroup[ResourceKinds.Group]
+                .Select(live =>
+                    FindRemoval(live) ?? UnrecordedResets.Find(live, records) ?? UnrecordedRotations.Find(live)
+                )
+                .OfType<UnfinishedOperation>(),
+        ];
+    }
+
+    /// <summary>Releases before 0.2.0 recorded a delay and a handover only in the condition.</summary>
+    private static UnfinishedOperation? FindRemoval(KubeObject live)
+    {
+        if (Removals.Of(live) is not null || ReportedBlock.Of(live) is not { } block)
+            return null;
+
+        if (live.Annotation(MetadataKeys.DeleteAt) is not null)
+            return new UnfinishedOperation(
+                block.Key,
+                "its deletion is delayed",
+                $"wait until it is deleted, set the annotation {MetadataKeys.DeleteAt} to now, or restore its manifest"
+            );
+
+        return block.Reason.Code == OrderingBlocks.HandoverPending
+            ? new UnfinishedOperation(
+                block.Key,
+                "it waits for another resource to take over",
+                "fix what that resource reports and wait until this one is deleted, or restore its manifest"
+            )
+            : null;
+    }
+
+    private static async Task<List<KubeObject>> ListAsync(
+        IKubernetesApi api,
+        WatchScope all,
+        CancellationToken cancellationToken
+    )
+    {
+        var objects = new List<KubeObject>();
+        try
+        {
+            foreach (var scope in all.SplitByNamespace())
+                objects.AddRange((await api.ListAsync(scope.Type, scope.Namespace, null, cancellationToken)).Items);
+        }
+        catch (KubernetesApiException missing) when (missing.Status == HttpStatusCode.NotFound)
+        {
+            // The check runs before the CRDs are applied, so the installed release may not have this kind.
+        }
+
+        return objects;
+    }
+}

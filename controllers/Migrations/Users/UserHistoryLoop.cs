@@ -1,0 +1,41 @@
+using GitOpsKafka.Controllers.Operations;
+using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Controllers.Users;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+
+namespace GitOpsKafka.Controllers.Migrations.Users;
+
+/// <summary>Moves the revoked credentials of a user from the status of its record to the spec.</summary>
+internal sealed class UserHistoryLoop(OperationStore store) : ControlLoop
+{
+    public override LoopSettings Settings { get; } =
+        new("migrate", ResourceType.KafkaOperations) { IsSequential = true };
+
+    public override bool Selects(KubeObject live, ObservedState observed) =>
+        live.At("spec")?.Text("type") == UserHistories.RecordType && live.At("spec", "history") is null;
+
+    public override ResourceKey? OwnerOf(KubeObject live) => KafkaOperation.Read(live)?.Resource;
+
+    public override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        var record = KafkaOperation.Read(item.Live)!;
+        var migrated = record with
+        {
+            Spec = record.Spec with { History = record.Status.State ?? "{}" },
+            Status = record.Status with { State = null },
+        };
+        try
+        {
+            await store.WriteAsync(migrated, cancellationToken);
+            return LoopResult.Done;
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            return LoopResult.Retry;
+        }
+    }
+}

@@ -1,0 +1,97 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Migrations;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Tests.Unit.Compatibility;
+
+namespace GitOpsKafka.Tests.Unit.Cli.Install;
+
+/// <summary>An upgrade stops before its first write if it could not continue an operation.</summary>
+public sealed class UpgradeCheckTests : InstallTestBase
+{
+    [Theory]
+    [InlineData("install", "offset-resets", "KafkaGroup/streaming/waiting: the offset reset replay waits")]
+    [InlineData("install", "delayed-deletion", "remedy: wait until it is deleted")]
+    [InlineData($"bootstrap --repo {Repository}", "offset-resets", "remedy: stop the consumers")]
+    [InlineData("check-upgrade -n payments,streaming", "delayed-deletion", "KafkaTopic/streaming/carts")]
+    public async Task Command_refuses_and_changes_nothing(string command, string operation, string message)
+    {
+        await SucceedAsync("install");
+        foreach (var live in new Release("71dfeb77").ReadOperation(operation).Where(IsResource))
+            Cluster.Objects[live.Key] = live;
+        Cluster.Writes.Clear();
+
+        var result = await RunAsync(command);
+
+        Assert.Contains(message, result.Output, StringComparison.Ordinal);
+        Assert.Equal(1, result.Code);
+        Assert.Empty(Cluster.Writes);
+        await SucceedAsync("check-upgrade -n payments");
+    }
+
+    [Fact]
+    public async Task Cluster_without_the_CRDs_passes() =>
+        Assert.StartsWith("passed", (await SucceedAsync("check-upgrade -A")).Output, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("71dfeb77", "drain")]
+    [InlineData("71dfeb77", "migration")]
+    [InlineData("523cb95e", "offset-resets")]
+    [InlineData("523cb95e", "delayed-deletion")]
+    public void Operation_that_this_release_continues_passes(string release, string operation) =>
+        Assert.Empty(UpgradeCheck.Find(new Release(release).ReadOperation(operation)));
+
+    [Theory]
+    [MemberData(nameof(Release.Names), MemberType = typeof(Release))]
+    public void Platform_at_rest_passes(string release) =>
+        Assert.Empty(UpgradeCheck.Find(new Release(release).ReadObjects()));
+
+    [Theory]
+    [InlineData("71dfeb77", null, true)]
+    [InlineData("71dfeb77", "2027-01", false)]
+    [InlineData("523cb95e", null, false)]
+    public void Rotation_must_finish_unless_its_password_has_a_revision(string release, string? done, bool mustFinish)
+    {
+        var user = Edit(release, "KafkaUser", "checkout", json =>
+        {
+            json["metadata"]!["annotations"]![MetadataKeys.Rotate] = "2027-01";
+            json["status"]!["rotation"] = done;
+        });
+
+        Assert.Equal(mustFinish, UpgradeCheck.Find([user]).Count == 1);
+    }
+
+    [Theory]
+    [InlineData("HandoverPending", true)]
+    [InlineData("DeletionProtected", false)]
+    public void Handover_without_a_removal_status_must_finish(string reason, bool mustFinish)
+    {
+        var condition = JsonSerializer.SerializeToNode(
+            new
+            {
+                type = "Blocked",
+                status = "True",
+                reason,
+                message = "text",
+            }
+        );
+        var topic = Edit("71dfeb77", "KafkaTopic", "orders.v1", json =>
+            json["status"]!["conditions"]!.AsArray().Add(condition)
+        );
+
+        Assert.Equal(mustFinish, UpgradeCheck.Find([topic]).Count == 1);
+    }
+
+    private static bool IsResource(KubeObject live) => live.Key.Type.Group == ResourceKinds.Group;
+
+    private static KubeObject Edit(string release, string kind, string name, Action<JsonObject> edit)
+    {
+        var live = new Release(release)
+            .ReadObjects()
+            .Single(item => item.Key.Type.Kind == kind && item.Key.Name == name);
+        var json = live.ToNode();
+        edit(json);
+        return KubeObject.Of(live.Key.Type, json);
+    }
+}
