@@ -44,7 +44,7 @@ public static class DeletionDelays
     /// counts only while the status records the delay.
     /// </summary>
     public static bool HasStarted(KubeObject live) =>
-        live.Annotation(MetadataKeys.DeleteAt) is not null && Removals.IsDelayed(live);
+        live.Annotation(MetadataKeys.DeleteAt) is not null && Removals.Of(live)?.Delayed == true;
 
     /// <summary>Returns whether a delayed deletion was canceled, or has an invalid deadline.</summary>
     public static bool HasNoEnd(KubeObject live) => HasStarted(live) && DeadlineOf(live) is null;
