@@ -1,5 +1,4 @@
 using System.Text.Json;
-using GitOpsKafka.Platform.Kinds.Users;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -29,7 +28,8 @@ public static class ThrowawayClusters
     }
 
     /// <summary>Returns whether the field waives the approvals of a resource. Those of a user protect access.</summary>
-    public static bool AppliesTo(ResourceKey resource) => resource.Kind != KafkaUser.KindName;
+    public static bool AppliesTo(ResourceKey resource) =>
+        ResourceKinds.Get(resource.Kind).OverwriteRisk != RiskClass.AccessLoss;
 
     internal static bool IsSetIn(KubeObject? cluster) => cluster?.At("spec", Field)?.ValueKind == JsonValueKind.True;
 

@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using GitOpsKafka.Adapters.Hosting;
 using GitOpsKafka.Adapters.Tracing;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Reconciler.Sources;
 
@@ -110,7 +111,7 @@ internal sealed class PassLoop(
             supervisor.ReportFailure(nameof(PassLoop), exception);
             span?.Fail(exception.GetType().Name);
             if (revision.IsValid)
-                _lastFailure = new FailedPass(revision, PassFailures.Describe(exception));
+                _lastFailure = new FailedPass(revision, Describe(exception));
         }
 
         span?.DiscardIfIdle();
@@ -122,6 +123,18 @@ internal sealed class PassLoop(
             dependencies.RefreshViews.Signal();
         RequestObserver?.Invoke(reconciler.Requested);
     }
+
+    /// <summary>Omits the message of the exception, which may contain anything, so that only the log has it.</summary>
+    private static BlockReason Describe(Exception failure) =>
+        failure is SpoolException { IsFull: true }
+            ? new BlockReason(
+                PassFailures.SpoolFull,
+                "the reconciler's spool is full, so no change is applied or canceled; restore the event topic"
+            )
+            : new BlockReason(
+                PassFailures.ReconciliationFailed,
+                $"cannot request changes ({failure.GetType().Name}); see the reconciler's log"
+            );
 }
 
 /// <summary>A revision whose pass threw an exception. Immutable.</summary>

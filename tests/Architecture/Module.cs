@@ -35,11 +35,12 @@ internal sealed record Module(string Name, params string[] Uses)
                 "queries/Sla/",
                 "cli/Rebalance/",
                 "cli/ServerAddressOption.cs",
+                "webhook/Admission/ClusterDataDeletions.cs",
             ],
         },
         new("ExternalClusters", "Clusters") { Parts = ["adapters/Kafka/External/", "queries/Clusters/"] },
         new("ExternalServices", "Clusters", "ExternalClusters") { Parts = ["adapters/Http/ExternalServiceClients.cs"] },
-        new("Users", "Clusters", "ExternalClusters") { Parts = ["controllers/Migrations/Users/"] },
+        new("Users", "Sources", "Clusters", "ExternalClusters") { Parts = ["controllers/Migrations/Users/"] },
         new("Topics", "Clusters", "ExternalClusters", "Users")
         {
             Parts = ["queries/Groups/", "queries/Usage/", "cli/Create/", "cli/Report/"],

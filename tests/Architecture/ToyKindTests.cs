@@ -117,7 +117,9 @@ public sealed class ToyKindTests : IAsyncLifetime, IDisposable
         var metadata = new JsonObject { ["annotations"] = new JsonObject { [annotation] = value } };
         await _platform.Simulated.PatchAsync(key, new JsonObject { ["metadata"] = metadata }, "ada", _stop.Token);
 
-        await _wait.EventAsync<PlatformEvent.OperationDecided>(found => found.Decision == result);
+        await _wait.EventAsync<PlatformEvent.OperationDecided>(found =>
+            found.Resource.Kind == Banner.KindName && found.Decision == result
+        );
     }
 
     private async Task CreateAsync()
