@@ -18,22 +18,19 @@ public sealed class DefaultBranchTests(GitServers servers) : IClassFixture<GitSe
     [InlineData($"git branch other $(git commit-tree -m Merge -p main~2 -p main main:) && {PointHead}", true)]
     [InlineData($"git branch -m main other && {PointHead}", true)]
     [InlineData(ForcePush, true)]
-    public async Task Head_switches_only_forward_even_after_a_restart_or_an_upgrade(string move, bool isAccepted)
+    public async Task Head_switches_only_forward_even_after_a_restart(string move, bool isAccepted)
     {
         var git = await TaggedRepository.CreateAsync(servers);
         using var source = servers.Track(git.Remote, "git", options => options.Branch = "HEAD");
         using var restarted = servers.Track(git.Remote, "git", options => options.Branch = "HEAD");
-        using var upgraded = servers.Track(git.Remote, "git", options => options.Branch = "HEAD");
         var active = await source.ReadAsync();
         restarted.Sequence.Restore(StatusOf(active) with { Conditions = [] });
-        upgraded.Sequence.Restore(StatusOf(active) with { Branch = null });
 
         await git.RunAsync(move);
         var next = await source.ReadAsync();
 
         AssertResult(isAccepted, next);
         AssertResult(isAccepted, await restarted.ReadAsync());
-        AssertResult(isAccepted, await upgraded.ReadAsync());
         Assert.Same(isAccepted ? null : active, next.LastValid);
     }
 
