@@ -86,6 +86,9 @@ public sealed class ExternalServiceTests(OldServerPlatform platform, ITestOutput
             AssertNotReported(team, await team.KubectlAsync("get", "kafkaconnectors,events", "-o", "json"));
 
             await team.PushAsync(Service(team, ConnectKind, gateway, "basic", "allowDeletion: true"));
+            // Only Kafka Connect has the preserved keys.
+            await WaitForAsync(team, Feed, "Blocked", "ApprovalRequired");
+            await team.KubectlAsync("annotate", Feed, "gitopskafka.io/approve=delete until 2099-01-01");
             foreach (var name in new[] { "feed", "new", "invalid" })
                 await team.WaitForDeletionAsync($"KafkaConnector/{name}");
             Assert.Equal(["foreign"], await connect.ListAsync());
