@@ -245,6 +245,8 @@ public abstract class DriftTests(LivePlatform platform, ITestOutputHelper output
             );
 
             var certificate = (await GetLiveAsync(nodeSecret)).At("data", "bazaar-brokers-0.pem")!.Value.GetString();
+            const string Approval = "gitopskafka.io/approve=delete until 2099-01-01";
+            await Platform.Kubectl.GetAsync(default, "-n", "streaming", "annotate", "secret", key.Name, Approval);
             await Platform.Api.DeleteAsync(key, null, default);
 
             Print(

@@ -96,7 +96,7 @@ public sealed class OffsetRequestTests : ServiceScenario
     [Theory]
     [InlineData("3")]
     [InlineData("1798829083489000001")]
-    [InlineData("1.0")]
+    [InlineData("1.5")]
     public void Stopped_connector_gets_its_exact_offset_and_stays_stopped(string row) =>
         Platform.Run(async () =>
         {
