@@ -27,6 +27,7 @@ internal static class RuleCatalog
         Definitions(),
         Claims(),
         CaKeys(),
+        ManualAdditions(),
     ];
 
     private static RuleInfo[] Yaml() =>
@@ -343,6 +344,13 @@ internal static class RuleCatalog
             "GEN-190",
             "The Secret with the key of a cluster's CA is deleted only with an approval",
             "Without the key, the cluster gets a new CA, and clients that trust only the old one lose access."
+        );
+
+    private static RuleInfo ManualAdditions() =>
+        Error(
+            "GEN-191",
+            "kubectl adds no field to a resource from Git",
+            "Changes are planned from the manifest, so the resource would show a setting that no server has."
         );
 
     private static RuleInfo Scale() =>

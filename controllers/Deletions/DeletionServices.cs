@@ -27,6 +27,7 @@ internal static class DeletionServices
             .AddSingleton<DelayRecorder>()
             .AddSingleton<ApprovalReporter>()
             .AddSingleton<ApprovalGuard>()
+            .AddSingleton<ReceivedApprovals>()
             .AddLoop<ApprovalLoop>()
             .AddLoop<DelayLoop>()
             .AddLoop<ObserveModeLoop>()

@@ -1,6 +1,8 @@
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Clusters.Health;
 using GitOpsKafka.Controllers.ExternalClusters;
 using GitOpsKafka.Controllers.Scheduling;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Kinds.ExternalServices;
 using GitOpsKafka.Platform.Ports;
@@ -13,7 +15,8 @@ namespace GitOpsKafka.Controllers.ExternalServices;
 internal sealed class ExternalRegistryLoop(
     IOptions<HealthOptions> options,
     ConnectionReporter reporter,
-    IKafkaAdminProvider kafka
+    IKafkaAdminProvider kafka,
+    ReceivedApprovals approvals
 ) : ServerCheckLoop(options, ResourceKinds.ExternalRegistries)
 {
     protected override async Task CheckAsync(WorkItem item, CancellationToken cancellationToken)
@@ -24,7 +27,10 @@ internal sealed class ExternalRegistryLoop(
         var status = ExternalServiceStatus.Of<ExternalRegistryStatus>(item.Live, health, reporter.Now) with
         {
             HighestIds = HighestSchemaId.Retain(item.Live, item.Observed),
-            AcceptedIdLosses = IdLossAcceptances.Of(item.Live, reporter.Now),
+            AcceptedIdLosses = IdLossAcceptances.Of(
+                item.Live,
+                approvals.Find(ResourceKinds.ResourceOf(item.Live.Key), Approval.Of(item.Live))
+            ),
         };
         await reporter.ReportAsync(item.Live, status, cancellationToken);
     }

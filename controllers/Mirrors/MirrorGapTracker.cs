@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Mirrors;
@@ -18,6 +19,7 @@ internal sealed class MirrorGapTracker(
     IKubernetesApi kubernetes,
     IKafkaAdminProvider kafka,
     IEventPublisher publisher,
+    ReceivedApprovals approvals,
     TimeProvider time
 )
 {
@@ -63,7 +65,7 @@ internal sealed class MirrorGapTracker(
             return (null, $"failed to read {name}: {failure.Message}");
         }
 
-        state.Ledger = MirrorLedger.For(mirror, state.Ledger).Accept(Approval.Of(mirror), time.GetUtcNow());
+        state.Ledger = MirrorLedger.For(mirror, state.Ledger).Accept(approvals.Find(mirror.Key, Approval.Of(mirror)));
         if (reading?.State != ConnectorState.Stopped)
             state.StoppedAt = null;
         string? doubt = null;

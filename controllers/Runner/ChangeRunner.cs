@@ -1,4 +1,5 @@
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Deletions;
 using GitOpsKafka.Controllers.Writes;
 using GitOpsKafka.Platform.Events;
@@ -24,6 +25,7 @@ internal sealed class ChangeRunner(
     AcceptanceGuard acceptance,
     IdentityGuard identities,
     HoldGuard holds,
+    ReceivedApprovals approvals,
     ResourceApplier resources,
     DeletionSteps deletions,
     OutcomeReporter reporter,
@@ -42,6 +44,7 @@ internal sealed class ChangeRunner(
         CancellationToken stoppingToken
     )
     {
+        approvals.Set(request.Resource, request.Approval);
         var controller = controllers.Get(request.Resource.Kind);
         var parent = controller.ParentOf(desired);
         var watched = parent is null ? resource.Key.Type : ResourceKinds.ObjectOf(parent).Type;

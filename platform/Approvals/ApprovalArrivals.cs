@@ -14,7 +14,7 @@ namespace GitOpsKafka.Platform.Approvals;
 /// </summary>
 /// <param name="startedAt">An annotation that was written before this time can only come from a restore.</param>
 /// <param name="authorOf">Names the author of a manifest's last edit.</param>
-public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResource, Revision, string> authorOf)
+public class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResource, Revision, string> authorOf)
 {
     /// <summary>The API server's clock dates the annotations.</summary>
     private static readonly TimeSpan MaxClockSkew = TimeSpan.FromMinutes(1);
@@ -33,7 +33,7 @@ public sealed class ApprovalArrivals(DateTimeOffset startedAt, Func<DesiredResou
     private bool _hasReadHead;
 
     /// <summary>Returns the consent for the next plan. It is the same instance while nothing changes.</summary>
-    public Consent Update(Revision revision, ObservedState observed, DateTimeOffset now)
+    public virtual Consent Update(Revision revision, ObservedState observed, DateTimeOffset now)
     {
         if (!ReferenceEquals(revision, _revision))
         {

@@ -31,6 +31,34 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
         return Release(change, granted);
     }
 
+    /// <summary>
+    /// Returns a change without effects that takes an approval to the worker, if it accepts a loss that has already
+    /// happened. Otherwise returns null.
+    /// </summary>
+    public Change? PlanAcceptance(DesiredResource desired)
+    {
+        if (
+            Consent.Approvals.GetValueOrDefault(desired.Key) is not { } granted
+            || observed.Find(desired.Manifest.Key) is not { IsTerminating: false } live
+            || !ResourceKinds.Of(desired.Value).AcceptsLossWith(granted, live)
+        )
+            return null;
+
+        var difference = ResourceDifference.Of(Autoscaling.AdoptLiveReplicas(desired, live), revision.Commit, observed);
+        if (difference.MustApply)
+            return null;
+
+        var change = difference.ToChange(
+            [],
+            ExternalDifferences.None with
+            {
+                Versions = [granted.Value],
+            },
+            blocked: null
+        );
+        return difference.AttributeToAnnotation(change, MetadataKeys.Approve);
+    }
+
     /// <summary>Returns an update or a creation with its approval, or blocked until it has one.</summary>
     /// <param name="change">A change with its risks.</param>
     public Change CheckUpdate(Change change)
@@ -46,11 +74,6 @@ public sealed class ApprovalGate(Revision revision, ObservedState observed)
             || (ThrowawayClusters.AppliesTo(change.Key) && AllowsLoss(desired.Manifest))
         )
             return WithApproval(change);
-        if (
-            change.Operation == ChangeOperation.Create
-            && ThrowawayClusters.IsApprovedIn(live ?? desired.Manifest, needed, revision.Commit.Time)
-        )
-            return change;
 
         var current = desired.Manifest.Annotation(MetadataKeys.Approve) ?? live?.Annotation(MetadataKeys.Approve);
         var block = live is null

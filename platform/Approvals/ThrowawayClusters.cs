@@ -33,13 +33,6 @@ public static class ThrowawayClusters
 
     internal static bool IsSetIn(KubeObject? cluster) => cluster?.At("spec", Field)?.ValueKind == JsonValueKind.True;
 
-    /// <summary>
-    /// Returns whether a new cluster needs only this field approved, and its manifest does so. A rebuild then restores
-    /// this standing approval, as it restores <c>deletionPolicy: Delete</c>.
-    /// </summary>
-    internal static bool IsApprovedIn(KubeObject manifest, NeededApproval needed, DateTimeOffset now) =>
-        needed.Result == Approval.OfSetting(Field, "true") && Approval.Of(manifest)?.Covers(needed.Result, now) == true;
-
     internal static IEnumerable<Hazard> Rate(bool allowedLoss, bool allowsLoss) =>
         allowsLoss && !allowedLoss
             ? [Hazard.Loss($"{Field}, which turns off the approvals", Approval.OfSetting(Field, "true"))]

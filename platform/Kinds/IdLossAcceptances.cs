@@ -1,6 +1,5 @@
 using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Objects;
-using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Kinds;
 
@@ -24,17 +23,17 @@ public static class IdLossAcceptances
     public static string? FindCurrent(KubeObject registry) => Read(registry).LastOrDefault();
 
     /// <summary>Returns the next value of the status field; null if it is empty.</summary>
-    public static IReadOnlyList<string>? Of(KubeObject registry, DateTimeOffset now)
+    /// <param name="granted">The approval that the worker has received for the registry; null for none.</param>
+    public static IReadOnlyList<string>? Of(KubeObject registry, GrantedApproval? granted)
     {
         var values = Read(registry);
-        if (
-            registry.Annotation(MetadataKeys.Approve) is { } value
-            && Approval.Parse(value)?.Covers(Result, now) == true
-            && !values.Contains(value)
-        )
-            values.Add(value);
+        if (granted is not null && IsNew(granted, registry))
+            values.Add(granted.Value);
         return values.Count == 0 ? null : [.. values.TakeLast(MaxRecorded)];
     }
+
+    internal static bool IsNew(GrantedApproval granted, KubeObject registry) =>
+        granted.Covers(Result) && !Read(registry).Contains(granted.Value);
 
     private static List<string> Read(KubeObject registry) =>
         [.. registry.At("status", Field).Items().Select(item => item.GetString()!)];

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Manifests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
@@ -97,6 +98,9 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// </summary>
     /// <param name="result">What an approval of the loss would name.</param>
     internal virtual string? FindExemption(string result) => null;
+
+    /// <summary>Returns whether an approval accepts a past loss, and the status does not show that yet. Default false.</summary>
+    internal virtual bool AcceptsLossWith(GrantedApproval granted, KubeObject live) => false;
 
     /// <summary>Whether a resource that violates the rules can be planned to show its effects. Default true.</summary>
     internal virtual bool CanPlanInvalid => true;

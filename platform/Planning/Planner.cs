@@ -58,7 +58,8 @@ public static class Planner
             : SourceOwnership.AvailableResources(resources, observed, ownedElsewhere);
         var approvals = new ApprovalGate(revision, observed);
         var planUnapproved = planResource;
-        planResource = desired => planUnapproved(desired) is { } change ? approvals.Release(change) : null;
+        planResource = desired =>
+            planUnapproved(desired) is { } change ? approvals.Release(change) : approvals.PlanAcceptance(desired);
         // The resources are sorted by key, and the sort by kind is stable.
         var desiredChanges = available
             .Select(planResource.Invoke)

@@ -2,6 +2,7 @@ using System.Text.Json;
 using GitOpsKafka.Platform.Kinds;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Platform.Status;
 using GitOpsKafka.Queries.Resources;
@@ -13,6 +14,7 @@ public static class ResourceFindings
 {
     internal const string Suspended = nameof(Suspended);
 
+    internal const string NotInGit = nameof(NotInGit);
     private const string Ready = "Ready";
     private const string Stalled = "Stalled";
     private const string MissedDeadline = "DeadlineExceeded";
@@ -46,7 +48,9 @@ public static class ResourceFindings
                     Remedies.ExternalClusters
                 )
             );
-        // A suspension or a block already explains why the status is missing or outdated.
+        if (findings.Count == 0 && DescribeManualFields(key, live) is { } added)
+            findings.Add(added);
+        // Each of these findings already explains why the status is missing or outdated.
         if (findings.Count == 0 && DescribeMissingStatus(key, live, conditions) is { } missing)
             findings.Add(missing);
         var readiness = DescribeReadiness(key, live, conditions);
@@ -136,6 +140,14 @@ public static class ResourceFindings
             Remedy = $"{Review} {remedy}",
         };
     }
+
+    private static StatusFinding? DescribeManualFields(ResourceKey key, KubeObject live) =>
+        string.Join(", ", ManualFields.In(live)) is { Length: > 0 } paths
+            ? new StatusFinding(key, StatusLevel.Warning, NotInGit, $"kubectl has set {paths}, but only Git is applied")
+            {
+                Remedy = "Commit the value, or remove it with kubectl edit.",
+            }
+            : null;
 
     private static StatusFinding? DescribeMissingStatus(ResourceKey key, KubeObject live, List<Condition> conditions)
     {

@@ -20,6 +20,7 @@ namespace GitOpsKafka.Reconciler.Loop;
 /// thread-safe; passes run one at a time.
 /// </summary>
 /// <param name="leadership">Provides the term for the events; null if the host has no leader election.</param>
+/// <param name="approvals">Decides which approvals count; null for those that arrive from now on.</param>
 internal sealed class Reconciler(
     IEventPublisher publisher,
     PlanPolicy policy,
@@ -27,7 +28,8 @@ internal sealed class Reconciler(
     RequestLog requests,
     ILogger<Reconciler> logger,
     Leadership? leadership = null,
-    EventClusterOutbox? outbox = null
+    EventClusterOutbox? outbox = null,
+    ApprovalArrivals? approvals = null
 )
 {
     /// <summary>
@@ -44,7 +46,7 @@ internal sealed class Reconciler(
 
     private readonly PlanCache _plans = new(policy);
     private readonly OpenChanges _open = new(time, policy);
-    private readonly ApprovalArrivals _approvals = new(time.GetUtcNow(), CommitOrigins.DescribeAuthor);
+    private readonly ApprovalArrivals _approvals = approvals ?? new(time.GetUtcNow(), CommitOrigins.DescribeAuthor);
     private readonly BlockedCreations _creations = new(time);
     private readonly List<Change> _requested = [];
     private readonly HashSet<RiskClass> _newRisks = [];

@@ -66,6 +66,8 @@ internal sealed class AdmissionValidator(
             schemaViolations
         );
         var decision = new AdmissionDecision([.. result.RuleViolations, .. result.SchemaViolations], []);
+        if (decision.IsAllowed && ManualAdditions.Check(request, kind) is { } addition)
+            return new AdmissionDecision([addition], []);
         return decision.IsAllowed && old is not null
             ? decision with
             {

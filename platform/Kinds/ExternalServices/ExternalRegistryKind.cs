@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Approvals;
+using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Policies;
 using GitOpsKafka.Platform.Resources;
 
@@ -23,4 +25,7 @@ public sealed class ExternalRegistryKind : ExternalServiceKind<ExternalSchemaReg
         var spec = ((ExternalSchemaRegistry)owner).Spec;
         return new { spec.Policies, spec.Tenants };
     }
+
+    internal override bool AcceptsLossWith(GrantedApproval granted, KubeObject live) =>
+        IdLossAcceptances.IsNew(granted, live);
 }

@@ -1,3 +1,4 @@
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters.Planning;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries;
 using GitOpsKafka.Platform.Kinds.Karapace.Rendering;
@@ -44,7 +45,10 @@ public static class KarapaceStatus
             {
                 Subjects = CountSubjects(registry, observed),
                 HighestIds = HighestSchemaId.Retain(live, observed),
-                AcceptedIdLosses = IdLossAcceptances.Of(live, now),
+                AcceptedIdLosses = IdLossAcceptances.Of(
+                    live,
+                    observed.ViewsOf<GrantedApproval>().GetValueOrDefault(registry.Key)
+                ),
             }
             : new RestProxyStatus();
         return status with

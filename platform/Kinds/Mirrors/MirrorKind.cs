@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Connect;
 using GitOpsKafka.Platform.Kinds.Connectors;
@@ -81,6 +82,9 @@ public sealed class MirrorKind : KindDefinition<KafkaMirror>, ILocallyPlannedKin
 
     public Hold? FindHold(Resource resource, Holds holds) =>
         ConnectorHolds.Find(MirrorConnectors.Unconfigured((KafkaMirror)resource), holds);
+
+    internal override bool AcceptsLossWith(GrantedApproval granted, KubeObject live) =>
+        live.Status.Text("gapsId") is { } gaps && granted.Covers(gaps);
 
     internal override bool IsServerObserved(KubeObject live, ObservedState observed) =>
         ParentOf(live) is { } parent && observed.ViewsOf<MirrorConnectorViews>().ContainsKey(parent);

@@ -45,9 +45,9 @@ public sealed record MirrorLedger
         return stored?.Scope == scope ? stored : new MirrorLedger { Scope = scope, Gaps = mirror.Status?.Gaps ?? [] };
     }
 
-    /// <summary>Removes the gaps if the value of the annotation is their ID.</summary>
-    public MirrorLedger Accept(Approval? approval, DateTimeOffset now) =>
-        MirrorGaps.IdOf(Gaps) is not { } id || approval?.Covers(id, now) != true
+    /// <summary>Removes the gaps if the approval names their ID.</summary>
+    public MirrorLedger Accept(GrantedApproval? granted) =>
+        MirrorGaps.IdOf(Gaps) is not { } id || granted?.Covers(id) != true
             ? this
             : this with
             {

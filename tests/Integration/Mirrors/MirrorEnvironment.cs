@@ -5,9 +5,11 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Adapters.Connect;
 using GitOpsKafka.Adapters.Kafka;
 using GitOpsKafka.Adapters.Kafka.Admin;
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Mirrors;
 using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Controllers.Writes;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Certificates;
 using GitOpsKafka.Platform.Connections;
 using GitOpsKafka.Platform.Events;
@@ -114,8 +116,11 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
         _worker.GetRequiredService<MirrorGapTracker>().Remove(uid);
     }
 
-    public Task AnnotateMirrorAsync(string name, string value)
+    /// <summary>Sets an approval, and passes it to the worker as the reconciler does.</summary>
+    public Task ApproveAsync(string value)
     {
+        var granted = new GrantedApproval(value, "user ada");
+        _worker.GetRequiredService<ReceivedApprovals>().Set(ResourceKinds.ResourceOf(Mirror), granted);
         var patch = new JsonObject
         {
             ["apiVersion"] = Mirror.Type.ApiVersion,
@@ -124,7 +129,7 @@ internal sealed class MirrorEnvironment : IKafkaAdminProvider, IEventPublisher, 
             {
                 ["name"] = Mirror.Name,
                 ["namespace"] = Mirror.Namespace,
-                ["annotations"] = new JsonObject { [name] = value },
+                ["annotations"] = new JsonObject { [MetadataKeys.Approve] = value },
             },
         };
         return _api.ApplyAsync(KubeObject.Of(Mirror.Type, patch), Kubectl, default);

@@ -113,7 +113,7 @@ public sealed class MirrorGapTests
             Assert.Equal(missing.Count, gap.LastOffset - gap.FirstOffset + 1);
             Assert.False(await cutover.PassesAsync(reported));
 
-            await environment.AnnotateMirrorAsync("gitopskafka.io/approve", $"{reported.GapsId} until 2099-01-01");
+            await environment.ApproveAsync($"{reported.GapsId} until 2099-01-01");
             Assert.True(await cutover.PassesAsync(await environment.MonitorUntilAsync(IsCaughtUp, "the acceptance")));
             // A second check with the same offsets saves the ledger.
             await environment.MonitorUntilAsync(IsCaughtUp, "another check");

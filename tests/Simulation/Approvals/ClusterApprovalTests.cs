@@ -56,7 +56,7 @@ public sealed class ClusterApprovalTests
         });
 
     [Fact]
-    public void New_external_cluster_turns_off_the_guard_only_with_an_approval() =>
+    public void New_external_cluster_turns_off_the_guard_only_with_an_approval_that_has_arrived() =>
         Run(async platform =>
         {
             const string External = """
@@ -70,6 +70,10 @@ public sealed class ClusterApprovalTests
             var key = ResourceKey.Of("ExternalKafkaCluster", "streaming", "legacy");
 
             await platform.CommitAsync("legacy.yaml", External);
+            Assert.Null(platform.Find(key));
+
+            platform.Platform.Kill("reconciler");
+            await platform.CommitAsync("legacy.yaml", WithApproval(External, "allowDataLoss=true until 2026-01-30"));
             Assert.Null(platform.Find(key));
 
             await platform.CommitAsync("legacy.yaml", WithApproval(External, $"allowDataLoss=true{Until}"));
@@ -112,14 +116,14 @@ public sealed class ClusterApprovalTests
         });
 
     [Fact]
-    public void Field_that_kubectl_adds_to_the_cluster_turns_off_nothing() =>
+    public void Field_that_another_tool_adds_to_the_cluster_turns_off_nothing() =>
         Run(async platform =>
         {
             var patch = JsonNode.Parse("""{"spec": {"allowDataLoss": true}}""")!.AsObject();
             await platform.Platform.Environment.Kubernetes.PatchAsync(
                 ResourceKinds.ObjectOf(Cluster),
                 patch,
-                "kubectl",
+                "terraform",
                 default
             );
 

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Simulation.Kafka;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Simulation.ExternalServices;
 
@@ -74,6 +75,28 @@ public sealed class SchemaIdTests : ServiceScenario
             await CommitAsync(AcceptingManifest(), Subject(Returns, "c"));
             await Platform.WaitAsync(minutes: 2);
             await AssertReadyAsync(Returns);
+        });
+
+    [Theory]
+    [InlineData(Own)]
+    [InlineData(External)]
+    public void Loss_is_accepted_only_by_an_approval_that_the_reconciler_has_seen_arrive(string kind) =>
+        Run(kind, async () =>
+        {
+            Registry.LoseData();
+            Platform.KillReconciler();
+            await CommitAsync(AcceptingManifest(), Subject(Orders, "a"), Subject(Loans, "b"));
+            await Platform.WaitAsync(minutes: 3);
+            await AssertReasonAsync(Orders, "Blocked", Lost);
+
+            await CommitSchemasAsync(Subject(Orders, "a"), Subject(Loans, "b"));
+            await SimulatedApprover.AnnotateAsync(
+                Platform.Environment.Kubernetes,
+                ResourceKinds.ObjectOf(_key),
+                "schema-id-loss until 2099-01-02"
+            );
+            await Platform.WaitAsync(minutes: 3);
+            await AssertReadyAsync(Orders, Loans);
         });
 
     [Theory]

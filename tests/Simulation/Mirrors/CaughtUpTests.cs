@@ -80,10 +80,7 @@ public sealed class CaughtUpTests : IKafkaAdminProvider, IConnectApiProvider
         (_target.Partitions[Orders], _target.TopicIds[Orders.Topic]) = (new OffsetRange(0, end), id);
 
         Assert.Equal(reason, await CheckAsync());
-        _ledger = _ledger.Accept(
-            new(MirrorGaps.IdOf(_ledger.Gaps)!, DateTimeOffset.MaxValue),
-            DateTimeOffset.UnixEpoch
-        );
+        _ledger = _ledger.Accept(new($"{MirrorGaps.IdOf(_ledger.Gaps)} until 2099-01-01", "user ada"));
         Assert.Equal(Copied, await CheckAsync());
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Rendering;
 using GitOpsKafka.Platform.Kinds.Karapace.Registries.Rules;
@@ -88,4 +89,7 @@ public sealed class RegistryKind : StatelessKindDefinition<SchemaRegistry>, IHel
         {
             Spec = resource.Spec with { Replicas = replicas },
         };
+
+    internal override bool AcceptsLossWith(GrantedApproval granted, KubeObject live) =>
+        IdLossAcceptances.IsNew(granted, live);
 }

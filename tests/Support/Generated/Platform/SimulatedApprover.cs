@@ -14,7 +14,7 @@ namespace GitOpsKafka.Tests.Support.Generated.Platform;
 internal static class SimulatedApprover
 {
     /// <summary>The field of a manifest's metadata that approves <c>allowDataLoss</c>.</summary>
-    public const string OfDataLoss = "annotations: {gitopskafka.io/approve: allowDataLoss=true until 2099-01-01}";
+    public const string OfDataLoss = $"annotations: {{gitopskafka.io/approve: {ThrowawayApprovals.Value}}}";
 
     /// <summary>Approves the change of a resource that waits, as <c>operations approve</c> does.</summary>
     public static Task ApproveAsync(SimulatedKubernetes api, ResourceKey key)

@@ -1,5 +1,6 @@
 using GitOpsKafka.Adapters.Kubernetes;
 using GitOpsKafka.Contracts;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Reconciler.Git;
 using GitOpsKafka.Simulation.Kafka;
@@ -31,6 +32,7 @@ internal sealed class SimulatedInstallation(
 
     public void ReplaceServices(IServiceCollection services) =>
         services
+            .AddTransient<ApprovalArrivals, ThrowawayApprovals>()
             .AddSingleton<ITlsProbe>(_certificates)
             .AddSingleton<ICanaryClientFactory>(new SimulatedCanaries(environment, servers))
             .AddSingleton<IDesiredSource>(provider => new ValidatedSource(

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Controllers.Approvals;
 using GitOpsKafka.Controllers.Mirrors;
+using GitOpsKafka.Platform.Approvals;
 using GitOpsKafka.Platform.Kinds.Mirrors;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -26,13 +28,15 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
     private readonly MemoryEventPublisher _publisher = new();
     private readonly ModelMirror _model = new();
     private readonly FailingApi _api;
+    private readonly ReceivedApprovals _approvals;
     private KafkaMirror _mirror = (KafkaMirror)MirrorPlanningTests.Mirror.Value;
     private MirrorGapTracker _tracker;
 
     public MirrorGapTrackerTests()
     {
         _api = new FailingApi(new SimulatedKubernetes(_clock, new Random(1)));
-        _tracker = new MirrorGapTracker(_api, this, _publisher, _clock);
+        _approvals = new ReceivedApprovals(_clock);
+        _tracker = new MirrorGapTracker(_api, this, _publisher, _approvals, _clock);
     }
 
     public async Task InitializeAsync()
@@ -62,6 +66,9 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
         var id = MirrorGaps.IdOf(gaps!)!;
         var annotations = new Dictionary<string, string> { ["gitopskafka.io/approve"] = $"{id} until 2099-01-01" };
         _mirror = _mirror with { Metadata = _mirror.Metadata with { Annotations = annotations } };
+        Assert.NotEmpty((await UpdateAsync()).Gaps!);
+
+        _approvals.Set(_mirror.Key, new GrantedApproval(annotations.Values.Single(), "user ada"));
         await UpdateAsync();
         Restart();
 
@@ -127,7 +134,7 @@ public sealed class MirrorGapTrackerTests : IAsyncLifetime, IKafkaAdminProvider
         Assert.Null(MirrorStatus.Read(latest).Lag);
     }
 
-    private void Restart() => _tracker = new MirrorGapTracker(_api, this, _publisher, _clock);
+    private void Restart() => _tracker = new MirrorGapTracker(_api, this, _publisher, _approvals, _clock);
 
     private Task<(IReadOnlyList<MirrorGap>? Gaps, string? Doubt)> UpdateAsync()
     {

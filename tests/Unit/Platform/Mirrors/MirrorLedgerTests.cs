@@ -172,17 +172,17 @@ public sealed class MirrorLedgerTests
     {
         Check(_mirror.Produce(100).Copy().Stop());
         Check(_mirror.Produce(100).RemoveBefore(150));
-        var now = DateTimeOffset.UnixEpoch;
-        var outdated = new Approval(MirrorGaps.IdOf(_ledger.Gaps)!, now.AddDays(1));
+        var outdated = Approve();
         Check(_mirror.RemoveBefore(160));
-        var current = outdated with { Result = MirrorGaps.IdOf(_ledger.Gaps)! };
+        var current = Approve();
 
-        Assert.NotEmpty(_ledger.Accept(outdated, now).Gaps);
-        Assert.NotEmpty(_ledger.Accept(current, current.End).Gaps);
-        _ledger = _ledger.Accept(current, now);
+        Assert.NotEmpty(_ledger.Accept(outdated).Gaps);
+        _ledger = _ledger.Accept(current);
         Assert.Empty(Check(_mirror));
         Assert.Equal(["160-169 Skipped"], Check(_mirror.RemoveBefore(170)));
-        Assert.NotEmpty(_ledger.Accept(current, now).Gaps);
+        Assert.NotEmpty(_ledger.Accept(current).Gaps);
+
+        GrantedApproval Approve() => new($"{MirrorGaps.IdOf(_ledger.Gaps)} until 2099-01-01", "user ada");
     }
 
     [Fact]

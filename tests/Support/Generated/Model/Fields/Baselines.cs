@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
+using GitOpsKafka.Tests.Support.Generated.Platform;
 
 namespace GitOpsKafka.Tests.Support.Generated.Model.Fields;
 
@@ -37,10 +38,7 @@ internal static class Baselines
             spec["allowDataLoss"] ??= true;
         var metadata = new JsonObject { ["name"] = key[2], ["namespace"] = key[1] };
         if (key[0] == "ExternalKafkaCluster")
-            metadata["annotations"] = new JsonObject
-            {
-                ["gitopskafka.io/approve"] = "allowDataLoss=true until 2099-01-01",
-            };
+            metadata["annotations"] = new JsonObject { ["gitopskafka.io/approve"] = ThrowawayApprovals.Value };
         return new JsonObject
         {
             ["apiVersion"] = "gitopskafka.io/v1alpha1",

@@ -1,0 +1,70 @@
+using System.Text.Json.Nodes;
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Ports;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Queries.Diagnosis;
+using static GitOpsKafka.Tests.Simulation.Approvals.GuardedPlatform;
+
+namespace GitOpsKafka.Tests.Simulation.Approvals;
+
+public sealed class ManualFieldTests
+{
+    [Fact]
+    public void Kubectl_cannot_add_a_setting_but_can_protect_a_topic() =>
+        Run(async platform =>
+        {
+            var denial = await Assert.ThrowsAsync<KubernetesApiException>(() =>
+                PatchAsync(platform, Topic, """{"config": {"retention.bytes": -1}}""")
+            );
+            Assert.Matches(@"spec\.config\[retention\.bytes\] would never be applied.*GEN-191", denial.Message);
+
+            await PatchAsync(platform, Topic, """{"deletionProtection": true, "deletionPolicy": "Retain"}""");
+            await PatchAsync(platform, Topic, """{"config": {"retention.ms": -1}}""");
+            await platform.WaitAsync();
+
+            Assert.Equal(Month, $"{platform.Find(Topic)!.At("spec", "config", "retention.ms")}");
+            Assert.True(platform.Find(Topic)!.At("spec", "deletionProtection")!.Value.GetBoolean());
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
+        });
+
+    [Fact]
+    public void Setting_that_an_adoption_leaves_behind_is_reported_until_it_is_removed() =>
+        Run(async platform =>
+        {
+            var key = ResourceKey.Of("KafkaTopic", "streaming", InheritingTopic);
+            var created = JsonNode.Parse(
+                """
+                {"apiVersion": "gitopskafka.io/v1alpha1", "kind": "KafkaTopic",
+                 "metadata": {"name": "receipts", "namespace": "streaming"},
+                 "spec": {"clusterRef": {"name": "main"}, "partitions": 1, "config": {"max.message.bytes": 5000000}}}
+                """
+            )!;
+            await platform.Platform.Environment.Kubernetes.ApplyAsync(
+                KubeObject.Of(ResourceKinds.ObjectOf(key).Type, created),
+                new ApplyOptions("kubectl"),
+                default
+            );
+            await platform.WaitAsync();
+            Assert.Empty(ResourceFindings.Of(platform.Find(key)!));
+
+            await platform.CommitAsync("receipts.yaml", InheritingTopicYaml);
+
+            Assert.DoesNotContain("max.message.bytes", platform.Kafka.Topics.Find(InheritingTopic)!.Config.Keys);
+            Assert.Contains(await platform.Platform.FindProblemsAsync(), problem =>
+                problem.Contains("spec.config[max.message.bytes]", StringComparison.Ordinal)
+            );
+
+            await PatchAsync(platform, key, """{"config": null}""");
+            await platform.WaitAsync(minutes: 12);
+            Assert.Empty(await platform.Platform.FindProblemsAsync());
+        });
+
+    private static Task PatchAsync(GuardedPlatform platform, ResourceKey key, string spec) =>
+        platform.Platform.Environment.Kubernetes.PatchAsync(
+            ResourceKinds.ObjectOf(key),
+            new JsonObject { ["spec"] = JsonNode.Parse(spec) },
+            "kubectl-patch",
+            default
+        );
+}

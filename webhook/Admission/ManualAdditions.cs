@@ -1,0 +1,30 @@
+using GitOpsKafka.Platform.Kinds;
+using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning.Diffing;
+using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Rules;
+
+namespace GitOpsKafka.Webhook.Admission;
+
+/// <summary>Denies the <see cref="ManualFields"/> of a resource from Git (GEN-191). Pure.</summary>
+internal static class ManualAdditions
+{
+    public static Violation? Check(ReviewRequest request, ResourceKind kind)
+    {
+        if (request.Operation != Operation.Update || !ManualFields.IsKubectl(request.FieldManager))
+            return null;
+
+        var (before, after) = (KubeObject.Of(kind.Type, request.OldObject), KubeObject.Of(kind.Type, request.Object));
+        if (ManualFields.AddedBetween(before, after).ToList() is not { Count: > 0 } paths)
+            return null;
+
+        return new Violation(
+            "GEN-191",
+            Severity.Deny,
+            FieldPath.Spec,
+            FieldErrorType.Forbidden,
+            null,
+            $"Git manages this resource, so {string.Join(", ", paths)} would never be applied; commit it instead"
+        );
+    }
+}
