@@ -6,43 +6,53 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 
 namespace GitOpsKafka.Cli.Clusters;
 
 /// <summary>Sets the annotation of a <see cref="ClusterRequest"/>, and never overwrites another request.</summary>
-/// <param name="noun">The name of the operation in messages.</param>
 /// <param name="manager">Each request has its own field manager, because an apply removes its other fields.</param>
-internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest request, string noun, string manager)
+internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest request, string manager)
 {
     public string CancelCommand(KubeObject live) =>
         $"kubectl annotate kafkacluster {live.Key.Name} -n {live.Key.Namespace} {request.Annotation}-";
 
+    /// <summary>Returns the request that a change must still perform, or null.</summary>
+    public async Task<PendingRequest?> FindPendingAsync(KubeObject live, CancellationToken cancellationToken) =>
+        request.PendingIn(live, await ObserveAsync(api, live, cancellationToken)).FirstOrDefault();
+
     /// <summary>Returns whether the cluster already has this request.</summary>
     /// <exception cref="CommandException">A different request is pending.</exception>
-    public bool IsPending(KubeObject live, string value)
+    public async Task<bool> IsPendingAsync(KubeObject live, string value, CancellationToken cancellationToken)
     {
-        var pending = request.ValueIn(live);
-        if (pending is not null && pending != value)
-            throw new CommandException(
-                $"another {noun} ({pending}) is already requested; "
-                    + $"wait for it to finish, or cancel it with: {CancelCommand(live)}"
-            );
-        return pending is not null;
+        var pending = await FindPendingAsync(live, cancellationToken);
+        if (pending is null || pending.Value == value)
+            return pending is not null;
+
+        var cancel = pending.Record is { Key: var key }
+            ? $"gitopskafka operations cancel {key.Name} -n {key.Namespace}"
+            : CancelCommand(live);
+        throw new CommandException(
+            $"another {request.Name} ({pending.Value}) is already requested; wait for it to finish, or cancel it with: {cancel}"
+        );
     }
 
-    /// <summary>Returns the records of this request, oldest first. There are none if the user may not list them.</summary>
-    public async Task<List<KafkaOperation>> ListRecordsAsync(KubeObject live, CancellationToken cancellationToken)
+    /// <summary>Lists the records of a cluster. There are none if the user may not list them.</summary>
+    public static async Task<ObservedState> ObserveAsync(
+        IKubernetesApi api,
+        KubeObject live,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             var records = await OperationStore.ListAsync(api, live, cancellationToken);
-            var observed = UncachedObserver.ToObservedState(records.Values, [ResourceType.KafkaOperations]);
-            return [.. request.RecordsOf(live, observed)];
+            return UncachedObserver.ToObservedState(records.Values, [ResourceType.KafkaOperations]);
         }
         catch (KubernetesApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
         {
-            return [];
+            return ObservedState.Unknown;
         }
     }
 
@@ -50,9 +60,9 @@ internal sealed class ClusterRequester(IKubernetesApi api, ClusterRequest reques
     /// <exception cref="CommandException">A different request is pending, or the cluster was deleted.</exception>
     public async Task<KubeObject> SetAsync(KubeObject live, string value, CancellationToken cancellationToken)
     {
-        while (!IsPending(live, value))
+        while (!await IsPendingAsync(live, value, cancellationToken))
         {
-            // The worker can make its own request while the user reads the prompt.
+            // Another user can make a request while this one reads the prompt.
             var metadata = new JsonObject
             {
                 ["resourceVersion"] = live.ResourceVersion,

@@ -26,12 +26,7 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
         ResourceType.PersistentVolumeClaims,
     ];
 
-    private readonly ClusterRequester _requester = new(
-        api,
-        ClusterRequest.Replace,
-        "replacement",
-        MetadataKeys.CliReplaceManager
-    );
+    private readonly ClusterRequester _requester = new(api, ClusterRequest.Replace, MetadataKeys.CliReplaceManager);
 
     /// <summary>What the worker has recorded that it deletes; null until it has.</summary>
     private NodeReplacement? _record;
@@ -42,7 +37,7 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
     {
         var nodes = await ObserveNodesAsync(live, cancellationToken);
         var node = NodeSelection.Find(ReadableClusters.Read(live), nodes, request.Node);
-        var isRequested = IsRequested(live, node);
+        var isRequested = await _requester.IsPendingAsync(live, $"{node.Id}", cancellationToken);
         if (isRequested)
         {
             services.Console.Note($"the replacement of {node.Name} is already requested");
@@ -91,16 +86,6 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
         yield return "The worker waits until the other nodes have all its data. The node then starts empty.";
     }
 
-    /// <exception cref="CommandException">The replacement of another node is pending.</exception>
-    private bool IsRequested(KubeObject live, NodeObjects node)
-    {
-        if (NodeReplacement.RecordedIn(live) is not { } record)
-            return _requester.IsPending(live, $"{node.Id}");
-        if (record.NodeId != node.Id)
-            throw new CommandException($"node {record.NodeId} is being replaced; wait for that replacement to finish");
-        return true;
-    }
-
     private async Task WaitAsync(
         KubeObject live,
         NodeObjects node,
@@ -135,14 +120,15 @@ internal sealed class ReplaceHandler(CliServices services, IKubernetesApi api, I
     /// <param name="old">The node before the request.</param>
     private async Task<bool> IsCompleteAsync(KubeObject live, NodeObjects old, CancellationToken cancellationToken)
     {
-        if (NodeReplacement.RecordedIn(live) is { } record && record.NodeId == old.Id)
+        if (await _requester.FindPendingAsync(live, cancellationToken) is { } pending && pending.Value == $"{old.Id}")
         {
-            _record = record;
+            _record = NodeReplacement.RecordedIn(pending.Record);
             return false;
         }
 
-        if (ClusterRequest.Replace.ValueIn(live) == $"{old.Id}")
+        if (live.Annotation(ClusterRequest.Replace.Annotation) == ClusterRequest.Handled)
             return false;
+
         var node = (await ObserveNodesAsync(live, cancellationToken)).FirstOrDefault(node => node.Id == old.Id)
             ?? throw new CommandException($"{old.Name} was removed from the cluster");
         _record ??= NodeReplacement.Of(old);

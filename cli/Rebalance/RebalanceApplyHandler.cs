@@ -6,6 +6,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
 using GitOpsKafka.Queries.Resources;
@@ -18,14 +19,9 @@ namespace GitOpsKafka.Cli.Rebalance;
 /// </summary>
 internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi api)
 {
-    private readonly ClusterRequester _requester = new(
-        api,
-        ClusterRequest.Rebalance,
-        "rebalance",
-        MetadataKeys.CliManager
-    );
+    private readonly ClusterRequester _requester = new(api, ClusterRequest.Rebalance, MetadataKeys.CliManager);
 
-    /// <summary>The records that had a result before the request.</summary>
+    /// <summary>The records of other requests.</summary>
     private HashSet<ObjectKey> _earlier = [];
 
     /// <param name="live">
@@ -40,17 +36,17 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
     )
     {
         RebalanceOptions.CheckBrokers(request, [.. ResourceJson.Read<KafkaCluster>(live.Json).BrokerIds()]);
-        if (!_requester.IsPending(live, $"{request}") && !isConfirmed && !await ConfirmAsync(cancellationToken))
-            return ExitCode.Findings;
         var value = $"{request}";
-        var records = await _requester.ListRecordsAsync(live, cancellationToken);
-        var isNew = !_requester.IsPending(live, value);
-        _earlier =
-        [
-            .. from record in records
-            where record.IsFinished || (isNew && RequestState.Of(record).Result is not null)
-            select record.Key,
-        ];
+        if (
+            !await _requester.IsPendingAsync(live, value, cancellationToken)
+            && !isConfirmed
+            && !await ConfirmAsync(cancellationToken)
+        )
+            return ExitCode.Findings;
+
+        var observed = await ClusterRequester.ObserveAsync(api, live, cancellationToken);
+        var pending = ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Record?.Key;
+        _earlier = [.. ResourceOperations.Of(live, observed).Select(record => record.Key).Where(key => key != pending)];
         live = await _requester.SetAsync(live, value, cancellationToken);
         try
         {
@@ -74,11 +70,14 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
     /// <exception cref="CommandException">The rebalance is not possible or was canceled.</exception>
     private async Task<bool> IsCompleteAsync(KubeObject live, string value, CancellationToken cancellationToken)
     {
-        if (ClusterRequest.Rebalance.ValueIn(live) != value)
-        {
-            await RequireSuccessAsync(live, value, cancellationToken);
-            return true;
-        }
+        var observed = await ClusterRequester.ObserveAsync(api, live, cancellationToken);
+        var own = ClusterRequest
+            .Rebalance.RecordsOf(live, observed)
+            .FirstOrDefault(record => record.Spec.Target == value && !_earlier.Contains(record.Key));
+        if (FindResult(own, live, observed, value) is { } result)
+            return result.Phase == OperationPhase.Succeeded
+                ? true
+                : throw new CommandException($"the rebalance was canceled: {result.Message}");
 
         var state = ResourceState.Of(live);
         if (state.Reason == PartitionMovePlanning.Code)
@@ -88,23 +87,26 @@ internal sealed class RebalanceApplyHandler(CliServices services, IKubernetesApi
         return false;
     }
 
-    /// <summary>Without a record, only the empty value that precedes the removal shows the completion.</summary>
-    private async Task RequireSuccessAsync(KubeObject live, string value, CancellationToken cancellationToken)
+    /// <summary>Without a record, only the value that precedes the removal of the annotation shows the completion.</summary>
+    private static OperationResult? FindResult(
+        KafkaOperation? own,
+        KubeObject live,
+        ObservedState observed,
+        string value
+    )
     {
-        var records = await _requester.ListRecordsAsync(live, cancellationToken);
-        if (records.Find(record => record.Spec.Target == value && !_earlier.Contains(record.Key)) is { } own)
-        {
-            var result = RequestState.Of(own).Result ?? ClusterRequest.Rebalance.StopOf(own);
-            if (result.Phase != OperationPhase.Succeeded)
-                throw new CommandException($"the rebalance was canceled: {result.Message}");
-        }
-        else if (live.Annotation(MetadataKeys.Rebalance) is not "")
-        {
-            throw new CommandException(
+        if (own is not null)
+            return own.IsFinished
+                ? new OperationResult(own.Status.Phase, own.Status.Message)
+                : ClusterRequest.Rebalance.Conclude(own, live, observed);
+        if (live.Annotation(MetadataKeys.Rebalance) == value)
+            return null;
+        return live.Annotation(MetadataKeys.Rebalance) == ClusterRequest.Handled
+            ? OperationResult.Succeeded
+            : throw new CommandException(
                 "the rebalance annotation was removed: the rebalance was canceled, or it completed while the "
                     + "watch was disconnected"
             );
-        }
     }
 
     private async Task<bool> ConfirmAsync(CancellationToken cancellationToken)

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GitOpsKafka.Cli.Clusters;
 using GitOpsKafka.Cli.Output;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
@@ -34,19 +35,17 @@ internal static class RebalanceStatusCommand
             async (parsed, cancellationToken) =>
             {
                 using var kubernetes = options.ConnectToKubernetes(parsed, services);
-                return PrintStatus(
-                    services.Console,
-                    await options.GetClusterAsync(parsed, kubernetes, cancellationToken),
-                    parsed.GetRequiredValue(output)
-                );
+                var live = await options.GetClusterAsync(parsed, kubernetes, cancellationToken);
+                var observed = await ClusterRequester.ObserveAsync(kubernetes.Api, live, cancellationToken);
+                var request = ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Value ?? "";
+                return PrintStatus(services.Console, live, request, parsed.GetRequiredValue(output));
             }
         );
         return command;
     }
 
-    private static int PrintStatus(CliConsole console, KubeObject live, string format)
+    private static int PrintStatus(CliConsole console, KubeObject live, string request, string format)
     {
-        var request = ClusterRequest.Rebalance.ValueIn(live) ?? "";
         var isInProgress = request.Length > 0 || live.Annotation(MetadataKeys.Scaling) is not null;
         var state = ResourceState.Of(live);
         if (format != "text")

@@ -82,7 +82,7 @@ internal sealed class ClusterController(
     {
         var snapshot = await planner.ObserveAsync(run, cancellationToken);
         if (run.LastSnapshot is null)
-            await pauses.BeginAsync(run, snapshot.Observed.Find(run.Desired.Manifest.Key), cancellationToken);
+            await pauses.BeginAsync(run, snapshot.Observed, cancellationToken);
         run.LastSnapshot = snapshot;
         if (await UpdateRecordsAsync(run, snapshot, cancellationToken))
             return new StepResult.Replan();
@@ -134,11 +134,9 @@ internal sealed class ClusterController(
         run.RecordFailure = null;
         if (observed.Find(key) is not { IsTerminating: false } live || !ReadableClusters.Contains(live))
             return false;
-        var isApplied =
-            snapshot.Change?.Effects.OfType<Effect.ApplyObject>().Any(write => write.Desired.Key == key) != true;
         try
         {
-            return await operations.UpdateAsync(live, observed, mayOpenStarted: isApplied, cancellationToken);
+            return await operations.UpdateAsync(live, observed, cancellationToken);
         }
         catch (KubernetesApiException rejection)
             when (rejection.IsRejection || (rejection.IsConflict && run.Conflicts >= MaxConflicts))
@@ -163,7 +161,7 @@ internal sealed class ClusterController(
     private static bool IsDrainComplete(ClusterRun run, ClusterSnapshot snapshot) =>
         run.Request.Deltas is [var only]
         && only.Path == ClusterRequest.Rebalance.Path
-        && ClusterRequest.Rebalance.ValueIn(snapshot.Observed.Find(run.Desired.Manifest.Key)) is null;
+        && ClusterRequest.Rebalance.PendingIn(snapshot.Observed.Find(run.Resource.Key), snapshot.Observed) is [];
 
     private static StepResult.Requeue ToRequeue(ClusterRun run, ClusterSnapshot snapshot, ClusterStepResult.Wait wait)
     {

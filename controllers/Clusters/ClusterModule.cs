@@ -38,7 +38,6 @@ internal static class ClusterModule
             .AddSlaMonitoring()
             .AddAutomation()
             .AddSingleton<ActionResultRecorder>()
-            .AddSingleton<ClusterRequestWriter>()
             .AddSingleton<ClusterOperations>()
             .AddLoop<ClusterOperationLoop>()
             .AddSingleton<ClusterReader>()

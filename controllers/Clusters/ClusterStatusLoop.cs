@@ -37,7 +37,10 @@ internal sealed class ClusterStatusLoop(
 {
     private readonly MessageDeduplicator _unreadable = new(time);
 
-    public override LoopSettings Settings { get; } = SettingsFor([ResourceKinds.Clusters], WatchCaches.IsWorkloadType);
+    public override LoopSettings Settings { get; } =
+        SettingsFor([ResourceKinds.Clusters], type =>
+            WatchCaches.IsWorkloadType(type) || type == ResourceType.KafkaOperations
+        );
 
     public override bool DependsOn(KubeObject live, ObjectKey changed) => ClusterLoop.CanAffect(changed, live);
 

@@ -171,7 +171,7 @@ internal sealed class DeletionGate(
         var live = await RequireCurrentAsync(run, $"{target}", cancellationToken);
         var effect =
             target.Type != DestructibleType.Volume ? EffectClass.Revocation
-            : live.Annotation(MetadataKeys.Replacing) is null ? EffectClass.VolumeChange
+            : !run.ReplacedVolumes.Contains(target.Name) ? EffectClass.VolumeChange
             : EffectClass.ReplacementCompletion;
         await writes.RequireAsync(effect, cancellationToken);
         return live;

@@ -16,6 +16,7 @@ internal static class MigrationServices
         services
             .AddLoop<AcceptanceLoop>()
             .AddLoop<UserHistoryLoop>()
+            .AddLoop<ProgressRecordLoop>()
             .AddLoop<ResetLedgerLoop>()
             .AddSingleton<IRecordMigration>(provider => provider.GetRequiredService<ResetLedgerLoop>());
 }

@@ -13,6 +13,15 @@ namespace GitOpsKafka.Controllers.Migrations;
 /// <summary>Finds the operations that must finish before an upgrade to this release. It only reads.</summary>
 internal static class UpgradeCheck
 {
+    private static readonly string[] RepairAnnotations =
+    [
+        "grow",
+        "rebalance-reason",
+        "remount",
+        "replace-reason",
+        "replacing",
+    ];
+
     /// <param name="namespaces">A comma-separated list of namespaces; null for all namespaces.</param>
     public static async Task<List<UnfinishedOperation>> RunAsync(
         IKubernetesApi api,
@@ -41,11 +50,24 @@ internal static class UpgradeCheck
         [
             .. byGroup[ResourceKinds.Group]
                 .Select(live =>
-                    FindRemoval(live) ?? UnrecordedResets.Find(live, records) ?? UnrecordedRotations.Find(live)
+                    FindRemoval(live)
+                    ?? UnrecordedResets.Find(live, records)
+                    ?? UnrecordedRotations.Find(live)
+                    ?? FindRepair(live)
                 )
                 .OfType<UnfinishedOperation>(),
         ];
     }
+
+    /// <summary>Until 0.2.0, annotations had the automatic requests of a cluster and the state of a replacement.</summary>
+    private static UnfinishedOperation? FindRepair(KubeObject live) =>
+        RepairAnnotations.Any(name => live.Annotation(MetadataKeys.Prefix + name) is { Length: > 0 })
+            ? new UnfinishedOperation(
+                ResourceKinds.ResourceOf(live.Key),
+                "a replacement or an automatic action is in progress",
+                "wait until it has finished, or cancel it with 'gitopskafka operations cancel'"
+            )
+            : null;
 
     /// <summary>Releases before 0.2.0 recorded a delay and a handover only in the condition.</summary>
     private static UnfinishedOperation? FindRemoval(KubeObject live)

@@ -40,10 +40,7 @@ internal sealed class ResourceRecords(
         var unfinished = type.RecordsOf(resource, observed).Where(record => !record.IsFinished).ToList();
         try
         {
-            if (
-                AreAvailable
-                && ResourceOperations.PlanUpdates(resource, observed, mayOpenStarted: true, type).Count > 0
-            )
+            if (AreAvailable && ResourceOperations.PlanUpdates(resource, observed, type).Count > 0)
                 unfinished = await RefreshAsync(type, resource, observed, cancellationToken);
             foreach (var record in unfinished)
                 await new TrackedOperation(store, record).ReportProgressAsync(resource, cancellationToken);
@@ -163,7 +160,7 @@ internal sealed class ResourceRecords(
                     || live.Uid != resource.Uid
                 )
                     return [];
-                foreach (var update in ResourceOperations.PlanUpdates(live, Observe(), mayOpenStarted: true, type))
+                foreach (var update in ResourceOperations.PlanUpdates(live, Observe(), type))
                 {
                     uncertain.Add(update.Record.Key);
                     var operation = new TrackedOperation(store, update.Record);

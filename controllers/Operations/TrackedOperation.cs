@@ -87,13 +87,6 @@ internal sealed class TrackedOperation(OperationStore store, KafkaOperation reco
         );
     }
 
-    /// <summary>Stores and publishes the result, together with the last state.</summary>
-    public Task FinishAsync(OperationResult result, object state, CancellationToken cancellationToken)
-    {
-        Record = Record with { Status = Status.WithState(state) };
-        return FinishAsync(result.Phase, result.Message, cancellationToken);
-    }
-
     public Task ApplyAsync(RecordUpdate update, CancellationToken cancellationToken) =>
         update.Result is { } result
             ? FinishAsync(result.Phase, result.Message, cancellationToken)

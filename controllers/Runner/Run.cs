@@ -25,6 +25,9 @@ internal abstract class Run(RunContext context)
     /// <summary>The descriptions of the writes that have passed the <see cref="WritePreflight"/>.</summary>
     public HashSet<string> CheckedWrites { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The names of the PVCs that a replacement deletes after its last chance to stop.</summary>
+    public HashSet<string> ReplacedVolumes { get; } = new(StringComparer.Ordinal);
+
     public ChangeImpact Impact { get; } = new();
 
     /// <summary>Whether the run may end in favor of a newer change of the same resource.</summary>

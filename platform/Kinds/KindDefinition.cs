@@ -49,7 +49,7 @@ public abstract class KindDefinition(ResourceType type, Type clrType) : Resource
     /// <summary>The annotations that are part of the desired state, like fields of the spec. Default none.</summary>
     public virtual ImmutableArray<string> SpecAnnotations => [];
 
-    /// <summary>The long or one-time operations that get a record. By default, only a delayed deletion does.</summary>
+    /// <summary>The one-time operations that get a record. By default, only a delayed deletion does.</summary>
     public virtual ImmutableArray<OperationType> Operations =>
         Deletion.Destroys is { CanBeDelayed: true } ? [DelayedDeletionOperation.Instance] : [];
 

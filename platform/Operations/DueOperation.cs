@@ -8,6 +8,9 @@ public sealed record DueOperation(string Target, string Description)
     /// <summary>Whether the live objects show that it is running. Otherwise its step marks the start.</summary>
     public bool HasStarted { get; init; }
 
+    /// <summary>The value for <see cref="KafkaOperationSpec.Parameters"/>; null for none.</summary>
+    public object? Parameters { get; init; }
+
     /// <summary>The value for <see cref="KafkaOperationStatus.State"/>; null to keep the stored one.</summary>
     public object? State { get; init; }
 

@@ -11,7 +11,7 @@ using GitOpsKafka.Platform.Resources;
 namespace GitOpsKafka.Platform.Operations;
 
 /// <summary>The record of one operation. Immutable. See decision 0079.</summary>
-[Description("The record of a long, one-time or irreversible operation. Only workers create it.")]
+[Description("The record of a one-time or irreversible operation. Only workers create it.")]
 public sealed record KafkaOperation
 {
     /// <summary>The annotation with which a person cancels the operation. Its value is <c>true</c>.</summary>

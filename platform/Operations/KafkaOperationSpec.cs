@@ -1,4 +1,6 @@
 using System.ComponentModel;
+using System.Text.Json;
+using GitOpsKafka.Platform.Resources;
 
 namespace GitOpsKafka.Platform.Operations;
 
@@ -45,4 +47,12 @@ public sealed record KafkaOperationSpec
     /// <summary>It is not in the status, because backup tools such as Velero restore a record without that.</summary>
     [Description("The revoked credentials of a user, as JSON. Only a record of the type user-history has it.")]
     public string? History { get; init; }
+
+    /// <summary>It is text, like the state, so that each type has its own fields.</summary>
+    [Description("The parameters that the type of the operation needs besides the target, as JSON.")]
+    public string? Parameters { get; init; }
+
+    /// <returns>Null if the operation has no parameters.</returns>
+    public T? ReadParameters<T>()
+        where T : class => Parameters is null ? null : JsonSerializer.Deserialize<T>(Parameters, ResourceJson.Options);
 }

@@ -73,7 +73,4 @@ public abstract class OperationType(string name)
     /// <summary>Returns the observed records of this type for a resource, oldest first.</summary>
     public IEnumerable<KafkaOperation> RecordsOf(KubeObject live, ObservedState observed) =>
         ResourceOperations.Of(live, observed).Where(record => record.Spec.Type == name);
-
-    public KafkaOperation? FindUnfinished(KubeObject live, ObservedState observed) =>
-        RecordsOf(live, observed).FirstOrDefault(record => !record.IsFinished);
 }

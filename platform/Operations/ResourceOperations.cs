@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using System.Text.Json;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -37,18 +38,17 @@ public static class ResourceOperations
                 .OrderBy(NumberOf)
             : [];
 
-    /// <summary>Returns the writes that bring the records up to date, with the results first.</summary>
-    /// <param name="mayOpenStarted">
-    /// Whether a started operation of the manifest gets a record. Its change must have applied the manifest, because the live
-    /// resource otherwise has the spec and the commit from before it.
-    /// </param>
-    /// <param name="only">The type whose records are compared; null for all types of the kind.</param>
-    public static List<RecordUpdate> PlanUpdates(
+    /// <summary>Returns the next record of a resource.</summary>
+    public static KafkaOperation Open(
+        OperationType type,
+        DueOperation operation,
         KubeObject live,
-        ObservedState observed,
-        bool mayOpenStarted,
-        OperationType? only = null
-    )
+        ObservedState observed
+    ) => Create(type, operation, Of(live, observed).Select(NumberOf).DefaultIfEmpty().Max() + 1, live, observed);
+
+    /// <summary>Returns the writes that bring the records up to date, with the results first.</summary>
+    /// <param name="only">The type whose records are compared; null for all types of the kind.</param>
+    public static List<RecordUpdate> PlanUpdates(KubeObject live, ObservedState observed, OperationType? only = null)
     {
         var records = Of(live, observed).ToList();
         var number = records.Select(NumberOf).DefaultIfEmpty().Max();
@@ -70,11 +70,7 @@ public static class ResourceOperations
                     updates.Add(update);
             }
 
-            foreach (
-                var operation in due.Values.Where(next =>
-                    mayOpenStarted || next is not { HasStarted: true, RequestPath: null }
-                )
-            )
+            foreach (var operation in due.Values)
                 updates.Add(Update(Create(type, operation, ++number, live, observed), operation));
         }
 
@@ -132,6 +128,10 @@ public static class ResourceOperations
                 Type = type.Name,
                 Server = server.Status.Text("clusterId") ?? server.Uid,
                 Target = operation.Target,
+                Description = operation.Description,
+                Parameters = operation.Parameters is null
+                    ? null
+                    : JsonSerializer.Serialize(operation.Parameters, ResourceJson.Options),
                 Request = string.Create(CultureInfo.InvariantCulture, $"{Planner.Hash([live.Uid])[..8]}-{number}"),
                 Resource = $"{ResourceKinds.ResourceOf(live.Key)}",
                 Parent = $"{ServerOf(live)}",

@@ -44,12 +44,6 @@ public static class MetadataKeys
     /// <summary>The field manager of the request and the record of a node's replacement.</summary>
     public const string ReplaceManager = "gitopskafka-replace";
 
-    /// <summary>The field manager of the request to mount the volumes of a node again.</summary>
-    public const string RemountManager = "gitopskafka-remount";
-
-    /// <summary>The field manager of the request to grow volumes.</summary>
-    public const string GrowthManager = "gitopskafka-growth";
-
     /// <summary>The field manager of the fields that protect retained volumes.</summary>
     public const string RetentionManager = "gitopskafka-retention";
 
@@ -130,8 +124,6 @@ public static class MetadataKeys
         VolumeManager,
         RebalanceManager,
         ReplaceManager,
-        RemountManager,
-        GrowthManager,
         RetentionManager,
         CertificateManager,
         LoggingManager,
@@ -202,9 +194,6 @@ public static class MetadataKeys
     /// desired and the highest actual broker count since the last completed reassignment, such as <c>3-5</c>.
     /// </summary>
     public const string Scaling = Prefix + "scaling";
-
-    /// <summary>The state of a node replacement that has started.</summary>
-    public const string Replacing = Prefix + "replacing";
 
     /// <summary>
     /// The annotation with the time at which a delayed deletion is due. A user can replace it with a later time.

@@ -194,16 +194,8 @@ public sealed class ReleaseUpgradeTests(ITestOutputHelper output)
         Assert.True(await IsMountedAsync(volume: 0), "The previous release has already completed the change.");
 
         await cluster.WaitUntilAsync(
-            async () =>
-            {
-                var list = (await cluster.RunCliAsync("operations", "-n", Namespace)).Output;
-                return list.Split('\n')
-                    .Any(line =>
-                        line.Contains("volume-removal", StringComparison.Ordinal)
-                        && line.Contains("Succeeded", StringComparison.Ordinal)
-                    );
-            },
-            "the removal of the volume to succeed",
+            async () => !await IsMountedAsync(volume: 0),
+            "the removal of the volume",
             TimeSpan.FromMinutes(12)
         );
         await cluster.WaitForReadyAsync("kafkacluster/orders", Namespace);

@@ -45,10 +45,10 @@ internal sealed class ActionResultRecorder(AutomationStatusCache statuses, WorkT
                 .Where(result => result.EndedAt is null)
                 .Select(result => End(result, run.IsRepair ? failure : null, outcome));
             var failed =
-                from request in ClusterRequest.All
-                let automatic = request.FindAutomatic(live)
-                where failure is not null && automatic is not null
-                let result = AutomaticActionResult.Of(automatic.Action, ActionOutcome.Failed)
+                from type in ClusterRequest.All
+                from request in type.PendingIn(live, run.LastSnapshot.Observed)
+                where failure is not null && request.Action is not null
+                let result = AutomaticActionResult.Of(request.Action!, ActionOutcome.Failed)
                 where !results.Any(known => known.IsSameAction(result) && known.Outcome != ActionOutcome.Failed)
                 select End(result, failure, outcome);
             return ended.Concat(failed).Aggregate(status, (updated, result) => updated.WithResult(result));

@@ -5,7 +5,6 @@ namespace GitOpsKafka.Controllers.Clusters.Automation;
 /// <summary>The services that every <see cref="AutomationLoop"/> needs.</summary>
 internal sealed record AutomationContext(
     ClusterReader Reader,
-    ClusterRequestWriter Requests,
     ClusterOperations Operations,
     AutomationStatusCache Statuses,
     ActionResultRecorder Results,

@@ -5,6 +5,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
+using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Controllers.Clusters.Automation;
@@ -20,16 +21,46 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
     protected AutomationContext Context => context;
 
     public sealed override bool Selects(KubeObject live, ObservedState observed) =>
-        base.Selects(live, observed) && (ReadableClusters.Read(live).IsEnabled(feature) || OwnRequests(live).Any());
+        base.Selects(live, observed)
+        && (ReadableClusters.Read(live).IsEnabled(feature) || OwnRequests(live, observed).Any());
 
     public sealed override async Task<LoopResult> ReconcileAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        context.Results.Update(item.Live, item.Observed);
-        foreach (var (request, automatic) in OwnRequests(item.Live))
+        try
         {
-            context.Statuses.Update(item.Live, status => status.WithRequest(automatic));
-            if (MustWithdraw(item, automatic))
-                await context.Operations.TryWithdrawAsync(item.Live, item.Observed, request, cancellationToken);
+            return await RequestNextAsync(item, cancellationToken);
+        }
+        catch (KubernetesApiException outdated) when (outdated.IsConflict)
+        {
+            // A record is newer than the cache.
+            return LoopResult.Retry;
+        }
+    }
+
+    public override Task ReleaseAsync(WorkItem item)
+    {
+        context.Statuses.Remove(item.Live.Uid);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Observes a cluster that has the feature. It can be called twice in immediate succession.</summary>
+    /// <returns>Null if nothing needs to be done.</returns>
+    protected abstract Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken);
+
+    /// <summary>Returns whether a request of this loop is no longer wanted. The feature may be disabled.</summary>
+    protected abstract bool MustWithdraw(WorkItem item, PendingRequest request);
+
+    /// <summary>Whether a request need not wait for the earlier ones, and is the same kind of work as they are.</summary>
+    protected virtual bool RunsConcurrently => false;
+
+    private async Task<LoopResult> RequestNextAsync(WorkItem item, CancellationToken cancellationToken)
+    {
+        context.Results.Update(item.Live, item.Observed);
+        foreach (var request in OwnRequests(item.Live, item.Observed))
+        {
+            context.Statuses.Update(item.Live, status => status.WithRequest(request.Value, request.Action!));
+            if (MustWithdraw(item, request))
+                await context.Operations.Track(request, item.Live).WithdrawAsync(cancellationToken);
         }
 
         var cached = item.Observed;
@@ -54,28 +85,10 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             return LoopResult.Done;
         }
 
-        var requested = new AutomaticRequest(advice.Value, action!);
-        if (!await context.Requests.TrySetAsync(item.Live, advice.Request, requested, cancellationToken))
-            return LoopResult.Retry;
-        context.Statuses.Update(item.Live, status => status.WithNext(feature, null).WithRequest(requested));
+        await context.Operations.RequestAsync(advice, action!, item.Live, item.Observed, cancellationToken);
+        context.Statuses.Update(item.Live, status => status.WithNext(feature, null).WithRequest(advice.Value, action!));
         return LoopResult.Done;
     }
-
-    public override Task ReleaseAsync(WorkItem item)
-    {
-        context.Statuses.Remove(item.Live.Uid);
-        return Task.CompletedTask;
-    }
-
-    /// <summary>Observes a cluster that has the feature. It can be called twice in immediate succession.</summary>
-    /// <returns>Null if nothing needs to be done.</returns>
-    protected abstract Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken);
-
-    /// <summary>Returns whether a request of this loop is no longer wanted. The feature may be disabled.</summary>
-    protected abstract bool MustWithdraw(WorkItem item, AutomaticRequest request);
-
-    /// <summary>Returns whether the advice includes an unfinished request, and so may overwrite it.</summary>
-    protected virtual bool ExtendsRequests => false;
 
     private async Task<Advice?> FindNextAsync(WorkItem item, ObservedState cached, CancellationToken cancellationToken)
     {
@@ -89,16 +102,14 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             return advice with { Obstacle = denial.WaitingFor };
         if (!context.Operations.CanBeRecorded)
             return advice with { Obstacle = "the CRD and the roles for KafkaOperation" };
-        if (advice.Request.PendingIn(live) is not { } pending)
-            return advice with { Obstacle = advice.Obstacle ?? FindCancellation(advice, live, item.Observed) };
-        if (pending == advice.Value)
+        var pending = advice.Request.PendingIn(live, item.Observed);
+        if (pending.Exists(request => request.Value == advice.Value))
             return null;
-        return ExtendsRequests
-            ? advice
-            : advice with
-            {
-                Obstacle = advice.Obstacle ?? $"the request in {advice.Request.Annotation} to be completed",
-            };
+        var obstacle =
+            pending is [var earlier, ..] && !RunsConcurrently
+                ? $"the {advice.Request.Name} {earlier.Value} to be completed"
+                : FindCancellation(advice, live, item.Observed);
+        return advice with { Obstacle = advice.Obstacle ?? obstacle };
     }
 
     /// <summary>Without this wait, the loop would repeat a canceled request within seconds.</summary>
@@ -107,16 +118,15 @@ internal abstract class AutomationLoop(AutomationFeature feature, AutomationCont
             .Request.RecordsOf(live, observed)
             .Any(record =>
                 record.IsCancelRequested
-                && record.Spec.Target == advice.Request.TargetOf(advice.Value)
+                && (RunsConcurrently || record.Spec.Target == advice.Value)
                 && record.Status.Phase != OperationPhase.Succeeded
                 && context.Time.GetUtcNow() - record.Status.UpdatedAt < CancellationPause
             )
             ? "an hour to pass since the last request was canceled"
             : null;
 
-    private IEnumerable<(ClusterRequest Request, AutomaticRequest Automatic)> OwnRequests(KubeObject live) =>
-        from request in ClusterRequest.All
-        let automatic = request.FindAutomatic(live)
-        where automatic?.Action.Feature == feature
-        select (request, automatic!);
+    private IEnumerable<PendingRequest> OwnRequests(KubeObject live, ObservedState observed) =>
+        ClusterRequest
+            .All.SelectMany(type => type.PendingIn(live, observed))
+            .Where(request => request.Action?.Feature == feature);
 }

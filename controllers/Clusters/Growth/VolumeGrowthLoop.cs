@@ -17,15 +17,15 @@ internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory di
     public override LoopSettings Settings { get; } =
         new("check the volumes of", ResourceKinds.Clusters) { Interval = TimeSpan.FromSeconds(5) };
 
-    protected override bool ExtendsRequests => true;
+    protected override bool RunsConcurrently => true;
 
     protected override async Task<Advice?> AdviseAsync(WorkItem item, CancellationToken cancellationToken)
     {
-        var requested = GrowthRequest.In(item.Live);
+        var requested = GrowthRequest.PendingIn(item.Live, item.Observed);
         var needs = new List<GrowthNeed>();
         foreach (var volume in GrowingVolume.Of(ReadableClusters.Read(item.Live), item.Observed))
         {
-            if (volume.Pvc is null || requested.ContainsKey(volume.Name) || FindNeed(item, volume) is not { } need)
+            if (volume.Pvc is null || requested.Contains(volume.Name) || FindNeed(item, volume) is not { } need)
                 continue;
             var obstacle = need.Obstacle ?? await FindClassObstacleAsync(volume, cancellationToken);
             // A node that is starting may have found space since its crash.
@@ -33,11 +33,11 @@ internal sealed class VolumeGrowthLoop(AutomationContext context, DiskHistory di
                 needs.Add(need with { Obstacle = obstacle });
         }
 
-        return GrowthNeed.Advise(item.Live, needs);
+        return GrowthNeed.Advise(needs);
     }
 
     /// <summary>The planner discards what the spec no longer allows.</summary>
-    protected override bool MustWithdraw(WorkItem item, AutomaticRequest request) => false;
+    protected override bool MustWithdraw(WorkItem item, PendingRequest request) => false;
 
     private GrowthNeed? FindNeed(WorkItem item, GrowingVolume volume)
     {

@@ -8,6 +8,7 @@ using GitOpsKafka.Controllers.Runner;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Kinds.Clusters.Growth;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
@@ -35,20 +36,35 @@ internal sealed class VolumeGrowthStep(
         CancellationToken cancellationToken
     )
     {
-        if (snapshot.Observed.Find(run.Desired.Manifest.Key) is not { } live)
+        if (snapshot.FindEffect<ClusterEffect.GrowVolumes>() is null)
             return new ClusterStepResult.Continue(snapshot);
-        if (snapshot.FindEffect<ClusterEffect.GrowVolumes>() is not { } effect)
-            return new ClusterStepResult.Continue(snapshot);
-        if (operations.Find(run, snapshot, effect.Request) is not { } operation)
-        {
+
+        if (run.RecordFailure is not null)
             run.RepairWaits.Add(run.RecordWait);
-            return new ClusterStepResult.Continue(snapshot);
+        foreach (var operation in operations.Find(run, snapshot, ClusterRequest.Grow))
+        {
+            if (await AdvanceAsync(run, snapshot, operation, cancellationToken) is not { } wait)
+                return new ClusterStepResult.Replan();
+            run.RepairWaits.Add(wait);
         }
 
+        return new ClusterStepResult.Continue(snapshot);
+    }
+
+    /// <returns>What the request waits for, or null after a write.</returns>
+    private async Task<string?> AdvanceAsync(
+        ClusterRun run,
+        ClusterSnapshot snapshot,
+        RequestOperation operation,
+        CancellationToken cancellationToken
+    )
+    {
+        var live = snapshot.Observed.Find(run.Resource.Key)!;
+        var effect = GrowthRequest.EffectOf(operation.Request, live, snapshot.Observed);
         if (effect.Sizes.IsEmpty)
         {
             await operation.RejectAsync("the spec allows none of these PVCs to grow", cancellationToken);
-            return new ClusterStepResult.Replan();
+            return null;
         }
 
         await operation.StartAsync(cancellationToken);
@@ -74,16 +90,12 @@ internal sealed class VolumeGrowthStep(
         {
             run.RecordOnce(effect);
             await reporter.ReportProgressAsync(run.Request, live, effect.Describe(), 0, 1, cancellationToken);
-        }
-        else if (waits.Count == 0)
-            await operation.CompleteAsync(cancellationToken);
-        else
-        {
-            run.RepairWaits.Add(waits[0]);
-            return new ClusterStepResult.Continue(snapshot);
+            return null;
         }
 
-        return new ClusterStepResult.Replan();
+        if (waits.Count == 0)
+            await operation.CompleteAsync(cancellationToken);
+        return waits.FirstOrDefault();
     }
 
     /// <returns>What the volume waits for, such as a larger quota, or null.</returns>

@@ -29,7 +29,6 @@ internal sealed class NodeReplacementStep(
     VolumeRetainer volumes,
     ReplacementThrottle throttle,
     ClusterOperations operations,
-    ClusterRequestWriter requests,
     OutcomeReporter reporter,
     TimeProvider time
 ) : IClusterStep
@@ -44,29 +43,30 @@ internal sealed class NodeReplacementStep(
             return new ClusterStepResult.Continue(snapshot);
         if (snapshot.FindEffect<ClusterEffect.ReplaceNode>() is not { } effect)
             return new ClusterStepResult.Continue(snapshot);
-        var operation = operations.Find(run, snapshot, effect.Request);
+        if (operations.Find(run, snapshot, effect.Request).FirstOrDefault() is not { } operation)
+        {
+            run.RepairWaits.Add(run.RecordWait);
+            return new ClusterStepResult.Continue(snapshot);
+        }
+
         var node = NodeObjects
             .Of(ReadableClusters.Read(live), snapshot.Observed)
             .FirstOrDefault(node => node.Id == effect.NodeId);
-        if (node is not null && NodeReplacement.RecordedIn(live) is { } begun && begun.HasBegun(node))
+        if (
+            node is not null
+            && NodeReplacement.RecordedIn(operation.Request.Record) is { } begun
+            && begun.HasBegun(node)
+        )
         {
             return await observer.FindMachineObstacleAsync(node, cancellationToken) is { } obstacle
                 ? Postpone(run, snapshot, node, obstacle)
                 : await DeleteAsync(run, snapshot, operation, node, begun, cancellationToken);
         }
 
-        if (operation is null)
-            return WaitForRecord(run, snapshot);
         if (node is not null)
             return await BeginAsync(run, snapshot, operation, node, cancellationToken);
         await operation.RejectAsync($"the cluster has no node {effect.NodeId}", cancellationToken);
         return new ClusterStepResult.Replan();
-    }
-
-    private static ClusterStepResult.Continue WaitForRecord(ClusterRun run, ClusterSnapshot snapshot)
-    {
-        run.RepairWaits.Add(run.RecordWait);
-        return new ClusterStepResult.Continue(snapshot);
     }
 
     private async Task<ClusterStepResult> BeginAsync(
@@ -79,15 +79,17 @@ internal sealed class NodeReplacementStep(
     {
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
         var health = await reader.ObserveHealthAsync(ReadableClusters.Read(live), snapshot.Observed, cancellationToken);
-        if (operation.IsStopped || !await IsStillNeededAsync(live, snapshot.Observed, node, health, cancellationToken))
+        var isAutomatic = operation.Request.Action is not null;
+        if (
+            operation.IsStopped
+            || (isAutomatic && !await IsStillNeededAsync(live, snapshot.Observed, node, health, cancellationToken))
+        )
         {
             await operation.WithdrawAsync(cancellationToken);
             return new ClusterStepResult.Replan();
         }
 
-        var kind = ClusterRequest.Replace.FindAutomatic(live) is null
-            ? EffectClass.Replacement
-            : EffectClass.SelfHealing;
+        var kind = !isAutomatic ? EffectClass.Replacement : EffectClass.SelfHealing;
         var obstacle = EffectGate.Decide(kind, await pods.ReadFactsAsync(run, cancellationToken), node.Name)?.WaitingFor
             ?? NodeShutdown.Replacing(node, live, snapshot.Observed).FindObstacle(node.Name, health)
             ?? await FindUnmanagedPvcAsync(live, node, snapshot.Observed, cancellationToken)
@@ -96,11 +98,8 @@ internal sealed class NodeReplacementStep(
         if (obstacle is not null)
             return Postpone(run, snapshot, node, obstacle);
 
-        // The first write fails after a cancellation, and the second one after the removal of the request.
         var replacement = NodeReplacement.Of(node);
-        await operation.StartAsync(cancellationToken);
-        if (!await requests.TryBeginAsync(live, replacement, cancellationToken))
-            return new ClusterStepResult.Replan();
+        await operation.CommitAsync(replacement, cancellationToken);
         await reporter.ReportProgressAsync(run.Request, live, EffectOf(snapshot).Describe(), 0, 1, cancellationToken);
         return await DeleteAsync(run, snapshot, operation, node, replacement, cancellationToken);
     }
@@ -146,8 +145,6 @@ internal sealed class NodeReplacementStep(
         CancellationToken cancellationToken
     )
     {
-        if (ClusterRequest.Replace.FindAutomatic(live) is null)
-            return true;
         var failures = await observer.ObserveAsync(live, observed, health, cancellationToken);
         return ReadableClusters.Read(live).Spec.SelfHealing is { Mode: AutomationMode.Apply }
             && failures.FirstOrDefault(failure => failure.Node.Id == node.Id) is { Loss: not null } lost
@@ -155,11 +152,10 @@ internal sealed class NodeReplacementStep(
     }
 
     /// <summary>Deletes the PVCs before the pod, because a new pod would otherwise use them again.</summary>
-    /// <param name="operation">Null without a record, for which only the result waits.</param>
     private async Task<ClusterStepResult> DeleteAsync(
         ClusterRun run,
         ClusterSnapshot snapshot,
-        RequestOperation? operation,
+        RequestOperation operation,
         NodeObjects node,
         NodeReplacement record,
         CancellationToken cancellationToken
@@ -192,12 +188,10 @@ internal sealed class NodeReplacementStep(
             if (GrowthRequest.AfterReplacement(live, record, observed) is { } growth)
             {
                 var action = growth.ToAction(AutomationFeature.VolumeGrowth, time.GetUtcNow());
-                await requests.TrySetAsync(live, growth.Request, new(growth.Value, action), cancellationToken);
+                await operations.RequestAsync(growth, action, live, observed, cancellationToken);
                 return new ClusterStepResult.Replan();
             }
 
-            if (operation is null)
-                return WaitForRecord(run, snapshot);
             run.RecordOnce(EffectOf(snapshot));
             await operation.CompleteAsync(cancellationToken);
             return new ClusterStepResult.Replan();
@@ -210,6 +204,7 @@ internal sealed class NodeReplacementStep(
             run.RepairedPods.Add(node.Name);
             foreach (var pvc in record.OldPvcsOf(node).Where(pvc => !pvc.IsTerminating))
             {
+                run.ReplacedVolumes.Add(pvc.Key.Name);
                 await kubernetes.DeleteAsync(pvc.Key, pvc.Uid, cancellationToken);
                 run.RecordOnce(new Effect.DeleteObject(pvc.Key, pvc.Uid));
             }

@@ -30,7 +30,7 @@ internal sealed class RemountStep(
             return new ClusterStepResult.Continue(snapshot);
         if (snapshot.FindEffect<ClusterEffect.RemountVolumes>() is not { } effect)
             return new ClusterStepResult.Continue(snapshot);
-        if (operations.Find(run, snapshot, effect.Request) is not { } operation)
+        if (operations.Find(run, snapshot, effect.Request).FirstOrDefault() is not { } operation)
         {
             run.RepairWaits.Add(run.RecordWait);
             return new ClusterStepResult.Continue(snapshot);

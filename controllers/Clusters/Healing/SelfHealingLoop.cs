@@ -61,7 +61,7 @@ internal sealed class SelfHealingLoop(AutomationContext context, FailureObserver
     }
 
     /// <summary>A replacement is not withdrawn here, because only its step knows whether it has begun.</summary>
-    protected override bool MustWithdraw(WorkItem item, AutomaticRequest request)
+    protected override bool MustWithdraw(WorkItem item, PendingRequest request)
     {
         if (BalanceRequest.Parse(request.Value) is not { } moves)
             return false;

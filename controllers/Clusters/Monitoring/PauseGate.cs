@@ -4,6 +4,7 @@ using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Gating;
 using GitOpsKafka.Platform.Kinds.Clusters.Monitoring;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Sla;
 
 namespace GitOpsKafka.Controllers.Clusters.Monitoring;
@@ -24,10 +25,11 @@ internal sealed class PauseGate(SlaHistoryStore store, OutcomeReporter reporter,
     /// Finds when the change began. If the run resumes an interrupted attempt, the probes since then count for its
     /// outcome.
     /// </summary>
-    public async Task BeginAsync(ClusterRun run, KubeObject? live, CancellationToken cancellationToken)
+    public async Task BeginAsync(ClusterRun run, ObservedState observed, CancellationToken cancellationToken)
     {
+        var live = observed.Find(run.Resource.Key);
         var now = time.GetUtcNow();
-        var earlierStart = live is null ? null : ChangeStart.Of(live, run.Request);
+        var earlierStart = live is null ? null : ChangeStart.Of(live, observed, run.Request);
         run.ChangeStart = earlierStart ?? now;
         if (live is null || earlierStart is not { } start || run.Cluster.Canary() is null)
             return;

@@ -59,6 +59,6 @@ internal sealed class ClusterOperationLoop(
     {
         var observed = await reader.ObserveWithOperationsAsync(cached.Key, cached, cancellationToken);
         if (observed.Find(cached.Key) is { } live && Selects(live, observed))
-            await operations.UpdateAsync(live, observed, mayOpenStarted: false, cancellationToken);
+            await operations.UpdateAsync(live, observed, cancellationToken);
     }
 }

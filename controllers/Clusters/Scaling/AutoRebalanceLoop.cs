@@ -52,7 +52,7 @@ internal sealed class AutoRebalanceLoop(AutomationContext context, IKafkaAdminPr
     }
 
     /// <summary>The request would wait for a node that is down, and so prevent the drain of that node.</summary>
-    protected override bool MustWithdraw(WorkItem item, AutomaticRequest request)
+    protected override bool MustWithdraw(WorkItem item, PendingRequest request)
     {
         var cluster = ReadableClusters.Read(item.Live);
         var facts = GateFacts.None.WithWindows(cluster, Context.Time.GetUtcNow());

@@ -146,7 +146,7 @@ internal sealed class PartitionReassigner(
         if (run.Pausing is { MovesBeganAt: null, IsTakenOver: true })
         {
             var live = snapshot.Observed.Find(run.Desired.Manifest.Key);
-            var requestedAt = moves.Scaling is null && live is not null ? ChangeStart.OfRebalance(live) : null;
+            var requestedAt = moves.Scaling is null ? ChangeStart.OfRebalance(live, snapshot.Observed) : null;
             run.Pausing.MovesBeganAt = requestedAt ?? run.ChangeStart;
         }
 

@@ -30,9 +30,15 @@ internal sealed class RebalanceStep(
             is not { Scaling: null or { Leaving.IsEmpty: true } } moves
         )
             return new ClusterStepResult.Continue(snapshot);
-        var operation = moves.Scaling is null ? operations.Find(run, snapshot, ClusterRequest.Rebalance) : null;
-        // Without the annotation, the moves are only the last batch of a canceled rebalance.
-        if (operation is null && moves.Scaling is null && ClusterRequest.Rebalance.ValueIn(live) is not null)
+        var operation = moves.Scaling is null
+            ? operations.Find(run, snapshot, ClusterRequest.Rebalance).FirstOrDefault()
+            : null;
+        // Without a request, the moves are only the last batch of a canceled rebalance.
+        if (
+            operation is null
+            && moves.Scaling is null
+            && ClusterRequest.Rebalance.PendingIn(live, snapshot.Observed).Count > 0
+        )
             return new ClusterStepResult.Wait(run.RecordWait);
 
         try

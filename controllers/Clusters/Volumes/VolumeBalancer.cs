@@ -35,7 +35,7 @@ internal sealed class VolumeBalancer(LogDirMover mover, PauseGate pauses)
             await operation.StartAsync(cancellationToken);
         }
 
-        var reason = operation.State.Action?.Reason;
+        var reason = operation.Request.Action?.Reason;
         var live = snapshot.Observed.Find(run.Desired.Manifest.Key)!;
         return await mover.AdvanceAsync(run, live, $"balance the volumes, because {reason}", plans, cancellationToken);
     }

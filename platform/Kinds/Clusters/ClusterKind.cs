@@ -81,28 +81,10 @@ public sealed class ClusterKind
     public override ImmutableArray<ResourceType> WatchedTypes => ClusterRenderer.ObservedTypes;
 
     public override ImmutableArray<string> WorkerAnnotations { get; } =
-    [
-        MetadataKeys.Scaling,
-        MetadataKeys.Security,
-        ManagedQuotas.Annotation,
-        NodeReplacement.Annotation,
-        ClusterRequest.Grow.Annotation,
-        ClusterRequest.Remount.Annotation,
-        .. ClusterRequest.All.Select(request => request.ReasonAnnotation),
-    ];
+    [MetadataKeys.Scaling, MetadataKeys.Security, ManagedQuotas.Annotation];
 
     public override ImmutableArray<OperationType> Operations { get; } =
-    [
-        .. ClusterRequest.All,
-        new ScalingOperation(),
-        new VoterOperation(),
-        new ReplicationOperation(),
-        new VolumeRemovalOperation(),
-        new MigrationOperation(),
-        new SecurityOperation(),
-        FinalizationOperation.Instance,
-        CaRotationOperation.Instance,
-    ];
+    [.. ClusterRequest.All, FinalizationOperation.Instance, CaRotationOperation.Instance];
 
     /// <summary>The annotations that record the scaling progress, request an operation or name a CA.</summary>
     public override ImmutableArray<string> AllowedAnnotations { get; } =
@@ -110,8 +92,8 @@ public sealed class ClusterKind
         MetadataKeys.Scaling,
         MetadataKeys.Security,
         ManagedQuotas.Annotation,
-        .. ClusterRequest.All.SelectMany(request => new[] { request.Annotation, request.ReasonAnnotation }),
-        NodeReplacement.Annotation,
+        ClusterRequest.Rebalance.Annotation,
+        ClusterRequest.Replace.Annotation,
         RotationRequests.Annotation,
         ClusterCertificates.ClusterSecretAnnotation,
         ClusterCertificates.ClientsSecretAnnotation,

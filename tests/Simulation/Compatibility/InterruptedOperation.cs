@@ -37,6 +37,9 @@ internal sealed record InterruptedOperation(
             platform.Start();
 
             AssertAtMostOneMoreRestart(recording.LaterPods, await completion);
+            Assert.DoesNotContain(cluster.All(ResourceType.KafkaOperations), record =>
+                record.Text("status", "phase") is "Waiting" or "Running"
+            );
             Assert.Empty(platform.Violations);
             Assert.Empty(cluster.Kafka.UnavailableWrites);
             return true;

@@ -1,6 +1,9 @@
+using GitOpsKafka.Controllers.Migrations;
 using GitOpsKafka.Platform.Kinds.Clusters;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.TestCluster;
 using GitOpsKafka.Tests.Simulation.Operations;
+using GitOpsKafka.Tests.Support;
 
 namespace GitOpsKafka.Tests.Simulation.Compatibility;
 
@@ -61,26 +64,16 @@ public sealed class ResumedNodeOperationTests
     [Theory]
     [InlineData("71dfeb77")]
     [InlineData("523cb95e")]
-    public void Replacement_gives_only_its_node_a_new_volume(string release) =>
-        new InterruptedOperation(
-            "replacement",
-            Spec(brokers: 3),
-            async cluster =>
-            {
-                await cluster.AnnotateAsync("gitopskafka.io/replace", "1");
-                await cluster.WaitUntilAsync(() => cluster.Pod("brokers-1")!.IsTerminating);
-            },
-            async cluster =>
-            {
-                var before = cluster.UidsOf(ResourceType.PersistentVolumeClaims);
+    public void Upgrade_waits_for_a_replacement(string release)
+    {
+        var file = Path.Combine(
+            Checkout.Root,
+            $"tests/Unit/Compatibility/Releases/{release}/operations/replacement.json"
+        );
+        var objects = OperationRecording.Read(file).Objects.Select(stored => KubeObject.Of(stored.Type, stored.Json));
 
-                await cluster.AssertConvergesAsync();
-
-                var added = cluster.All(ResourceType.PersistentVolumeClaims).Where(pvc => !before.Contains(pvc.Uid));
-                Assert.Equal("data-0-orders-brokers-1", Assert.Single(added).Key.Name);
-                Assert.Null(cluster.Live.Annotation("gitopskafka.io/replace"));
-            }
-        ).AssertResumes(release);
+        Assert.Contains("replacement", Assert.Single(UpgradeCheck.Find(objects)).Description, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("71dfeb77")]

@@ -30,7 +30,6 @@ public sealed class AutoscalingTests
             await ScaleAndWaitAsync(cluster, 3);
 
             AssertRequestedByAutoscaler(cluster, start, count: 2);
-            Assert.Equal(["kubectl", "kubectl"], CausesOfScalings(cluster));
         });
 
     [Fact]
@@ -223,7 +222,6 @@ public sealed class AutoscalingTests
 
             await WaitForBrokersAsync(cluster, 5);
             Assert.Equal(pods, cluster.UidsOf(ResourceType.Pods));
-            Assert.Empty(CausesOfScalings(cluster));
 
             await ScaleAndWaitAsync(cluster, 4);
             await cluster.ApplyAsync(Spec);
@@ -292,12 +290,6 @@ public sealed class AutoscalingTests
         await ScaleAsync(cluster, 3);
         await cluster.WaitUntilAsync(() => cluster.Status.Contains("BrokersCannotBeDrained"));
     }
-
-    private static IEnumerable<string?> CausesOfScalings(OperatedCluster cluster) =>
-        cluster
-            .All(ResourceType.KafkaOperations)
-            .Where(record => record.At("spec", "type")?.GetString() == "scaling")
-            .Select(record => record.At("spec", "cause")?.GetString());
 
     private static int CopiedReplicas(OperatedCluster cluster) => cluster.Moves.Sum(move => move.Added.Length);
 

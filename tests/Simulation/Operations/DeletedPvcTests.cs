@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -29,10 +30,7 @@ public sealed class DeletedPvcTests
             {
                 // A worker has stopped between the deletion of the PVC and that of the pod.
                 var record = new NodeReplacement(1, pod.Uid, [pvc.Uid], new Dictionary<string, Quantity>());
-                await cluster.AnnotateAsync(
-                    NodeReplacement.Annotation,
-                    JsonSerializer.Serialize(record, ResourceJson.Options)
-                );
+                await cluster.StoreRequestAsync(ClusterRequest.Replace, "1", record);
             }
             if (hasCrashed)
             {

@@ -1,6 +1,7 @@
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 
 namespace GitOpsKafka.Tests.Simulation.Operations;
 
@@ -111,7 +112,10 @@ public sealed class DrainTests
         });
 
     private static bool IsFillRequested(OperatedCluster cluster) =>
-        ClusterRequest.Rebalance.ValueIn(cluster.Live) == "fill=1";
+        cluster
+            .All(ResourceType.KafkaOperations)
+            .Select(KafkaOperation.Read)
+            .Any(record => record is { Spec.Target: "fill=1", IsFinished: false });
 
     private static async Task BlockAndFailAsync(OperatedCluster cluster, string fields)
     {

@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 using GitOpsKafka.Platform.Balancing;
 using GitOpsKafka.Platform.Events;
 using GitOpsKafka.Platform.Kinds.Clusters;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Ports;
 using GitOpsKafka.Platform.Resources;
@@ -106,6 +108,18 @@ internal sealed class OperatedCluster(SimulatedPlatform platform)
             new ApplyOptions("kubectl-annotate"),
             default
         );
+
+    /// <summary>Stores the record of an automatic action, as an earlier worker could have left it.</summary>
+    public Task StoreRequestAsync(ClusterRequest type, string value, object? state = null)
+    {
+        var feature = type == ClusterRequest.Grow ? AutomationFeature.VolumeGrowth : AutomationFeature.SelfHealing;
+        var action = new Advice(type, value, $"{type.Name} {value}", "of a test", AutomationMode.Apply);
+        var now = Platform.Environment.Clock.GetUtcNow();
+        var record = type.Open(value, action.ToAction(feature, now), Live, ObservedState.Unknown);
+        if (state is not null)
+            record = record with { Status = record.Status.WithState(state) with { Phase = OperationPhase.Running } };
+        return Kubernetes.ApplyAsync(record.ToObject(), new ApplyOptions(MetadataKeys.FieldManager), default);
+    }
 
     public Task ApproveAsync(string result) => AnnotateAsync(MetadataKeys.Approve, $"{result} until 2099-01-01");
 

@@ -38,7 +38,7 @@ public sealed class OperationRaceTests
 
             var record = Assert.Single(cluster.All(ResourceType.KafkaOperations));
             await cluster.Kubernetes.DeleteAsync(record.Key, record.Uid, default);
-            await cluster.WaitUntilAsync(() => PhasesOf(cluster) is ["Succeeded"]);
+            await cluster.WaitUntilAsync(() => cluster.Live.Annotation(ClusterRequest.Replace.Annotation) is null);
             await cluster.AssertConvergesAsync();
 
             Assert.Single(cluster.UidsOf(ResourceType.PersistentVolumeClaims).Except(old));

@@ -105,10 +105,10 @@ public sealed class VolumeGrowthTests
         });
 
     [Fact]
-    public void Annotation_cannot_exceed_what_the_spec_allows() =>
+    public void Record_cannot_exceed_what_the_spec_allows() =>
         OperatedCluster.Run(Spec("{maxSize: 30Gi}"), async cluster =>
         {
-            await cluster.AnnotateAsync(ClusterRequest.Grow.Annotation, $"{Pvc}=1Ti,data-0-orders-controllers-0=1Ti,x");
+            await cluster.StoreRequestAsync(ClusterRequest.Grow, $"{Pvc}=1Ti,data-0-orders-controllers-0=1Ti,x");
             await cluster.WaitAsync(minutes: 1);
 
             await cluster.AssertConvergesAsync();

@@ -56,7 +56,7 @@ public sealed class SecurityChangeTests
             Assert.Equal(restarts, monitor.Starts - before);
             Assert.Equal(expected, monitor.Files);
             Assert.Equal(["checkout"], monitor.UsersWithAcls);
-            Assert.Equal(["finalization Succeeded", "security-change Succeeded"], await ListRecordsAsync(platform));
+            Assert.Equal(["finalization Succeeded"], await ListRecordsAsync(platform));
             Assert.Empty(platform.Events.OfType<PlatformEvent.DriftDetected>());
             return true;
         });

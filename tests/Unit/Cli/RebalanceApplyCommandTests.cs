@@ -36,7 +36,7 @@ public sealed class RebalanceApplyCommandTests : IDisposable
             WatchEventType.Modified,
             Cluster("drain=0", "move partitions off broker 0: 1 of 3 partitions moved")
         );
-        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster(""));
+        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster("handled"));
 
         var result = await ApplyAsync(["--drain", "0", .. options]);
 
@@ -60,7 +60,7 @@ public sealed class RebalanceApplyCommandTests : IDisposable
     public async Task Apply_resumes_watching_the_same_request_and_rejects_a_different_one()
     {
         _harness.Kubernetes.Add(Cluster("drain=0"));
-        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster(""));
+        _harness.Kubernetes.SendWatchEvent(WatchEventType.Modified, Cluster("handled"));
 
         Assert.StartsWith(
             "error: another rebalance (drain=0) is already requested",

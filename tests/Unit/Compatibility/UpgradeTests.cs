@@ -177,10 +177,7 @@ public sealed class UpgradeTests
         );
 
         // The first check of an external server or a mirror records a baseline, which may already exist.
-        // The simulated Kafka starts without the recorded quorum, so adding its voters leaves records.
-        var objects = platform.Objects.Where(live =>
-            !(IsBaseline(live) || IsVoterChange(live)) || recorded.Any(old => old.Key == live.Key)
-        );
+        var objects = platform.Objects.Where(live => !IsBaseline(live) || recorded.Any(old => old.Key == live.Key));
         var gainsAddresses = nodes.Exists(pod => pod.Status.HostIp is null);
         var (before, after) = (Contents(recorded, gainsAddresses), Contents(objects, gainsAddresses));
         Assert.True(before.SequenceEqual(after), string.Join('\n', before.Except(after).Concat(after.Except(before))));
@@ -220,9 +217,6 @@ public sealed class UpgradeTests
             live.Key.Name.EndsWith("-baseline", StringComparison.Ordinal)
             || live.Key.Name.EndsWith(".mirror-ledger", StringComparison.Ordinal)
         );
-
-    private static bool IsVoterChange(KubeObject live) =>
-        live.Key.Type == ResourceType.KafkaOperations && live.At("spec")?.Text("type") == "voter-change";
 
     private static bool IsSlaHistory(KubeObject live) => live.Label(SlaHistoryConfigMap.Label) is not null;
 

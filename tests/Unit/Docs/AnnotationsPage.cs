@@ -134,14 +134,6 @@ internal static class AnnotationsPage
                 + "broker](../guides/scaling.md#retire-a-broker).",
         ],
         [
-            "gitopskafka.io/grow",
-            "KafkaCluster",
-            "The PVCs that must [grow](../guides/storage.md#grow-volumes-automatically), and their new " + "sizes.",
-        ],
-        ["gitopskafka.io/grow-reason", "KafkaCluster", "Why those PVCs must grow."],
-        ["gitopskafka.io/remount", "KafkaCluster", "The pod that self-healing recreates to mount its volumes again."],
-        ["gitopskafka.io/remount-reason", "KafkaCluster", "Why that pod must be recreated."],
-        [
             "gitopskafka.io/pool-spec",
             "StatefulSet and ConfigMap of a broker pool",
             "The spec with which the pool runs while it is being removed.",
@@ -151,15 +143,12 @@ internal static class AnnotationsPage
             "Secret of a KafkaUser",
             "The name of the credential that is in its grace period.",
         ],
-        ["gitopskafka.io/rebalance-reason", "KafkaCluster", "Why the worker has requested a rebalance."],
         [
             "gitopskafka.io/removed-volumes",
             "ConfigMap of a role",
             "The [removed volumes](../guides/storage.md#replace-add-or-remove-a-volume) that are being "
                 + "emptied, and those that no node uses any longer.",
         ],
-        ["gitopskafka.io/replace-reason", "KafkaCluster", "Why self-healing has requested a replacement."],
-        ["gitopskafka.io/replacing", "KafkaCluster", "The pod and the PVCs that a replacement deletes."],
         ["gitopskafka.io/retiring-volumes", "StatefulSet", "The IDs of the volumes that are being emptied."],
         [
             "gitopskafka.io/retained-config",
@@ -343,10 +332,8 @@ internal static class AnnotationsPage
         ["gitopskafka-blocks", "The condition `Blocked` and the fields `status.removal` and `status.approval`."],
         ["gitopskafka-deletion", "The values `deleting` and `releasing` of `gitopskafka.io/desired-hash`."],
         ["gitopskafka-deletion-delay", "The annotation `gitopskafka.io/delete-at`."],
-        ["gitopskafka-growth", "The annotations that request the growth of volumes."],
-        ["gitopskafka-remount", "The annotations that request a new pod for a failed volume."],
         ["gitopskafka-pod-owner", "The owner reference of a pod that its StatefulSet does not control."],
-        ["gitopskafka-rebalance", "An automatic request to move replicas, and the removal of any request."],
+        ["gitopskafka-rebalance", "The removal of a request to move replicas."],
         ["gitopskafka-acceptance", "The field `status.accepted`, when no other part of the status changes."],
         ["gitopskafka-rejections", "The condition `ApplyHealthy`."],
         [

@@ -37,7 +37,7 @@ spec:
       jsonPath: .metadata.creationTimestamp
     schema:
       openAPIV3Schema:
-        description: The record of a long, one-time or irreversible operation. Only workers create it.
+        description: The record of a one-time or irreversible operation. Only workers create it.
         type: object
         properties:
           apiVersion:
@@ -66,6 +66,9 @@ spec:
                 type: string
               history:
                 description: The revoked credentials of a user, as JSON. Only a record of the type user-history has it.
+                type: string
+              parameters:
+                description: The parameters that the type of the operation needs besides the target, as JSON.
                 type: string
               parent:
                 description: The resource of the server, as Kind/namespace/name.

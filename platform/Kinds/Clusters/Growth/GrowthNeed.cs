@@ -65,7 +65,7 @@ public sealed record GrowthNeed(GrowingVolume Volume, Quantity Size, string Reas
     }
 
     /// <summary>Advises the growth of all volumes that can grow, or else reports the others.</summary>
-    public static Advice? Advise(KubeObject live, IEnumerable<GrowthNeed> needs)
+    public static Advice? Advise(IEnumerable<GrowthNeed> needs)
     {
         var group = needs
             .GroupBy(need => (need.Volume.Policy.Mode != AutomationMode.Apply, need.Obstacle is not null))
@@ -73,10 +73,7 @@ public sealed record GrowthNeed(GrowingVolume Volume, Quantity Size, string Reas
         if (group?.First() is not { } first)
             return null;
         var sizes = group.ToDictionary(need => need.Volume.Name, need => need.Size);
-        return GrowthRequest.Extend(live, sizes, first.Reason, first.Volume.Policy.Mode) with
-        {
-            Obstacle = first.Obstacle,
-        };
+        return GrowthRequest.Advise(sizes, first.Reason, first.Volume.Policy.Mode) with { Obstacle = first.Obstacle };
     }
 
     private static GrowthNeed By(double factor, GrowingVolume volume, string reason)

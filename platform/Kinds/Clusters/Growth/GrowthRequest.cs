@@ -14,29 +14,14 @@ public static class GrowthRequest
     /// <summary>The reason with which the restart of a broker is requested after its volume has grown.</summary>
     public const string RestartReason = "a log directory that was full";
 
-    /// <summary>Returns the sizes by the name of the PVC. An entry that is malformed requests nothing.</summary>
-    public static ImmutableSortedDictionary<string, Quantity> In(KubeObject live)
-    {
-        var sizes = ImmutableSortedDictionary.CreateBuilder<string, Quantity>(StringComparer.Ordinal);
-        foreach (var entry in ClusterRequest.Grow.ValueIn(live)?.Split(',') ?? [])
-        {
-            if (entry.Split('=') is [var name, var text] && Quantity.TryParse(text, out var size))
-                sizes[name] = size;
-        }
+    /// <summary>Returns the names of the PVCs whose growth is requested.</summary>
+    public static HashSet<string> PendingIn(KubeObject live, ObservedState observed) =>
+        [.. ClusterRequest.Grow.PendingIn(live, observed).SelectMany(request => Parse(request.Value).Keys)];
 
-        return sizes.ToImmutable();
-    }
-
-    /// <summary>Returns the advice to add sizes to the request that the cluster may already have.</summary>
-    public static Advice Extend(
-        KubeObject live,
-        IReadOnlyDictionary<string, Quantity> sizes,
-        string reason,
-        AutomationMode mode
-    ) =>
+    public static Advice Advise(IReadOnlyDictionary<string, Quantity> sizes, string reason, AutomationMode mode) =>
         new(
             ClusterRequest.Grow,
-            string.Join(',', In(live).SetItems(sizes).Select(size => $"{size.Key}={size.Value}")),
+            string.Join(',', sizes.Select(size => $"{size.Key}={size.Value}").Order(StringComparer.Ordinal)),
             Describe(sizes),
             reason,
             mode
@@ -52,24 +37,22 @@ public static class GrowthRequest
             where
                 volume.Policy.Mode == AutomationMode.Apply
                 && volume.Requested < size
-                && !In(live).ContainsKey(volume.Name)
+                && !PendingIn(live, observed).Contains(volume.Name)
             select (volume.Name, size)
         ).ToDictionary();
         return sizes.Count == 0
             ? null
-            : Extend(live, sizes, "the replaced volume had grown to that size", AutomationMode.Apply);
+            : Advise(sizes, "the replaced volume had grown to that size", AutomationMode.Apply);
     }
 
     internal static string Describe(IReadOnlyDictionary<string, Quantity> sizes) =>
         $"grow {string.Join(", ", sizes.Take(3).Select(size => $"{size.Key} to {size.Value}"))}"
         + (sizes.Count > 3 ? $" and {Print.Count(sizes.Count - 3, "other PVC")}" : "");
 
-    /// <summary>The spec limits the request, so the annotation cannot expand anything that Git does not allow.</summary>
-    internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed)
+    /// <summary>The spec limits the request, so a record cannot expand anything that Git does not allow.</summary>
+    public static ClusterEffect.GrowVolumes EffectOf(PendingRequest request, KubeObject live, ObservedState observed)
     {
-        if (ClusterRequest.Grow.ValueIn(live) is null || !ReadableClusters.Contains(live))
-            yield break;
-        var requested = In(live);
+        var requested = Parse(request.Value);
         var sizes = GrowingVolume
             .Of(ReadableClusters.Read(live), observed)
             .Where(volume => volume.Policy.Mode == AutomationMode.Apply && requested.ContainsKey(volume.Name))
@@ -78,9 +61,24 @@ public static class GrowthRequest
                 volume => volume.Limit(requested[volume.Name]),
                 StringComparer.Ordinal
             );
-        yield return new ClusterEffect.GrowVolumes(sizes)
+        return new ClusterEffect.GrowVolumes(sizes) { Reason = request.Action?.Reason };
+    }
+
+    internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed) =>
+        from request in ClusterRequest.Grow.PendingIn(live, observed)
+        where ReadableClusters.Contains(live)
+        select EffectOf(request, live, observed);
+
+    /// <summary>Returns the sizes by the name of the PVC. An entry that is malformed requests nothing.</summary>
+    private static Dictionary<string, Quantity> Parse(string value)
+    {
+        var sizes = new Dictionary<string, Quantity>(StringComparer.Ordinal);
+        foreach (var entry in value.Split(','))
         {
-            Reason = ClusterRequest.Grow.FindAutomatic(live)?.Action.Reason,
-        };
+            if (entry.Split('=') is [var name, var text] && Quantity.TryParse(text, out var size))
+                sizes[name] = size;
+        }
+
+        return sizes;
     }
 }

@@ -2,6 +2,7 @@ using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Kinds.Clusters.Volumes;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Resources;
 
@@ -20,15 +21,8 @@ public sealed record NodeReplacement(
     IReadOnlyDictionary<string, Quantity> Sizes
 )
 {
-    /// <summary>The state is next to the request, so that one conditional write decides between start and withdrawal.</summary>
-    public const string Annotation = MetadataKeys.Replacing;
-
     /// <summary>Returns the replacement that is about to delete something or has done so, or null.</summary>
-    public static NodeReplacement? RecordedIn(KubeObject live) =>
-        AnnotationJson.TryRead<NodeReplacement>(live.Annotation(Annotation))
-            is { Pvcs: not null, Sizes: not null } record
-            ? record
-            : null;
+    public static NodeReplacement? RecordedIn(KafkaOperation? record) => record?.Status.ReadState<NodeReplacement>();
 
     public static NodeReplacement Of(NodeObjects node) =>
         new(
@@ -64,14 +58,13 @@ public sealed record NodeReplacement(
     internal static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed)
     {
         if (
-            (RecordedIn(live)?.NodeId ?? NumberList.ParseOne(ClusterRequest.Replace.ValueIn(live))) is not { } id
+            ClusterRequest.Replace.PendingIn(live, observed) is not [var request, ..]
+            || NumberList.ParseOne(request.Value) is not { } id
             || !ReadableClusters.Contains(live)
         )
             yield break;
+
         var node = NodeObjects.Of(ReadableClusters.Read(live), observed).FirstOrDefault(node => node.Id == id);
-        yield return new ClusterEffect.ReplaceNode(id, node?.Name)
-        {
-            Reason = ClusterRequest.Replace.FindAutomatic(live)?.Action.Reason,
-        };
+        yield return new ClusterEffect.ReplaceNode(id, node?.Name) { Reason = request.Action?.Reason };
     }
 }

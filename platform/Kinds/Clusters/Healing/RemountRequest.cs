@@ -1,5 +1,6 @@
 using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
+using GitOpsKafka.Platform.Planning;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Healing;
 
@@ -10,13 +11,13 @@ internal static class RemountRequest
 {
     public static string ValueOf(PodView pod) => $"{pod.Name}/{pod.Uid}";
 
-    public static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live)
+    public static IEnumerable<ClusterEffect.Repair> Plan(KubeObject live, ObservedState observed)
     {
         if (
-            ClusterRequest.Remount.FindAutomatic(live) is { } request
+            ClusterRequest.Remount.PendingIn(live, observed) is [var request, ..]
             && request.Value.Split('/') is [var pod, var uid]
             && ReadableClusters.Contains(live)
         )
-            yield return new ClusterEffect.RemountVolumes(pod, uid) { Reason = request.Action.Reason };
+            yield return new ClusterEffect.RemountVolumes(pod, uid) { Reason = request.Action?.Reason };
     }
 }

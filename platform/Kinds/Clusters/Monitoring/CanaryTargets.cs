@@ -26,7 +26,7 @@ internal static class CanaryTargets
             HasOutdatedNodes = nodes.Roles.Any(role => !role.IsCurrent),
             IsScaling =
                 live.Annotation(MetadataKeys.Scaling) is not null || nodes.Roles[^1].Existing > cluster.BrokerCount(),
-            IsRebalancing = RebalancePlanning.RequestOf(live) is not null,
+            IsRebalancing = RebalancePlanning.RequestOf(live, observed) is not null,
             IsSuspended = EffectGate.Decide(EffectClass.CanaryUpdate, Suspension.FactsOf(live)) is not null,
         };
     }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using GitOpsKafka.Platform.Events;
+using GitOpsKafka.Platform.Kinds.Clusters.Requests;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
@@ -21,15 +22,18 @@ public static class ChangeStart
     /// Returns when a worker wrote the change to the resource, or null if no worker has. A requested rebalance is not
     /// written, so it begins with its request.
     /// </summary>
-    public static DateTimeOffset? Of(KubeObject live, PlatformEvent.ChangeRequested request)
+    public static DateTimeOffset? Of(KubeObject live, ObservedState observed, PlatformEvent.ChangeRequested request)
     {
         if (live.Annotation(MetadataKeys.Change) == request.ChangeId)
             return WriteTimeOf(live, MetadataKeys.Change);
-        return request.Deltas.Any(delta => delta.Path == PathOf(MetadataKeys.Rebalance)) ? OfRebalance(live) : null;
+        return request.Deltas.Any(delta => delta.Path == ClusterRequest.Rebalance.Path)
+            ? OfRebalance(live, observed)
+            : null;
     }
 
-    /// <summary>Returns when a user requested the current rebalance, or null if there is no request.</summary>
-    public static DateTimeOffset? OfRebalance(KubeObject live) => WriteTimeOf(live, MetadataKeys.Rebalance);
+    /// <summary>Returns when the current rebalance was requested, or null if there is no request.</summary>
+    public static DateTimeOffset? OfRebalance(KubeObject? live, ObservedState observed) =>
+        ClusterRequest.Rebalance.PendingIn(live, observed).FirstOrDefault()?.Parameters.RequestedAt;
 
     /// <summary>
     /// Returns when a rolling restart began to affect clients. It is the same for all commits that continue the
@@ -71,9 +75,7 @@ public static class ChangeStart
 
     private static DateTimeOffset? WriteTimeOf(KubeObject live, string annotation)
     {
-        var text = FieldOwners.LastWriteTime(live, PathOf(annotation));
+        var text = FieldOwners.LastWriteTime(live, $"metadata.annotations[{annotation}]");
         return DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var time) ? time : null;
     }
-
-    private static string PathOf(string annotation) => $"metadata.annotations[{annotation}]";
 }

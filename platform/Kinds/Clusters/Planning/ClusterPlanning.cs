@@ -144,7 +144,7 @@ internal static class ClusterPlanning
         ObservedState observed
     )
     {
-        if (RepairPlanning.ToChange(difference, repairs) is { } repair)
+        if (RepairPlanning.ToChange(difference, repairs, observed) is { } repair)
         {
             var moves = RebalancePlanning.ConcurrentEffects(difference.Live, cluster, observed);
             return runtime.AddTo(repair with { Effects = [.. repairs, .. moves] }, difference);
@@ -170,7 +170,7 @@ internal static class ClusterPlanning
     )
     {
         var drain = RebalancePlanning.PlanUrgentDrain(difference, observed);
-        return RepairPlanning.ToChange(difference, repairs) is { } repair
+        return RepairPlanning.ToChange(difference, repairs, observed) is { } repair
             ? repair with
             {
                 Effects = [.. repairs, .. drain?.Effects ?? []],
@@ -190,7 +190,10 @@ internal static class ClusterPlanning
     )
     {
         var scaling = scale.Effects.OfType<ClusterEffect.MovePartitions>().FirstOrDefault();
-        if (scaling is { Scaling.IsRecorded: false } || RebalancePlanning.RequestOf(difference.Live) is not { } request)
+        if (
+            scaling is { Scaling.IsRecorded: false }
+            || RebalancePlanning.RequestOf(difference.Live, observed) is not { } request
+        )
             return scale.Effects;
         var isDue =
             scaling is null

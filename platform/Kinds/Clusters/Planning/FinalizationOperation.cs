@@ -55,14 +55,6 @@ public sealed class FinalizationOperation : OperationType
             );
     }
 
-    internal override string? FindCommit(DueOperation operation, KubeObject live, ObservedState observed) =>
-        operation.Target switch
-        {
-            MigrationPlanning.Target => new MigrationOperation().FindUnfinished(live, observed)?.Spec.Commit,
-            SecurityPlanning.Target => new SecurityOperation().FindUnfinished(live, observed)?.Spec.Commit,
-            _ => base.FindCommit(operation, live, observed),
-        };
-
     /// <summary>Blocks a finalization until <see cref="ApprovalGate"/> releases it.</summary>
     /// <param name="reason">Why it needs an approval.</param>
     internal static Change AwaitApproval(Change finalization, string target, string reason)

@@ -12,9 +12,7 @@ using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Planning;
 
-/// <summary>
-/// Plans the partition moves that the <see cref="MetadataKeys.Rebalance"/> annotation requests. Pure.
-/// </summary>
+/// <summary>Plans the partition moves of a <see cref="ClusterRequest.Rebalance"/>. Pure.</summary>
 internal static class RebalancePlanning
 {
     /// <summary>
@@ -22,9 +20,11 @@ internal static class RebalancePlanning
     /// </summary>
     private const int IdPartLength = 20;
 
-    /// <returns>Null if there is no request or it is not recognized.</returns>
-    public static BalanceRequest? RequestOf(KubeObject? live) =>
-        BalanceRequest.Parse(live?.Annotation(MetadataKeys.Rebalance) ?? "");
+    /// <returns>Null if there is no request.</returns>
+    public static BalanceRequest? RequestOf(KubeObject? live, ObservedState observed) =>
+        ClusterRequest.Rebalance.PendingIn(live, observed) is [var pending, ..]
+            ? BalanceRequest.Parse(pending.Value)
+            : null;
 
     /// <summary>Plans the rebalance as a separate change, when no other work remains.</summary>
     /// <returns>Null if there is no request, or if another change is being continued.</returns>
@@ -32,8 +32,8 @@ internal static class RebalancePlanning
     {
         if (difference.Live is not { } live || PlanMoves(live, cluster, observed) is not { } moves)
             return null;
-        var annotation = live.Annotation(MetadataKeys.Rebalance)!;
-        var requestHash = Planner.Hash(["rebalance", difference.Desired.Key.ToString(), live.Uid, annotation])[
+        var request = ClusterRequest.Rebalance.PendingIn(live, observed)[0];
+        var requestHash = Planner.Hash(["rebalance", difference.Desired.Key.ToString(), live.Uid, request.Value])[
             ..IdPartLength
         ];
         // Another change that only waits for its nodes performs the moves too, because a node may never return.
@@ -43,16 +43,13 @@ internal static class RebalancePlanning
         if (difference.ChangeId?.StartsWith(requestHash, StringComparison.Ordinal) == false && !isRepair)
             return null;
         return new Change(
-            // Repeating a request is a new change, so the id includes the time of the write. But any write by the same
-            // field manager updates that time, so a change that has started keeps its id.
-            difference.ChangeId
-                ?? requestHash + Planner.Hash([ClusterRequest.Rebalance.OccurrenceIn(live)])[..IdPartLength],
+            difference.ChangeId ?? requestHash + Planner.Hash([request.Occurrence])[..IdPartLength],
             difference.Desired.Key,
             ChangeOperation.Update,
-            ClusterRequest.Rebalance.CauseOf(difference),
+            request.CauseOf(difference),
             difference.Desired,
             difference.Desired.Manifest.Json,
-            [new FieldDelta(ClusterRequest.Rebalance.Path, null, JsonSerializer.SerializeToElement(annotation))],
+            [new FieldDelta(ClusterRequest.Rebalance.Path, null, JsonSerializer.SerializeToElement(request.Value))],
             [moves],
             PartitionMovePlanning.CheckDrainable(moves)
         )
@@ -64,7 +61,11 @@ internal static class RebalancePlanning
     /// <summary>Plans the drain of a broker that is down from the live resource, because a commit is blocked.</summary>
     public static Change? PlanUrgentDrain(ResourceDifference difference, ObservedState observed)
     {
-        if (difference.Live is not { } live || RequestOf(live) is not { } request || !ReadableClusters.Contains(live))
+        if (
+            difference.Live is not { } live
+            || RequestOf(live, observed) is not { } request
+            || !ReadableClusters.Contains(live)
+        )
             return null;
         var cluster = ClusterLayout.AddTo(ReadableClusters.Read(live), observed);
         var isUrgent = NodeObjects
@@ -92,9 +93,9 @@ internal static class RebalancePlanning
         ObservedState observed
     )
     {
-        if (RequestOf(live) is not { } request)
+        if (RequestOf(live, observed) is not { } request)
             return null;
-        var automatic = ClusterRequest.Rebalance.FindAutomatic(live)?.Action;
+        var automatic = ClusterRequest.Rebalance.PendingIn(live, observed)[0].Action;
         var policy = automatic?.Feature == AutomationFeature.Rebalancing ? cluster.Spec.Rebalance.Automatic : null;
         var view = ScalePlan.PlacementOf(cluster, live!.Uid, observed);
         if (automatic is not null)

@@ -25,8 +25,7 @@ public static class ActionResults
 
     private static AutomationStatus Add(AutomationStatus status, KafkaOperation record)
     {
-        var state = RequestState.Of(record);
-        if (state.Action is not { } action)
+        if (RequestParameters.Of(record).Action is not { } action)
             return status;
         var isCompleted = record.Status.Phase == OperationPhase.Succeeded;
         var result = isCompleted
@@ -39,11 +38,10 @@ public static class ActionResults
             return status;
 
         // After a change of worker, the loop may never have seen the request in its cache.
-        var request = new AutomaticRequest(state.Value, action);
         if (isCompleted)
-            status = status.WithRequest(request);
-        else if (state.IsObsolete)
-            status = status.WithoutRequest(request);
+            status = status.WithRequest(record.Spec.Target, action);
+        else if (record.Status.Phase == OperationPhase.Withdrawn)
+            status = status.WithoutRequest(record.Spec.Target);
         return status.WithResult(result);
     }
 

@@ -4,7 +4,7 @@ using GitOpsKafka.Platform.Status;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 
 /// <summary>The next action that an automatic feature has found. Immutable.</summary>
-/// <param name="Value">The value of the request's annotation.</param>
+/// <param name="Value">The target of the request.</param>
 /// <param name="Action">An imperative phrase, such as <c>replace orders-brokers-1</c>.</param>
 /// <param name="Reason">A phrase that follows "because".</param>
 public sealed record Advice(ClusterRequest Request, string Value, string Action, string Reason, AutomationMode Mode)

@@ -19,13 +19,13 @@ public static class AutomationReports
         status.Actions?.FirstOrDefault(action => action.Feature == feature && action.State == ActionState.Requested);
 
     /// <summary>Records a request, unless a newer one is recorded.</summary>
-    public static AutomationStatus WithRequest(this AutomationStatus status, AutomaticRequest request)
+    public static AutomationStatus WithRequest(this AutomationStatus status, string value, AutomaticAction action)
     {
-        var last = status.LastRequested(request.Action.Feature);
-        if (last == request.Action || last?.Since > request.Action.Since)
+        var last = status.LastRequested(action.Feature);
+        if (last == action || last?.Since > action.Since)
             return status;
-        var moves = BalanceRequest.Parse(request.Value) ?? BalanceRequest.Rebalance;
-        return Replace(status, last, request.Action) with
+        var moves = BalanceRequest.Parse(value) ?? BalanceRequest.Rebalance;
+        return Replace(status, last, action) with
         {
             DrainedBrokers = [.. moves.Drain.Union(status.DrainedBrokers ?? []).Except(moves.Fill)],
         };
@@ -34,8 +34,8 @@ public static class AutomationReports
     /// <summary>
     /// Records that a request was withdrawn, so that the brokers that it should have filled are due again.
     /// </summary>
-    public static AutomationStatus WithoutRequest(this AutomationStatus status, AutomaticRequest request) =>
-        BalanceRequest.Parse(request.Value) is { Fill.IsEmpty: false } moves
+    public static AutomationStatus WithoutRequest(this AutomationStatus status, string value) =>
+        BalanceRequest.Parse(value) is { Fill.IsEmpty: false } moves
             ? status with
             {
                 DrainedBrokers = [.. moves.Fill.Union(status.DrainedBrokers ?? [])],

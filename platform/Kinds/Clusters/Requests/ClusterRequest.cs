@@ -1,153 +1,154 @@
 using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 using GitOpsKafka.Platform.Balancing;
-using GitOpsKafka.Platform.Kinds.Clusters.Healing;
+using GitOpsKafka.Platform.Kinds.Clusters.Scaling;
 using GitOpsKafka.Platform.Kinds.Clusters.Topology;
 using GitOpsKafka.Platform.Objects;
 using GitOpsKafka.Platform.Operations;
 using GitOpsKafka.Platform.Planning;
 using GitOpsKafka.Platform.Planning.Diffing;
 using GitOpsKafka.Platform.Resources;
+using GitOpsKafka.Platform.Status;
 
 namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 
 /// <summary>
-/// An operation that an annotation on the live KafkaCluster requests once. A user or the worker's automation sets the
-/// annotation, the planner turns it into a change, and the worker removes it. Immutable. See decision 0074.
+/// A one-time operation on the nodes of a cluster. Its record is the request, which the planner turns into a change.
+/// The worker's automation creates that record itself, and a user creates it with an annotation. Immutable. See decision
+/// 0079.
 /// </summary>
 public sealed class ClusterRequest : OperationType
 {
     /// <summary>
-    /// The value that precedes the removal of a request that was not completed. A completed one gets the empty value.
+    /// The value that replaces a request in its annotation before the record gets its result. A crash in between
+    /// therefore neither repeats the operation nor looks like a withdrawal.
     /// </summary>
-    public const string Canceled = "canceled";
+    public const string Handled = "handled";
 
-    private const string RebalanceReason = MetadataKeys.Prefix + "rebalance-reason";
-    private const string ReplaceRequest = MetadataKeys.Prefix + "replace";
-    private const string ReplaceReason = MetadataKeys.Prefix + "replace-reason";
-    private const string GrowRequest = MetadataKeys.Prefix + "grow";
-    private const string GrowReason = MetadataKeys.Prefix + "grow-reason";
-    private const string RemountRequest = MetadataKeys.Prefix + "remount";
-    private const string RemountReason = MetadataKeys.Prefix + "remount-reason";
+    private const string ReplaceAnnotation = MetadataKeys.Prefix + "replace";
 
     private readonly Func<string, string?> _describe;
 
-    /// <param name="describe">Describes the operation for a value, or returns null if the value requests none.</param>
-    private ClusterRequest(string type, Func<string, string?> describe)
-        : base(type) => _describe = describe;
+    /// <param name="describe">Describes the operation for the value of an annotation, or returns null if it is invalid.</param>
+    private ClusterRequest(string type, Func<string, string?>? describe = null)
+        : base(type) => _describe = describe ?? (_ => null);
 
+    /// <summary>The target is a <see cref="BalanceRequest"/>.</summary>
     public static ClusterRequest Rebalance { get; } =
         new("rebalance", value => BalanceRequest.Parse(value) is { } moves ? ScalingText.DescribeStep(moves) : null)
         {
             Annotation = MetadataKeys.Rebalance,
-            ReasonAnnotation = RebalanceReason,
             Manager = MetadataKeys.RebalanceManager,
         };
 
-    /// <summary>The value is the ID of the node.</summary>
+    /// <summary>The target is the ID of the node, and the state is a <see cref="Healing.NodeReplacement"/>.</summary>
     public static ClusterRequest Replace { get; } =
         new("replacement", value => NumberList.ParseOne(value) is { } id ? $"replace node {id}" : null)
         {
-            Annotation = ReplaceRequest,
-            ReasonAnnotation = ReplaceReason,
+            Annotation = ReplaceAnnotation,
             Manager = MetadataKeys.ReplaceManager,
         };
 
-    /// <summary>The value is a <see cref="Growth.GrowthRequest"/>.</summary>
-    public static ClusterRequest Grow { get; } =
-        new("volume-growth", value => $"grow the PVCs {value}")
-        {
-            Annotation = GrowRequest,
-            ReasonAnnotation = GrowReason,
-            Manager = MetadataKeys.GrowthManager,
-        };
+    /// <summary>The target is a <see cref="Growth.GrowthRequest"/>. Several of them can run at once.</summary>
+    public static ClusterRequest Grow { get; } = new("volume-growth");
 
-    /// <summary>The value is the name and the UID of a pod. Only self-healing makes this request.</summary>
-    public static ClusterRequest Remount { get; } =
-        new("remount", _ => null)
-        {
-            Annotation = RemountRequest,
-            ReasonAnnotation = RemountReason,
-            Manager = MetadataKeys.RemountManager,
-        };
+    /// <summary>The target is a <see cref="Healing.RemountRequest"/>.</summary>
+    public static ClusterRequest Remount { get; } = new("remount");
 
     public static ImmutableArray<ClusterRequest> All { get; } = [Rebalance, Replace, Grow, Remount];
 
-    public required string Annotation { get; init; }
+    /// <summary>The annotation with which a user makes the request. Empty if only the worker makes it.</summary>
+    public string Annotation { get; private init; } = "";
 
-    /// <summary>The annotation with the <see cref="AutomaticRequest"/>.</summary>
-    public required string ReasonAnnotation { get; init; }
+    /// <summary>The field manager with which the worker writes the annotation.</summary>
+    public string Manager { get; private init; } = "";
 
-    /// <summary>The field manager with which the worker writes both annotations.</summary>
-    public required string Manager { get; init; }
-
-    public string Path => PathOf(Annotation);
+    /// <summary>The path of the only delta of a change that the request has caused.</summary>
+    public string Path => $"operation.{Name}";
 
     public override bool IsCancelable => true;
 
+    internal string AnnotationPath => $"metadata.annotations[{Annotation}]";
+
     /// <summary>Returns whether the value of an annotation is a request, and not one that is being removed.</summary>
-    public static bool IsRequest([NotNullWhen(true)] string? value) => value is not (null or "" or Canceled);
+    public static bool IsRequest([NotNullWhen(true)] string? value) => value is not (null or "" or Handled);
 
-    /// <returns>Null if nothing is requested.</returns>
-    public string? ValueIn(KubeObject? live) =>
-        live?.Annotation(Annotation) is var value && IsRequest(value) ? value : null;
+    /// <summary>Returns the valid request in the annotation, or null.</summary>
+    public string? ValueIn(KubeObject live) =>
+        live.Annotation(Annotation) is var value && IsRequest(value) && _describe(value) is not null ? value : null;
 
-    /// <summary>Like <see cref="ValueIn"/>, but a replacement that has begun outlasts its annotation.</summary>
-    public string? PendingIn(KubeObject live) => FindBegun(live) is { } begun ? $"{begun.NodeId}" : ValueIn(live);
-
-    /// <returns>Null if nothing is requested, or if a user has set the current value.</returns>
-    public AutomaticRequest? FindAutomatic(KubeObject? live) =>
-        AnnotationJson.TryRead<AutomaticRequest>(live?.Annotation(ReasonAnnotation))
-            is { Value: not null, Action: not null } request
-        && request.Value == ValueIn(live)
-            ? request
-            : null;
-
-    /// <summary>Returns whether the cluster still has the request of a record, and not a later one.</summary>
-    public bool IsPending(KubeObject live, RequestState state) =>
-        ValueIn(live) == state.Value
-        && FindAutomatic(live)?.Action == state.Action
-        && (state.Occurrence is null || state.Occurrence == OccurrenceIn(live) || FindBegun(live) is not null);
-
-    /// <summary>Returns the target of the record for a value. An extended request for growth stays one operation.</summary>
-    public string TargetOf(string value) => this == Grow ? "volumes" : value;
-
-    /// <summary>Returns a value that distinguishes a repeated request from the first one.</summary>
-    public string OccurrenceIn(KubeObject live) =>
-        FindAutomatic(live) is null ? FieldOwners.LastWriteTime(live, Path) : live.Annotation(ReasonAnnotation)!;
-
-    /// <summary>
-    /// Returns the annotations that remain of an ended request. One that a user has emptied is omitted, because an
-    /// apply cannot remove it.
-    /// </summary>
-    /// <param name="ended">The state of that request; null if it has no record.</param>
-    public ImmutableArray<string> FindLeftovers(KubeObject live, RequestState? ended)
+    /// <summary>Returns the requests that remain to be performed, oldest first.</summary>
+    public List<PendingRequest> PendingIn(KubeObject? live, ObservedState observed)
     {
-        var hasOther = ValueIn(live) is not null && (ended is null || !IsPending(live, ended));
-        if (hasOther && (ended is null || FindAutomatic(live) is not null))
+        if (live is null)
             return [];
-        List<string> names = hasOther ? [ReasonAnnotation] : [Annotation, ReasonAnnotation];
-        if (this == Replace)
-            names.Add(NodeReplacement.Annotation);
-        return [.. names.Where(IsRemovable)];
 
-        bool IsRemovable(string name) =>
-            live.Annotation(name) is { } value
-            && (IsRequest(value) || !FieldOwners.IsSharedBy(live, PathOf(name), Manager));
+        var records = UnfinishedIn(live, observed).ToList();
+        var pending = records
+            .Where(record => Conclude(record, live, observed) is null && !IsCanceled(record))
+            .Select(record => new PendingRequest(this, record.Spec.Target, RequestParameters.Of(record), record))
+            .ToList();
+        return
+            pending.Count == 0 && ValueIn(live) is { } value && !records.Exists(record => record.Spec.Target == value)
+            ? [new PendingRequest(this, value, ParametersIn(live), Record: null)]
+            : pending;
     }
 
-    /// <summary>Returns the state with which an operation must end now, or null if it continues.</summary>
-    public RequestState? FindEnd(KafkaOperation record, KubeObject live)
+    /// <summary>Returns the record of a request that the worker makes itself.</summary>
+    /// <param name="observed">Has the current records, from which the name of the new one follows.</param>
+    public KafkaOperation Open(string value, AutomaticAction action, KubeObject live, ObservedState observed) =>
+        ResourceOperations.Open(
+            this,
+            new DueOperation(value, action.Action)
+            {
+                Parameters = new RequestParameters(action.Since, action),
+                AutomaticReason = action.Reason,
+            },
+            live,
+            observed
+        );
+
+    /// <summary>An annotation that has the target of an unfinished record is the same request.</summary>
+    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed) =>
+        ValueIn(live) is { } value && !UnfinishedIn(live, observed).Any()
+            ?
+            [
+                new DueOperation(value, _describe(value)!)
+                {
+                    Parameters = ParametersIn(live),
+                    RequestPath = AnnotationPath,
+                },
+            ]
+            : [];
+
+    /// <summary>A canceled request must lose its annotation first, which would otherwise create another record.</summary>
+    public override OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed)
     {
-        var state = RequestState.Of(record);
-        if (state.Result is not null)
-            return state;
-        if (FindRequest(live) is not { State: RequestState current } due || due.Target != record.Spec.Target)
-            return state with { Result = StopOf(record) };
-        return record.IsCancelRequested && !due.HasStarted ? current with { Result = StopOf(record) } : null;
+        var value = ValueIn(live);
+        if (HasBegun(record) || value == record.Spec.Target)
+            return null;
+        if (record.IsCancelRequested)
+            return StopOf(record);
+        if (RequestParameters.Of(record).Action is not null)
+            return value is null ? null : OperationResult.Withdrawn($"the annotation {Annotation} has replaced it");
+        if (live.Annotation(Annotation) != Handled)
+            return StopOf(record);
+        // A replacement takes its annotation when it begins, and a rebalance when it is complete.
+        return this == Replace ? null : OperationResult.Succeeded;
     }
 
-    /// <summary>Returns the result of an operation that a person has canceled, or whose request is gone.</summary>
+    /// <summary>Returns whether the annotation requests an operation that a person has canceled.</summary>
+    public bool HasCanceledValue(KubeObject live, ObservedState observed) =>
+        UnfinishedIn(live, observed).Any(record => IsCanceled(record) && record.Spec.Target == ValueIn(live));
+
+    /// <summary>Returns whether no record needs the value <see cref="Handled"/> any longer.</summary>
+    public bool HasLeftover(KubeObject live, ObservedState observed) =>
+        live.Annotation(Annotation) == Handled
+        && !FieldOwners.IsSharedBy(live, AnnotationPath, Manager)
+        && !UnfinishedIn(live, observed).Any();
+
+    /// <summary>Returns the result of an operation that a person has canceled, or whose annotation is gone.</summary>
     public OperationResult StopOf(KafkaOperation record)
     {
         var effects = record.IsRunning && this != Replace ? " after its start; what it has changed stays" : "";
@@ -156,43 +157,23 @@ public sealed class ClusterRequest : OperationType
             : OperationResult.Withdrawn($"the request in the annotation {Annotation} was removed{effects}");
     }
 
-    public override IEnumerable<DueOperation> FindDue(KubeObject live, ObservedState observed)
-    {
-        var requested = FindRequest(live);
-        if (
-            FindUnfinished(live, observed) is { } record
-            && (RequestState.Of(record).Result is not null || (record.IsRunning && requested?.HasStarted == true))
-        )
-            return [new DueOperation(record.Spec.Target, record.Spec.Description)];
-        return requested is null ? [] : [requested];
-    }
+    /// <summary>Only its step ends a replacement that may have deleted something.</summary>
+    private bool HasBegun(KafkaOperation record) => this == Replace && record.Status.State is not null;
 
-    /// <summary>The annotations must be removed first, so <see cref="FindEnd"/> gives the result.</summary>
-    public override OperationResult? Conclude(KafkaOperation record, KubeObject live, ObservedState observed) => null;
+    private bool IsCanceled(KafkaOperation record) => record.IsCancelRequested && !HasBegun(record);
 
-    private static string PathOf(string annotation) => $"metadata.annotations[{annotation}]";
+    private IEnumerable<KafkaOperation> UnfinishedIn(KubeObject live, ObservedState observed) =>
+        RecordsOf(live, observed).Where(record => !record.IsFinished);
 
-    /// <summary>Only its step ends such a replacement, whatever happens to the request.</summary>
-    private NodeReplacement? FindBegun(KubeObject live) => this == Replace ? NodeReplacement.RecordedIn(live) : null;
-
-    private DueOperation? FindRequest(KubeObject live)
-    {
-        if (PendingIn(live) is not { } value)
-            return null;
-        var action = value == ValueIn(live) ? FindAutomatic(live)?.Action : null;
-        if ((action?.Action ?? _describe(value)) is not { } description)
-            return null;
-        return new DueOperation(TargetOf(value), description)
-        {
-            HasStarted = FindBegun(live) is not null,
-            State = new RequestState(value, action),
-            RequestPath = Path,
-            AutomaticReason = action?.Reason,
-        };
-    }
-
-    internal Cause CauseOf(ResourceDifference difference) =>
-        FindAutomatic(difference.Live) is { } automatic
-            ? new Cause.FromKubectl(difference.Commit, [Manager]) { Reason = automatic.Action.Reason }
-            : difference.KubectlCause(Path);
+    private RequestParameters ParametersIn(KubeObject live) =>
+        new(
+            DateTimeOffset.TryParse(
+                FieldOwners.LastWriteTime(live, AnnotationPath),
+                CultureInfo.InvariantCulture,
+                out var time
+            )
+                ? time
+                : null,
+            Action: null
+        );
 }

@@ -8,7 +8,7 @@ using GitOpsKafka.Platform.Planning;
 namespace GitOpsKafka.Platform.Kinds.Clusters.Requests;
 
 /// <summary>
-/// Plans the requests that repair a cluster. They follow from the live resource, so that a blocked commit does not
+/// Plans the requests that repair a cluster. They follow from the live state, so that a blocked commit does not
 /// delay them, and any change that is in progress performs them too. Pure.
 /// </summary>
 internal static class RepairPlanning
@@ -20,24 +20,28 @@ internal static class RepairPlanning
             [
                 .. NodeReplacement.Plan(live, observed),
                 .. GrowthRequest.Plan(live, observed),
-                .. RemountRequest.Plan(live),
+                .. RemountRequest.Plan(live, observed),
             ];
 
     /// <summary>Returns a change that consists only of the repairs, or null if there are none.</summary>
-    public static Change? ToChange(ResourceDifference difference, ImmutableArray<ClusterEffect.Repair> repairs)
+    public static Change? ToChange(
+        ResourceDifference difference,
+        ImmutableArray<ClusterEffect.Repair> repairs,
+        ObservedState observed
+    )
     {
         if (repairs.IsEmpty)
             return null;
-        var (live, request) = (difference.Live!, repairs[0].Request);
-        var value = request.ValueIn(live) ?? "";
+        var request = repairs[0].Request.PendingIn(difference.Live, observed)[0];
         return new Change(
-            difference.ChangeId ?? Planner.Hash([request.Annotation, live.Uid, value, request.OccurrenceIn(live)]),
+            difference.ChangeId
+                ?? Planner.Hash([request.Type.Name, difference.Live!.Uid, request.Value, request.Occurrence]),
             difference.Desired.Key,
             ChangeOperation.Update,
             request.CauseOf(difference),
             difference.Desired,
             difference.Desired.Manifest.Json,
-            [new FieldDelta(request.Path, null, JsonSerializer.SerializeToElement(value))],
+            [new FieldDelta(request.Type.Path, null, JsonSerializer.SerializeToElement(request.Value))],
             [.. repairs],
             Blocked: null
         )

@@ -69,7 +69,7 @@ internal static class ClusterAnnotationRules
             Severity.Deny,
             "The annotations of a repair are valid and are set only on an existing cluster",
             "The worker removes them after the repair. If they were in Git, they would repeat it forever.",
-            CheckRepairs
+            CheckReplacement
         ),
     ];
 
@@ -119,24 +119,15 @@ internal static class ClusterAnnotationRules
             );
     }
 
-    private static IEnumerable<Finding> CheckRepairs(KafkaCluster cluster, RuleInput input)
+    private static IEnumerable<Finding> CheckReplacement(KafkaCluster cluster, RuleInput input)
     {
-        var names = ClusterRequest
-            .All.SelectMany(request => new[] { request.Annotation, request.ReasonAnnotation })
-            .Append(NodeReplacement.Annotation);
-        foreach (var name in names.Where(name => name != MetadataKeys.Rebalance))
-        {
-            var value = cluster.Metadata.Annotations.GetValueOrDefault(name);
-            if (!ClusterRequest.IsRequest(value))
-                continue;
-            var path = FieldPath.Metadata.Field("annotations").Key(name);
-            if (input.Old is null || input.IsFromGit)
-                yield return Finding.Forbidden(
-                    path,
-                    "belongs to a one-time operation on an existing cluster; remove it"
-                );
-            else if (name == ClusterRequest.Replace.Annotation && NumberList.ParseOne(value) is null)
-                yield return Finding.Invalid(path, Print.Value(value), "must be the ID of one broker or controller");
-        }
+        var value = cluster.Metadata.Annotations.GetValueOrDefault(ClusterRequest.Replace.Annotation);
+        if (!ClusterRequest.IsRequest(value))
+            yield break;
+        var path = FieldPath.Metadata.Field("annotations").Key(ClusterRequest.Replace.Annotation);
+        if (input.Old is null || input.IsFromGit)
+            yield return Finding.Forbidden(path, "belongs to a one-time operation on an existing cluster; remove it");
+        else if (NumberList.ParseOne(value) is null)
+            yield return Finding.Invalid(path, Print.Value(value), "must be the ID of one broker or controller");
     }
 }

@@ -26,7 +26,7 @@ public static class AutoRebalance
     public static bool IsAtRest(KubeObject live, ObservedState observed)
     {
         var cluster = ClusterLayout.AddTo(ReadableClusters.Read(live), observed);
-        return ClusterRequest.Rebalance.ValueIn(live) is null
+        return ClusterRequest.Rebalance.PendingIn(live, observed) is []
             && live.Annotation(MetadataKeys.Scaling) is null
             && cluster.Layout.Volumes.IsEmpty
             && NodeObjects.Of(cluster, observed).All(node => node.IsUp);

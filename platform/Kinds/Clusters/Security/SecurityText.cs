@@ -7,7 +7,7 @@ namespace GitOpsKafka.Platform.Kinds.Clusters.Security;
 /// <summary>Lists what remains of a <see cref="SecurityConversion"/>, for plans and the audit log. Pure.</summary>
 internal static class SecurityText
 {
-    public static string GoalOf(SecurityPhase target) =>
+    private static string GoalOf(SecurityPhase target) =>
         target switch
         {
             Plaintext => "convert the cluster to plaintext between its nodes",

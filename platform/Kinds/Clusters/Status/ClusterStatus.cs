@@ -166,7 +166,7 @@ public static class ClusterStatus
     {
         var cluster = ReadableClusters.Read(live);
         return live.Annotation(MetadataKeys.Scaling) is null
-            && RebalancePlanning.RequestOf(live) is null
+            && RebalancePlanning.RequestOf(live, observed) is null
             && RepairPlanning.EffectsOf(live, observed).IsEmpty
             && ClusterNodes.Of(cluster, observed).IsSettled
             && !HasOutdatedObjects(cluster, live, observed)

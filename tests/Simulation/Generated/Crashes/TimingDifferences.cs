@@ -78,7 +78,11 @@ internal static partial class TimingDifferences
             "PodDisruptionBudget" => path.Length == 0,
             _ => false,
         }
-        && outcome.Snapshot.Objects.Values.Count(record => record.Text("spec", "type") == "volume-removal") > 1;
+        && outcome.Counts.Any(count =>
+            // Only a change of its volumes recreates a StatefulSet.
+            count is { Key.Verb: "delete", Value: > 1 }
+            && ObjectName.Parse(count.Key.Name).Sort == "StatefulSet"
+        );
 
     /// <summary>A reset needs an approval if the process that knew its history has ended.</summary>
     public static bool IsApproval(SnapshotDifference difference) =>

@@ -5,7 +5,7 @@ using GitOpsKafka.Tests.Simulation.Operations;
 namespace GitOpsKafka.Tests.Simulation.Generated.Matrix;
 
 /// <summary>One operation, with the evidence for its result in the simulated servers.</summary>
-/// <param name="Type">The type of its record.</param>
+/// <param name="Type">The type of its record, if it has one.</param>
 /// <param name="Resource">The resource that has the request.</param>
 /// <param name="Before">The files before the operation.</param>
 /// <param name="Effect">The kind of the write that does its work.</param>
@@ -44,6 +44,10 @@ internal sealed record MatrixOperation(
 
     /// <summary>Whether the cluster has a quota for the default user.</summary>
     public bool DeclaresQuota { get; init; }
+
+    /// <summary>Whether only the status reports the work, which then has no record.</summary>
+    public bool Converges =>
+        Type is "scaling" or "voter-change" or "internal-replication" or "volume-removal" or "migration";
 
     public bool IsCancelable =>
         Type

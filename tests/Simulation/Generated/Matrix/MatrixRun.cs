@@ -68,6 +68,15 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             where recorded.HadEffect && recorded.Write.Kind == operation.Effect
             select recorded.Time;
 
+    private (ClusterRequest Type, string Value) SecondRequest =>
+        operation.Type == "rebalance" ? (ClusterRequest.Replace, "2") : (ClusterRequest.Rebalance, "all");
+
+    private bool HasConverged =>
+        FindCluster() is { IsStatusCurrent: true } live
+        && live.IsConditionTrue("Ready")
+        && !live.IsConditionTrue("Reconciling")
+        && !live.IsConditionTrue("Blocked");
+
     private int EffectCount => Effects.Count();
 
     /// <param name="point">The write after which the disturbance happens; null for none.</param>
@@ -117,14 +126,19 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             if (_resumeAt < _faults.Now)
                 await SuspendAsync(isSuspended: false);
             await ApproveFinalizationAsync();
-            // The revert of a final migration is blocked, and the record names this remedy.
-            if (!_hasUndoneRevert && Records.Any(record => record.At("status")?.Text("reason") == "ModeChange"))
+            // The revert of a final migration is blocked, and the status names this remedy.
+            if (!_hasUndoneRevert && FindCluster()?.FindTrueCondition("Blocked")?.Reason == "ModeChange")
             {
                 _hasUndoneRevert = true;
                 await PushAsync(operation.After!);
             }
 
-            if (isHeld || _resumeAt is not null || !Records.Any() || !Records.All(IsFinished))
+            if (
+                isHeld
+                || _resumeAt is not null
+                || !(operation.Converges ? HasConverged : Records.Any())
+                || !Records.All(IsFinished)
+            )
                 quietSince = _faults.Now;
         }
     }
@@ -140,7 +154,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
     private async Task ApproveFinalizationAsync()
     {
         if (
-            cluster.Find(ResourceKinds.Clusters, OperatedCluster.Key.Name) is { } live
+            FindCluster() is { } live
             && live.FindTrueCondition("Blocked")?.Reason == "FinalizeNotApproved"
             && live.Annotation("gitopskafka.io/approve") is null
         )
@@ -165,7 +179,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                 break;
             case Disturbance.Revert when operation.Request is var (name, _):
                 _wasWithdrawnInTime =
-                    operation.IsAtomic && EffectCount == 0 && NodeReplacement.RecordedIn(cluster.Live) is null;
+                    operation.IsAtomic && EffectCount == 0 && cluster.Live.Annotation(name) != ClusterRequest.Handled;
                 await cluster.Platform.CauseAsync(new Incident.ResourceAnnotated(operation.Resource, name, null));
                 break;
             case Disturbance.Revert or Disturbance.SuspendedRevert:
@@ -185,14 +199,15 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                     await cluster.Platform.CauseAsync(new Incident.ResourceDeleted(operation.Resource));
                 break;
             default:
-                var (request, value) =
-                    operation.Type == "rebalance" ? (ClusterRequest.Replace, "2") : (ClusterRequest.Rebalance, "all");
+                var (request, value) = SecondRequest;
                 await cluster.Platform.CauseAsync(
                     new Incident.ResourceAnnotated(OperatedCluster.Key, request.Annotation, value)
                 );
                 break;
         }
     }
+
+    private KubeObject? FindCluster() => cluster.Find(ResourceKinds.Clusters, OperatedCluster.Key.Name);
 
     private bool Exists(ResourceKey key) => cluster.Kubernetes.Store.Find(ResourceKinds.ObjectOf(key)) is not null;
 
@@ -248,10 +263,7 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
 
         if (
             Exists(OperatedCluster.Key)
-            && ClusterRequest.All.FirstOrDefault(request =>
-                (cluster.Live.Annotation(request.Annotation) ?? cluster.Live.Annotation(request.ReasonAnnotation))
-                    is not null
-            )
+            && ClusterRequest.All.FirstOrDefault(request => cluster.Live.Annotation(request.Annotation) is not null)
                 is { } left
         )
             yield return new Failure("an annotation remains", left.Annotation);
@@ -274,7 +286,9 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
                     or Disturbance.Recreation
                     or Disturbance.Rename
             || (disturbance is Disturbance.Cancellation && operation.IsCancelable);
-        if (!mayStop && !phases.SequenceEqual(["Succeeded"]))
+        if (operation.Converges && !mayStop && !(HasConverged && operation.IsAchieved(cluster)))
+            yield return new Failure("the cluster has not converged", cluster.Status);
+        if (!mayStop && !phases.SequenceEqual(operation.Converges ? [] : ["Succeeded"]))
             yield return new Failure("the operation has not succeeded exactly once", detail);
         if (phases is ["Succeeded", ..] && !_wasAchieved)
             yield return new Failure("the servers contradict a success", detail);
@@ -289,7 +303,12 @@ internal sealed class MatrixRun(OperatedCluster cluster, MatrixOperation operati
             || (operation.IsAtomic && Effects.Any(time => time > _revertedAt + FetchTime))
         )
             yield return new Failure("a withdrawn operation has started", detail);
-        if (disturbance is Disturbance.SecondOperation && Records.Count(record => PhaseOf(record) == "Succeeded") < 2)
+        if (
+            disturbance is Disturbance.SecondOperation
+            && !Records.Any(record =>
+                PhaseOf(record) == "Succeeded" && record.Text("spec", "type") == SecondRequest.Type.Name
+            )
+        )
             yield return new Failure("the second operation was lost", detail);
     }
 

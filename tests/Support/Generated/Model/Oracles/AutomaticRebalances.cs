@@ -18,14 +18,12 @@ internal static class AutomaticRebalances
         && policy.Exists()
         && policy.Text("mode") != "Recommend";
 
-    /// <summary>Returns whether the write requests or performs such a rebalance.</summary>
+    /// <summary>Returns whether the write performs such a rebalance.</summary>
     /// <param name="owners">The resources that declare or own the written object.</param>
     public static bool Contain(StepRecord step, PlatformWrite write, HashSet<ResourceKey> owners) =>
-        (
-            ObjectName.Parse(write.Target).IsKubernetes
-                ? write.Detail == $"apply {ClusterRequest.Rebalance.Manager}"
-                : WriteMatching.IsDescribedBy(write, "rebalance")
-                    || WriteMatching.IsDescribedBy(write, "balance the volumes")
+        !ObjectName.Parse(write.Target).IsKubernetes
+        && (
+            WriteMatching.IsDescribedBy(write, "rebalance") || WriteMatching.IsDescribedBy(write, "balance the volumes")
         )
         && step.Events.OfType<PlatformEvent.ChangeRequested>()
             .Any(request => owners.Contains(request.Resource) && Contain(step, request));

@@ -27,10 +27,7 @@ public sealed class RebalancePlanningTests
 
         Assert.Equal((ChangeOperation.Update, null), (change.Operation, change.Blocked));
         Assert.Equal(effect, Assert.Single(change.Effects).Describe());
-        Assert.Equal(
-            $"metadata.annotations[gitopskafka.io/rebalance]: absent → \"{request}\"",
-            Assert.Single(change.Deltas).ToString()
-        );
+        Assert.Equal($"operation.rebalance: absent → \"{request}\"", Assert.Single(change.Deltas).ToString());
     }
 
     [Fact]
